@@ -73,7 +73,7 @@ analysis = Analysis(
     # schwifty lists the files of its checksums to find them.
     module_collection_mode={**{name: "pyc" for name in replaceable}, "schwifty.checksum": "pyz+py"},
     noarchive=False,
-)  # fmt: skip
+)
 
 LOCALES = {"root", "fr", "fr_FR", "fr_NC", "en", "en_001", "en_150", "en_GB", "en_US"}
 QT_TRANSLATIONS = {"qtbase_fr.qm", "qtbase_en.qm"}
@@ -104,7 +104,7 @@ REPLACED = {
 WORDY = {
     "secretariat", "sqlalchemy", "alembic", "odfdo", "icalendar", "dns", "xlsxwriter", "jinja2", "babel", "more_itertools",
     "PIL", "phonenumbers", "holidays", "dateutil", "asyncio", "email",
-}  # fmt: skip
+}
 LEFT_OUT = re.compile(r"holidays\.(countries\.(?!france$)|financial\.)\w+|PIL\.(?!(Bmp|Gif|Jpeg|Png|Ppm)I)\w+ImagePlugin")
 
 
@@ -185,7 +185,7 @@ def programs(version, modules, name="secretariat"):
             version=bundled.version_resource(each, version), **shared,
         )
         for each, is_console in ((name, False), (f"{name}-console", True))
-    ]  # fmt: skip
+    ]
 
 
 def join(folder, name):

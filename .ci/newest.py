@@ -18,10 +18,15 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[1]
 # Short, and each library has something to say in them.
 TESTS = (
-    "tests/base", "tests/interchange", "tests/documents", "tests/rules/test_identifiers.py",
-    "tests/services/test_undo.py", "tests/services/test_files.py", "tests/whole/test_selftest.py",
+    "tests/base",
+    "tests/interchange",
+    "tests/documents",
+    "tests/rules/test_identifiers.py",
+    "tests/services/test_undo.py",
+    "tests/services/test_files.py",
+    "tests/whole/test_selftest.py",
     "tests/ui/test_start.py",
-)  # fmt: skip
+)
 
 
 def main() -> int:
@@ -41,11 +46,13 @@ def newer_libraries(folder: Path) -> list[str]:
     report = folder / "report.json"
     pip("install", "--dry-run", "--ignore-installed", "--report", str(report), ".[postgresql]")
     found = [each["metadata"] for each in json.loads(report.read_text("utf-8"))["install"]]
-    return in_pairs([
-        f"{each['name']}=={each['version']}"
-        for each in found
-        if each["name"] != "secretariat" and each["version"] != version_here(each["name"])
-    ])
+    return in_pairs(
+        [
+            f"{each['name']}=={each['version']}"
+            for each in found
+            if each["name"] != "secretariat" and each["version"] != version_here(each["name"])
+        ]
+    )
 
 
 def in_pairs(libraries: Iterable[str]) -> list[str]:

@@ -16,10 +16,27 @@ from pathlib import Path
 from benchmarks.measure import Bench, NotMeasured, Result
 
 NAMES = (
-    "convene", "cards", "import", "one_record", "check_in", "closing", "growth",
-    "usable", "first_visit", "payment", "search", "sort", "memory", "preview",
-    "mailing", "mailing_memory", "matching", "minutes", "search_all", "member_years",
-)  # fmt: skip
+    "convene",
+    "cards",
+    "import",
+    "one_record",
+    "check_in",
+    "closing",
+    "growth",
+    "usable",
+    "first_visit",
+    "payment",
+    "search",
+    "sort",
+    "memory",
+    "preview",
+    "mailing",
+    "mailing_memory",
+    "matching",
+    "minutes",
+    "search_all",
+    "member_years",
+)
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -74,8 +91,7 @@ def line(result: Result) -> str:
 
 
 def _rounded(result: Result) -> dict[str, object]:
-    return {key: float(f"{value:.5g}") if isinstance(value, float) else value
-            for key, value in asdict(result).items()}
+    return {key: float(f"{value:.5g}") if isinstance(value, float) else value for key, value in asdict(result).items()}
 
 
 if __name__ == "__main__":

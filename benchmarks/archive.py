@@ -36,15 +36,19 @@ LAST_DAY = date(2027, 6, 1)
 
 # By member's number: name, town, other facts; then contacts with their function, mobile and line at work.
 _KNOWN: dict[int, tuple[str, str, dict[str, str], tuple[tuple[str, str, str, str], ...]]] = {
-    31: ("Caillou & Fils Informatique", "Niort", {"phone": "+33536497710", "siret": "81234567600017"},
-         (("Karim Khelifi", "Gérant", "+33639981201", ""),)),
+    31: (
+        "Caillou & Fils Informatique",
+        "Niort",
+        {"phone": "+33536497710", "siret": "81234567600017"},
+        (("Karim Khelifi", "Gérant", "+33639981201", ""),),
+    ),
     47: ("Atelier Brume", "Poitiers", {}, (("Pauline Quéré", "Directrice", "+33639981218", ""),)),
     52: ("L’Œuvre Vive", "Saintes", {}, (("Aïssatou N’Diaye", "Comptable", "", "+33536497755"),)),
     58: ("Tramontane Énergies", "Rochefort", {}, (("Soizic Le Goffic", "Présidente", "", ""),)),
     63: ("Encre Marine", "La Rochelle", {}, ()),
     70: ("Boulangerie des Halles", "Melle", {}, ()),
     71: ("Boulangerie du Pont", "Niort", {}, ()),
-}  # fmt: skip
+}
 _SAID = (
     "Le conseil décide l’achat d’un **vidéoprojecteur** pour la grande salle.",
     "Le déménagement du siège est envisagé pour l’automne ; le bail actuel prend fin le 30 septembre.",
@@ -57,21 +61,43 @@ _SAID = (
     "Le mandat du commissaire aux comptes est renouvelé pour six exercices.",
 )
 _POINTS = (
-    "Approbation du procès-verbal précédent", "Suivi des décisions", "Admissions et départs", "Point sur les comptes",
-    "Point sur les cotisations", "Projets et événements", "Communication", "Partenariats", "Questions diverses",
-)  # fmt: skip
+    "Approbation du procès-verbal précédent",
+    "Suivi des décisions",
+    "Admissions et départs",
+    "Point sur les comptes",
+    "Point sur les cotisations",
+    "Projets et événements",
+    "Communication",
+    "Partenariats",
+    "Questions diverses",
+)
 _VERBS = ("présente", "rappelle", "propose de revoir", "s’interroge sur", "fait le point sur", "demande de préciser")
 _MATTERS = (
-    "le budget prévisionnel", "les cotisations en retard", "la relance des adhérents", "le programme des ateliers",
-    "la convention avec la Région", "le site et la lettre", "l’accueil des nouveaux adhérents", "les frais de banque",
-    "la demande de subvention", "le règlement intérieur", "l’entretien du siège", "les achats de fournitures",
-    "la préparation de l’assemblée générale", "le salon de printemps", "les comptes du trimestre", "le droit de vote",
-)  # fmt: skip
+    "le budget prévisionnel",
+    "les cotisations en retard",
+    "la relance des adhérents",
+    "le programme des ateliers",
+    "la convention avec la Région",
+    "le site et la lettre",
+    "l’accueil des nouveaux adhérents",
+    "les frais de banque",
+    "la demande de subvention",
+    "le règlement intérieur",
+    "l’entretien du siège",
+    "les achats de fournitures",
+    "la préparation de l’assemblée générale",
+    "le salon de printemps",
+    "les comptes du trimestre",
+    "le droit de vote",
+)
 _ENDS = (
-    "Après échange, le point est reporté à la prochaine réunion.", "Les membres présents en prennent acte.",
-    "Un groupe de travail fera des propositions avant la fin du mois.", "La dépense est estimée à {amount},00\u00a0€.",
-    "{firm} accepte de s’en charger avec le secrétariat.", "Plusieurs administrateurs souhaitent un bilan chiffré.",
-)  # fmt: skip
+    "Après échange, le point est reporté à la prochaine réunion.",
+    "Les membres présents en prennent acte.",
+    "Un groupe de travail fera des propositions avant la fin du mois.",
+    "La dépense est estimée à {amount},00\u00a0€.",
+    "{firm} accepte de s’en charger avec le secrétariat.",
+    "Plusieurs administrateurs souhaitent un bilan chiffré.",
+)
 _OUTINGS = ("Petit-déjeuner", "Atelier", "Afterwork", "Visite", "Conférence", "Formation")
 _THEMES = ("export", "recrutement", "financement", "données", "énergie", "marchés publics", "transmission", "design")
 _DOCUMENTS = {
@@ -114,8 +140,10 @@ class _Archive:
         unit, lot = self._unit, self._lot
         firms, persons, contacts = [], [], []
         for at, drawn in enumerate(self._firms):
-            usual = tuple((name, lot.choice(("Gérant", "Directrice", "Comptable")), self._phone("612"), "")
-                          for name in self._persons[2 * at : 2 * at + 2])  # fmt: skip
+            usual = tuple(
+                (name, lot.choice(("Gérant", "Directrice", "Comptable")), self._phone("612"), "")
+                for name in self._persons[2 * at : 2 * at + 2]
+            )
             name, city, facts, known = _KNOWN.get(at + 1, (drawn, lot.choice(PLACES)[1], {}, usual))
             domain = "-".join(words(name)[:2]) + ".example"
             reached = {"city": city, "phone": self._phone("549"), "email": f"contact@{domain}"}
@@ -125,15 +153,21 @@ class _Archive:
                 persons.append(self._party(person, kind="person", mobile=mobile, email=email))
                 contacts.append((at, {"function": function, "phone": phone}))
         ids = self._ids = unit.insert_rows(Party, firms)
-        unit.insert_rows(Contact, [
-            {"organisation_id": ids[at], "person_id": person_id, **facts}
-            for (at, facts), person_id in zip(contacts, unit.insert_rows(Party, persons), strict=True)
-        ])  # fmt: skip
+        unit.insert_rows(
+            Contact,
+            [
+                {"organisation_id": ids[at], "person_id": person_id, **facts}
+                for (at, facts), person_id in zip(contacts, unit.insert_rows(Party, persons), strict=True)
+            ],
+        )
         category = unit.session.scalar(select(Category.id)) or unit.add(Category(name="Entreprise")).id
-        unit.insert_rows(Membership, [
-            {"party_id": id_, "number": f"{number:04d}", "category_id": category, "joined_on": date(2007, 1, 1)}
-            for number, id_ in enumerate(ids, 1)
-        ])  # fmt: skip
+        unit.insert_rows(
+            Membership,
+            [
+                {"party_id": id_, "number": f"{number:04d}", "category_id": category, "joined_on": date(2007, 1, 1)}
+                for number, id_ in enumerate(ids, 1)
+            ],
+        )
         unit.add(PartyName(party_id=ids[62], name="Imprimerie Bellanger", until=date(2024, 1, 1)))
 
     def _sentences(self) -> str:
@@ -155,11 +189,22 @@ class _Archive:
             for month in months
         ]
         held = sorted(each for each in held if each[0] < LAST_DAY)[-16 * years :]
-        ids = unit.insert_rows(Meeting, [
-            {"reference": f"{day.year}-R-{at:03d}", "body_id": body, "kind": kind, "title": title, "held_on": day,
-             "starts": time(18), "state": "closed", "minutes_state": "signed"}
-            for at, (day, kind, title) in enumerate(held)
-        ])  # fmt: skip
+        ids = unit.insert_rows(
+            Meeting,
+            [
+                {
+                    "reference": f"{day.year}-R-{at:03d}",
+                    "body_id": body,
+                    "kind": kind,
+                    "title": title,
+                    "held_on": day,
+                    "starts": time(18),
+                    "state": "closed",
+                    "minutes_state": "signed",
+                }
+                for at, (day, kind, title) in enumerate(held)
+            ],
+        )
         minutes, items, decisions = [], [], []
         for id_, said in zip(reversed(ids), (*[""] * 6, *_SAID, *[""] * len(ids)), strict=False):
             parts = []
@@ -172,10 +217,13 @@ class _Archive:
         decisions[20]["text"] = "Appeler l’assureur au sujet du local"
         unit.insert_rows(Minutes, minutes)
         unit.insert_rows(AgendaItem, items)
-        unit.insert_rows(Decision, [
-            {"reference": f"D-{at}", "responsible": lot.choice(self._persons[:40]), **each}
-            for at, each in enumerate(decisions)
-        ])  # fmt: skip
+        unit.insert_rows(
+            Decision,
+            [
+                {"reference": f"D-{at}", "responsible": lot.choice(self._persons[:40]), **each}
+                for at, each in enumerate(decisions)
+            ],
+        )
         for title, text in _DOCUMENTS.items():
             digest = keep(unit.session, text.encode(), file_name=f"{title}.txt", media_type="text/plain")
             unit.add(MeetingDocument(meeting_id=ids[0], title=title, file_name=f"{title}.txt", digest=digest))
@@ -189,17 +237,29 @@ class _Archive:
 
         titles = [f"{lot.choice(_OUTINGS)} {lot.choice(_THEMES)}" for _each in range(100 * years)]
         titles += ["Petit-déjeuner cybersécurité", "Visite du port de commerce"]
-        unit.insert_rows(Event, [
-            {"uid": f"e{rank}", "title": title, "starts_at": (day := at()), "ends_at": day, "changed_at": day}
-            for rank, title in enumerate(titles)
-        ])  # fmt: skip
+        unit.insert_rows(
+            Event,
+            [
+                {"uid": f"e{rank}", "title": title, "starts_at": (day := at()), "ends_at": day, "changed_at": day}
+                for rank, title in enumerate(titles)
+            ],
+        )
         noted = [(id_, f"A appelé pour {lot.choice(_MATTERS)}.") for id_ in ids * 2]
         noted += [(ids[30], "Veut un stand de 9 m² au salon."), (ids[46], "Ne plus relancer par courrier.")]
         unit.insert_rows(Note, [{"party_id": id_, "text": text, "at": at(), "author": "Léa"} for id_, text in noted])
         paid = [(id_, Decimal(150 * lot.randint(1, 9)), "") for id_ in ids * min(3, years)]
         paid.append((ids[46], Decimal("1237.50"), "4417203"))
-        unit.insert_rows(Payment, [
-            {"party_id": id_, "number": f"P-{rank:06d}", "paid_on": at(min(3, years)).date(), "amount": amount,
-             "method": "cheque" if cheque else "transfer", "cheque_number": cheque}
-            for rank, (id_, amount, cheque) in enumerate(paid)
-        ])  # fmt: skip
+        unit.insert_rows(
+            Payment,
+            [
+                {
+                    "party_id": id_,
+                    "number": f"P-{rank:06d}",
+                    "paid_on": at(min(3, years)).date(),
+                    "amount": amount,
+                    "method": "cheque" if cheque else "transfer",
+                    "cheque_number": cheque,
+                }
+                for rank, (id_, amount, cheque) in enumerate(paid)
+            ],
+        )

@@ -16,18 +16,36 @@ from secretariat.bank.rules.proposals import Proposal, Share, classed
 from secretariat.base.text import fold
 
 YEAR = 2027
-_STEMS = ["".join(each) for each in product(
-    ("Ar", "Bel", "Cé", "Dor", "Éli", "Fal", "Gen", "Hor", "Iri", "Jon", "Kel", "Lum", "Mar", "Nov", "Or", "Pha"),
-    ("a", "bo", "ci", "de", "li", "mo", "na", "ri", "ta", "vo"), ("lis", "ne", "x", "via", "tec", "re", "m", "sol"),
-)]  # fmt: skip
+_STEMS = [
+    "".join(each)
+    for each in product(
+        ("Ar", "Bel", "Cé", "Dor", "Éli", "Fal", "Gen", "Hor", "Iri", "Jon", "Kel", "Lum", "Mar", "Nov", "Or", "Pha"),
+        ("a", "bo", "ci", "de", "li", "mo", "na", "ri", "ta", "vo"),
+        ("lis", "ne", "x", "via", "tec", "re", "m", "sol"),
+    )
+]
 _TRADES = (
-    "", "Data", "Conseil", "Logiciels", "Ingénierie", "Santé", "Robotique", "Télécom", "Studio", "& Fils", "SAS",
-    "Systèmes d’Information Géographique", "Études et Réalisations Industrielles",
-)  # fmt: skip
+    "",
+    "Data",
+    "Conseil",
+    "Logiciels",
+    "Ingénierie",
+    "Santé",
+    "Robotique",
+    "Télécom",
+    "Studio",
+    "& Fils",
+    "SAS",
+    "Systèmes d’Information Géographique",
+    "Études et Réalisations Industrielles",
+)
 _FIRST_NAMES = ("Agathe", "Karim", "Léa", "Hugo", "Inès", "Marc", "Sophie", "Paul", "Yasmine", "Thomas")
 _AMOUNTS = (300, 300, 300, 600, 600, 900, 1200)
-_MONTHLY = (("PRLV SEPA SCI DES ATELIERS LOYER", -820, Heading.OTHER), ("FRAIS DE TENUE DE COMPTE", -13, Heading.FEES),
-            ("PRLV SEPA HEBERGEUR CLAIR FACT", -48, Heading.OTHER))  # fmt: skip
+_MONTHLY = (
+    ("PRLV SEPA SCI DES ATELIERS LOYER", -820, Heading.OTHER),
+    ("FRAIS DE TENUE DE COMPTE", -13, Heading.FEES),
+    ("PRLV SEPA HEBERGEUR CLAIR FACT", -48, Heading.OTHER),
+)
 _CUT = 27
 _POSTED = timedelta(days=3)  # until the statement of a month is imported
 
@@ -231,10 +249,15 @@ class Year:
         while len(self.truths) < lines:
             member, draw = random.choice(self.members), random.random()
             if draw < 0.45:
-                words, amount, heading = random.choice((
-                    ("REPAS AG", 48, Heading.EVENT), ("", 48, Heading.EVENT), ("STAND SALON", 300, Heading.EVENT),
-                    ("DON", 300, Heading.GIFT), ("FACTURE 118", 600, Heading.OTHER),
-                ))  # fmt: skip
+                words, amount, heading = random.choice(
+                    (
+                        ("REPAS AG", 48, Heading.EVENT),
+                        ("", 48, Heading.EVENT),
+                        ("STAND SALON", 300, Heading.EVENT),
+                        ("DON", 300, Heading.GIFT),
+                        ("FACTURE 118", 600, Heading.OTHER),
+                    )
+                )
                 self._add("no dues", self._day(), member, words, classed(Decimal(amount), heading))
             elif draw < 0.5:
                 grant = classed(Decimal(random.randint(1, 9) * 1000), Heading.GRANT)

@@ -85,9 +85,14 @@ def works(name: str, source: str) -> dict[str, float]:
     with timed("campaign"):
         app.dues.call_dues(
             CallDues(
-                year=draft.year, starts_on=draft.starts_on, ends_on=draft.ends_on, called_on=draft.called_on,
-                due_on=draft.due_on, scale_id=draft.scale_id, prorata=draft.prorata,
+                year=draft.year,
+                starts_on=draft.starts_on,
+                ends_on=draft.ends_on,
+                called_on=draft.called_on,
+                due_on=draft.due_on,
+                scale_id=draft.scale_id,
+                prorata=draft.prorata,
             )
-        )  # fmt: skip
+        )
     app.store.close()
     return taken

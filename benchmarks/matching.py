@@ -18,18 +18,28 @@ def measure(bench: Bench) -> tuple[Result, ...]:
     found = judged(range(seeds))
     ours, theirs = (100 * found[side] / found["lines"] for side in ("right", "same amount, same day"))
     share = Result(
-        name="matching", value=ours, unit="%", baseline=theirs, ratio=0 if found["wrong"] else ours / 90, target=1,
+        name="matching",
+        value=ours,
+        unit="%",
+        baseline=theirs,
+        ratio=0 if found["wrong"] else ours / 90,
+        target=1,
         note=f"of {found['lines']} lines about members in {seeds} years, certain or first proposal, against "
-             f"“same amount, same day”; the ratio is to 90 %. Certain: {found['certain']}; certain and wrong, of all "
-             f"lines: {found['wrong']}",
-    )  # fmt: skip
+        f"“same amount, same day”; the ratio is to 90 %. Certain: {found['certain']}; certain and wrong, of all "
+        f"lines: {found['wrong']}",
+    )
     few, many, members = bench.size(1_000, 400), bench.size(100_000, 1_200), bench.size(2_000, 184)
     taken = bench.in_turns(bench.size(3, 1), {str(each): partial(_a_line, each, members) for each in (few, many)})
     small, large = taken[str(few)], taken[str(many)]
     growth = Result(
-        name="matching growth", value=large, unit="µs", baseline=small, ratio=small / large, target=0.8,
+        name="matching growth",
+        value=large,
+        unit="µs",
+        baseline=small,
+        ratio=small / large,
+        target=0.8,
         note=f"processor time of one line among {many} against among {few}, with {members} members, indexes left out",
-    )  # fmt: skip
+    )
     return share, growth
 
 

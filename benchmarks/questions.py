@@ -42,7 +42,7 @@ QUESTIONS = (
     ("bail", "bail"),
     ("subvention région refusée", "subvention"),
     ("embauche alternant", "alternant"),
-    ("\"droit d’entrée\"", "droit d’entrée"),
+    ('"droit d’entrée"', "droit d’entrée"),
     ("changer de banque", "Crédit Maritime"),
     ("qui devait appeler l’assureur ?", "assureur"),
     ("défibrillateur", "défibrillateur"),

@@ -11,14 +11,46 @@ if TYPE_CHECKING:
     from secretariat.directory.rows import MemberRow
 
 SEED = 1901
-_ONSETS = ("B", "Bl", "Br", "C", "Ch", "Cl", "D", "Dr", "F", "Fr", "G", "Gr", "H", "J", "L", "M", "N", "P", "R", "S",
-           "T", "Tr", "V")  # fmt: skip
+_ONSETS = (
+    "B",
+    "Bl",
+    "Br",
+    "C",
+    "Ch",
+    "Cl",
+    "D",
+    "Dr",
+    "F",
+    "Fr",
+    "G",
+    "Gr",
+    "H",
+    "J",
+    "L",
+    "M",
+    "N",
+    "P",
+    "R",
+    "S",
+    "T",
+    "Tr",
+    "V",
+)
 _MIDDLES = ("b", "ch", "d", "l", "m", "n", "nn", "r", "rr", "ss", "t", "v")
 _ENDS = ("aud", "eau", "el", "er", "et", "ier", "in", "ois", "ot", "oux", "ard", "and")
 HEADERS = (
-    "Numéro", "Raison sociale", "SIRET", "Adresse", "Code postal", "Ville", "Téléphone", "Courriel", "IBAN",
-    "Effectif", "Date d'adhésion",
-)  # fmt: skip
+    "Numéro",
+    "Raison sociale",
+    "SIRET",
+    "Adresse",
+    "Code postal",
+    "Ville",
+    "Téléphone",
+    "Courriel",
+    "IBAN",
+    "Effectif",
+    "Date d'adhésion",
+)
 
 
 def _names(number: int) -> tuple[str, str, str, str]:
@@ -74,19 +106,44 @@ def rows(count: int) -> tuple[MemberRow, ...]:
         phone = f"+335491{number % 100_000:05d}"
         made.append(
             MemberRow(
-                id=number, version=1, membership_id=number, number=f"{number:05d}", kind=PartyKind.ORGANISATION,
-                name=name, sort_key=sort_name(name), short_name="", legal_form="SAS", representative=f"{first} {last}",
-                city=city, postcode=postcode, departement=postcode[:2], headcount=number % 90, state=State.ACTIVE,
+                id=number,
+                version=1,
+                membership_id=number,
+                number=f"{number:05d}",
+                kind=PartyKind.ORGANISATION,
+                name=name,
+                sort_key=sort_name(name),
+                short_name="",
+                legal_form="SAS",
+                representative=f"{first} {last}",
+                city=city,
+                postcode=postcode,
+                departement=postcode[:2],
+                headcount=number % 90,
+                state=State.ACTIVE,
                 standing=Standing.LATE if late else Standing.UP_TO_DATE,
-                status=Status.LATE if late else Status.UP_TO_DATE, called=amount,
-                paid=Decimal(0) if late else amount, balance=amount if late else Decimal(0), category_id=1,
-                category="Entreprise", college_id=1, college="Entreprises", siret="", ridet="", email=email,
-                phone=phone, domains=(), joined_on=date(2015, 1, 1) + timedelta(days=number % 4000), left_on=None,
-                channel=Channel.EMAIL, others=("",) * len(OTHER_FACTS), extra={},
+                status=Status.LATE if late else Status.UP_TO_DATE,
+                called=amount,
+                paid=Decimal(0) if late else amount,
+                balance=amount if late else Decimal(0),
+                category_id=1,
+                category="Entreprise",
+                college_id=1,
+                college="Entreprises",
+                siret="",
+                ridet="",
+                email=email,
+                phone=phone,
+                domains=(),
+                joined_on=date(2015, 1, 1) + timedelta(days=number % 4000),
+                left_on=None,
+                channel=Channel.EMAIL,
+                others=("",) * len(OTHER_FACTS),
+                extra={},
                 search_key=f"{number:05d} {fold(f'{name} {first} {last} {city}')} {postcode} a jour entreprises "
-                           f"{email} {phone} 0{phone[3:]}",
+                f"{email} {phone} 0{phone[3:]}",
             )
-        )  # fmt: skip
+        )
     # In the order in which the program reads them.
     made.sort(key=lambda row: row.sort_key)
     return tuple(made)
@@ -112,9 +169,18 @@ def _cells(member: int, number: int) -> tuple[str, ...]:
     email = f"{user}@exämple.fr" if is_odd else f"{user}@{chance.choice(('example.fr', 'arvenne.example.com'))}"
     joined = f"{chance.randint(1, 28):02d}/{chance.randint(1, 12):02d}/{chance.randint(2005, 2026)}"
     return (
-        "", f"{name} {member}", _siret(chance), street, postcode, city, phone, email, _iban(chance),
-        str(chance.randint(1, 400)), joined,
-    )  # fmt: skip
+        "",
+        f"{name} {member}",
+        _siret(chance),
+        street,
+        postcode,
+        city,
+        phone,
+        email,
+        _iban(chance),
+        str(chance.randint(1, 400)),
+        joined,
+    )
 
 
 def _plain(text: str) -> str:

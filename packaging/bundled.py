@@ -91,16 +91,24 @@ class Report:
             ("SQLite", sqlite3.sqlite_version, "blessing"),
             ("PyInstaller bootloader", metadata.version("pyinstaller"), "GPL-2.0-or-later WITH Bootloader-exception"),
         ):
-            components.append({
-                "type": "library", "bom-ref": name, "name": name, "version": version,
-                "licenses": [{"expression": licence}],
-            })  # fmt: skip
+            components.append(
+                {
+                    "type": "library",
+                    "bom-ref": name,
+                    "name": name,
+                    "version": version,
+                    "licenses": [{"expression": licence}],
+                }
+            )
         for name, licence, _file in DATA:
             components.append({"type": "data", "bom-ref": name, "name": name, "licenses": [{"expression": licence}]})
         product = {
-            "type": "application", "bom-ref": "secretariat", "name": NAME, "version": self._version,
+            "type": "application",
+            "bom-ref": "secretariat",
+            "name": NAME,
+            "version": self._version,
             "licenses": [{"expression": "MIT"}],
-        }  # fmt: skip
+        }
         content = json.dumps(components, sort_keys=True)
         return {
             "bomFormat": "CycloneDX",

@@ -29,16 +29,36 @@ SMALL = ParagraphStyle("small", fontName=PLAIN, fontSize=8.5, leading=11, textCo
 NAME = ParagraphStyle("name", fontName=PLAIN, fontSize=8.5, leading=9)
 ALL = ((0, 0), (-1, -1))
 CELLS = TableStyle([("FONT", *ALL, PLAIN, 9.5), ("VALIGN", *ALL, "MIDDLE"), ("LEFTPADDING", *ALL, 0)])
-FIGURES = TableStyle([("BACKGROUND", *ALL, PANEL), ("FONT", (0, 0), (-1, 0), BOLD, 20),
-                      ("FONT", (0, 1), (-1, 1), PLAIN, 8.5), ("TEXTCOLOR", (0, 0), (-1, 0), ACCENT),
-                      ("INNERGRID", *ALL, 0, PANEL), ("LINEAFTER", *ALL, 8, white)])  # fmt: skip
+FIGURES = TableStyle(
+    [
+        ("BACKGROUND", *ALL, PANEL),
+        ("FONT", (0, 0), (-1, 0), BOLD, 20),
+        ("FONT", (0, 1), (-1, 1), PLAIN, 8.5),
+        ("TEXTCOLOR", (0, 0), (-1, 0), ACCENT),
+        ("INNERGRID", *ALL, 0, PANEL),
+        ("LINEAFTER", *ALL, 8, white),
+    ]
+)
 RULED = TableStyle([("LINEBELOW", *ALL, 0.5, RULE), ("ALIGN", (-1, 0), (-1, -1), "RIGHT")], parent=CELLS)
 MATRIX = TableStyle([("FONT", (0, 0), (-1, 0), PLAIN, 7.5)], parent=RULED)
-COSTS = TableStyle([("ALIGN", (1, 0), (-1, -1), "RIGHT"), ("LINEABOVE", (0, -1), (-1, -1), 0.5, SOFT),
-                    ("FONT", (0, -1), (-1, -1), STRONG, 9.5)], parent=CELLS)  # fmt: skip
+COSTS = TableStyle(
+    [
+        ("ALIGN", (1, 0), (-1, -1), "RIGHT"),
+        ("LINEABOVE", (0, -1), (-1, -1), 0.5, SOFT),
+        ("FONT", (0, -1), (-1, -1), STRONG, 9.5),
+    ],
+    parent=CELLS,
+)
 COLUMNS = TableStyle([("VALIGN", *ALL, "TOP"), ("LEFTPADDING", *ALL, 0), ("TOPPADDING", *ALL, 14)])
-COMING = TableStyle([("BACKGROUND", *ALL, PANEL), ("LINEBEFORE", (0, 0), (0, -1), 3, ACCENT), ("LEFTPADDING", *ALL, 12),
-                     ("FONT", (0, 0), (0, -1), STRONG, 9.5)], parent=CELLS)  # fmt: skip
+COMING = TableStyle(
+    [
+        ("BACKGROUND", *ALL, PANEL),
+        ("LINEBEFORE", (0, 0), (0, -1), 3, ACCENT),
+        ("LEFTPADDING", *ALL, 12),
+        ("FONT", (0, 0), (0, -1), STRONG, 9.5),
+    ],
+    parent=CELLS,
+)
 
 
 class Disc(Flowable):
@@ -98,9 +118,14 @@ def _story(words: YearWords, page: YearPage) -> Iterator[Flowable]:
         yield Table(list(zip(*page.figures, strict=True)), 170 * mm / len(page.figures), style=FIGURES)
         yield Paragraph(page.events_title, HEADING)
     if page.matrix:
-        rows = [[Paragraph(escape(name), NAME) if len(name) > 22 else name,
-                 *(Disc(count) if count else "" for count in counts), sum(counts)]
-                for name, counts in page.matrix]  # fmt: skip
+        rows = [
+            [
+                Paragraph(escape(name), NAME) if len(name) > 22 else name,
+                *(Disc(count) if count else "" for count in counts),
+                sum(counts),
+            ]
+            for name, counts in page.matrix
+        ]
         yield Table([["", *words.months, ""], *rows], [40 * mm, *[10 * mm] * 13], 7.4 * mm, style=MATRIX)
     if page.events:
         yield Table(page.events, (46 * mm, 114 * mm, 10 * mm), 7.4 * mm, style=RULED)

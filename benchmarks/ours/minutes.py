@@ -59,7 +59,8 @@ def compare(file: str, rounds: int) -> dict[str, dict[str, list[float]]]:
         view.resize(1366, 680)
         editor.resize(752, 616)
         for side, widget, text, opened in (
-            ("ours", view, view.text, open_ours), ("former", editor, editor, open_former)
+            ("ours", view, view.text, open_ours),
+            ("former", editor, editor, open_former),
         ):
             widget.show()
             QApplication.processEvents()

@@ -74,7 +74,8 @@ class Application:
     """An open association. Services do the work; each of their calls is one action."""
 
     association: AssociationService = _service(
-        "association.service:AssociationService", has_amounts="dues.reads.scales:has_amounts",
+        "association.service:AssociationService",
+        has_amounts="dues.reads.scales:has_amounts",
         followed="meetings.statutes.service:followed",
     )
     members: MembersService = _service(
@@ -385,4 +386,3 @@ class Application:
         for name in {"postman", "mail_reader", "search"} & vars(self).keys():
             getattr(self, name).end()
         self.store.end_steps()
-

@@ -11,15 +11,32 @@ from secretariat.store.operations import answering
 
 # All tables: opening a file compares them, and what is deleted or undone may be tied to any of them.
 for _tables in (
-    "store.attachments", "association.records", "members.records", "mailing.records", "dues.records", "bank.records",
-    "events.records", "bodies.records", "meetings.records", "meetings.proxies.records", "meetings.voting.records",
-    "meetings.sitting.records", "meetings.register.records", "meetings.decisions.records", "newsletter.records",
-    "objectives.records", "projects.records", "guard.records",
-    "books.records", "notes.records", "privacy.records",
+    "store.attachments",
+    "association.records",
+    "members.records",
+    "mailing.records",
+    "dues.records",
+    "bank.records",
+    "events.records",
+    "bodies.records",
+    "meetings.records",
+    "meetings.proxies.records",
+    "meetings.voting.records",
+    "meetings.sitting.records",
+    "meetings.register.records",
+    "meetings.decisions.records",
+    "newsletter.records",
+    "objectives.records",
+    "projects.records",
+    "guard.records",
+    "books.records",
+    "notes.records",
+    "privacy.records",
     "reports.records",
-    "pledges.records", "press.records",
+    "pledges.records",
+    "press.records",
     "subsidies.records",
-):  # fmt: skip
+):
     import_module(f"secretariat.{_tables}")
 
 

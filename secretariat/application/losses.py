@@ -17,11 +17,22 @@ from secretariat.meetings.voting.records import Election, Resolution
 from secretariat.members.records import Membership
 
 _CALLED = {
-    Membership: N_("Members"), Due: N_("Dues"), Payment: N_("Payments"), Event: N_("Events"),
-    Registration: N_("Registrations"), Meeting: N_("Meetings"), Proxy: N_("Proxies"), Resolution: N_("Resolutions"),
-    Minutes: N_("Minutes"), Decision: N_("Decisions"), Election: N_("Elections"), Mandate: N_("Mandates"),
-    Message: N_("Mail"), Invoice: N_("Invoices"), Slip: N_("Slips"),
-}  # fmt: skip
+    Membership: N_("Members"),
+    Due: N_("Dues"),
+    Payment: N_("Payments"),
+    Event: N_("Events"),
+    Registration: N_("Registrations"),
+    Meeting: N_("Meetings"),
+    Proxy: N_("Proxies"),
+    Resolution: N_("Resolutions"),
+    Minutes: N_("Minutes"),
+    Decision: N_("Decisions"),
+    Election: N_("Elections"),
+    Mandate: N_("Mandates"),
+    Message: N_("Mail"),
+    Invoice: N_("Invoices"),
+    Slip: N_("Slips"),
+}
 
 
 def losses_text(lost: Mapping[str, int]) -> str:

@@ -163,10 +163,17 @@ def as_mail(due: DueMessage, account: Account | None = None, at: datetime | None
     content, leaving = due.content, _("No more letters")
     may_leave = due.kind in _MAY_LEAVE or (due.kind == COPY and f"subject={quote(leaving)}" in content.page)
     return Mail(
-        name=content.name, email=content.address, subject=content.subject, text=content.text, page=content.page,
+        name=content.name,
+        email=content.address,
+        subject=content.subject,
+        text=content.text,
+        page=content.page,
         attachments=tuple(
             Attachment(name=each.name, content=each.content, kind=each.media_type) for each in content.files
         ),
-        sender=account.address if account else "", sender_name=account.name if account else "", number=due.number,
-        at=at, leaving=leaving if may_leave else "",
-    )  # fmt: skip
+        sender=account.address if account else "",
+        sender_name=account.name if account else "",
+        number=due.number,
+        at=at,
+        leaving=leaving if may_leave else "",
+    )

@@ -28,9 +28,7 @@ def print_again(app: Application, mailing_id: int, target: Target, progress: Pro
 
     Raises ``NothingToPrint``.
     """
-    letters = [
-        row for row in app.outbox.messages(mailing_id) if row.state is MessageState.PRINTED and row.replaces_id
-    ]
+    letters = [row for row in app.outbox.messages(mailing_id) if row.state is MessageState.PRINTED and row.replaces_id]
     with app.store.read() as unit:
         sheet = stationery(unit.session, app.today, app.store.person)
     said = _("This letter came back from another address. Here it is again, as it was written.")

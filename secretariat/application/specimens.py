@@ -132,6 +132,12 @@ def _invented(app: Application, kind: WordingKind) -> Correspondence:
     (member,) = DRAFT.recipients
     reader = made_from(Reader, member, party_id=member.id)
     return _InventedLetters(
-        wording=kind, subject=subject, body=texts.wording(kind.name), title=_(kind.label), remark=said,
-        stationery=paper, readers={reader.party_id: reader}, addressees=(addressee(reader),),
-    )  # fmt: skip
+        wording=kind,
+        subject=subject,
+        body=texts.wording(kind.name),
+        title=_(kind.label),
+        remark=said,
+        stationery=paper,
+        readers={reader.party_id: reader},
+        addressees=(addressee(reader),),
+    )

@@ -51,6 +51,4 @@ def paid_ahead(app: Application) -> tuple[Period, frozenset[int] | None] | None:
     if sheet.campaign is None:
         return coming, None
     settled = (Standing.UP_TO_DATE, Standing.EXEMPT)
-    return coming, frozenset(
-        row.party_id for row in sheet.rows if row.standing in settled and not row.is_cancelled
-    )
+    return coming, frozenset(row.party_id for row in sheet.rows if row.standing in settled and not row.is_cancelled)

@@ -101,26 +101,40 @@ class WritingOut:
         letter = self.text.letter(reader, by_email=True)
         files = self.text.files(reader, self.enclosures)
         return OutgoingMessage(
-            party_id=reader.party_id, name=reader.name, channel=Channel.EMAIL, address=reader.email,
-            subject=letter.subject, text=plain_text(letter), page=web_page(letter), files=files, paper=reader.paper,
-            digest=_digest(files) if self.text.own in self.enclosures else "", contact_id=reader.contact_id,
-        )  # fmt: skip
+            party_id=reader.party_id,
+            name=reader.name,
+            channel=Channel.EMAIL,
+            address=reader.email,
+            subject=letter.subject,
+            text=plain_text(letter),
+            page=web_page(letter),
+            files=files,
+            paper=reader.paper,
+            digest=_digest(files) if self.text.own in self.enclosures else "",
+            contact_id=reader.contact_id,
+        )
 
     def _printed(self, reader: Addressee) -> OutgoingMessage:
         (own,) = self.text.enclosed(reader, {self.text.own})
         is_handed = reader.channel is Channel.HAND
         if any(is_pdf(each.content) for each in self.text.files(reader, self.text.behind(self.enclosures))):
             pages = io.BytesIO()
-            self.text.write_pages(pages, (replace(reader, channel=Channel.PAPER) if is_handed else reader,),
-                                  self.enclosures)  # fmt: skip
+            self.text.write_pages(
+                pages, (replace(reader, channel=Channel.PAPER) if is_handed else reader,), self.enclosures
+            )
             own = replace(own, content=pages.getvalue())
         files = (replace(own, name=f"{self.text.known_as}.pdf"),)
         return OutgoingMessage(
-            party_id=reader.party_id, name=reader.name, channel=reader.channel,
+            party_id=reader.party_id,
+            name=reader.name,
+            channel=reader.channel,
             address="" if is_handed else "\n".join(reader.address_lines),
-            subject=self.text.printed_subject(reader), files=files, digest=_digest(files), paper=reader.paper,
+            subject=self.text.printed_subject(reader),
+            files=files,
+            digest=_digest(files),
+            paper=reader.paper,
             contact_id=reader.contact_id,
-        )  # fmt: skip
+        )
 
 
 def _digest(files: Sequence[File]) -> str:
@@ -147,9 +161,16 @@ def write_out(
     progress = progress or Progress()
     writing = WritingOut(text=text, chosen=chosen, enclosures=enclosures)
     command = TakeMailing(
-        kind=text.kind, about_table=text.about_table, about_id=text.about_id, title=text.known_as,
-        sender=sender, messages=writing.messages(progress), held_s=held_s, is_erratum=text.is_erratum, stamp=text.stamp,
-    )  # fmt: skip
+        kind=text.kind,
+        about_table=text.about_table,
+        about_id=text.about_id,
+        title=text.known_as,
+        sender=sender,
+        messages=writing.messages(progress),
+        held_s=held_s,
+        is_erratum=text.is_erratum,
+        stamp=text.stamp,
+    )
     if letters_to is None:
         return app.outbox.take(command)
     with replacing(letters_to, kind=CannotWrite) as pages:  # no letter is there to be posted that was not taken

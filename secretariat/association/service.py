@@ -55,9 +55,12 @@ class AssociationService(Actions):
     changed_wordings = reading(reads.changed_wordings)
 
     def __init__(
-        self, store: Store, *, has_amounts: Callable[[Session], bool] = lambda _session: False,
+        self,
+        store: Store,
+        *,
+        has_amounts: Callable[[Session], bool] = lambda _session: False,
         followed: Callable[[WriteUnit], AbstractContextManager[object]] = nullcontext,
-    ) -> None:  # fmt: skip
+    ) -> None:
         super().__init__(store)
         self._has_amounts, self._followed = has_amounts, followed
 

@@ -28,8 +28,10 @@ class MatchLine:
 
 def _is_whole(share: Share) -> bool:
     named = {
-        MatchKind.PAYMENT: share.payment_id or share.party_id, MatchKind.SLIP: share.slip_id,
-        MatchKind.CLASSED: share.heading, MatchKind.IGNORED: True,
+        MatchKind.PAYMENT: share.payment_id or share.party_id,
+        MatchKind.SLIP: share.slip_id,
+        MatchKind.CLASSED: share.heading,
+        MatchKind.IGNORED: True,
         MatchKind.CREDIT: share.amount < 0 and (share.payment_id or share.refund_id),
-    }  # fmt: skip
+    }
     return bool(named.get(share.kind, share.payment_id))

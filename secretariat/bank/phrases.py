@@ -49,30 +49,49 @@ def finding_text(found: AccountFinding) -> str:
     first, last = short_date(finding.first_on), short_date(finding.last_on)
     shown = amount_text(finding.amount, found.account.currency) if finding.amount is not None else ""
     if finding.kind is FindingKind.SUM:
-        return _("The file from {first} to {last} is off by {amount}: lines are missing.", first=first, last=last,
-                 amount=shown)  # fmt: skip
+        return _(
+            "The file from {first} to {last} is off by {amount}: lines are missing.",
+            first=first,
+            last=last,
+            amount=shown,
+        )
     if found.line is not None:
-        return _("“{file}” has a line that “{other}” has not: {text}, {amount} on {day}. Remove the wrong file.",
-                 file=found.files[0], other=found.files[1], text=found.line.text, day=short_date(found.line.booked_on),
-                 amount=amount_text(found.line.amount, found.account.currency))  # fmt: skip
+        return _(
+            "“{file}” has a line that “{other}” has not: {text}, {amount} on {day}. Remove the wrong file.",
+            file=found.files[0],
+            other=found.files[1],
+            text=found.line.text,
+            day=short_date(found.line.booked_on),
+            amount=amount_text(found.line.amount, found.account.currency),
+        )
     if finding.kind is FindingKind.DIFFERENT:
         return _("Two statements disagree from {first} to {last}", first=first, last=last) + "."
     if finding.first_on == finding.last_on:
         said = _("Something is missing before {day}", day=first)
     else:
         days = (finding.last_on - finding.first_on).days + 1
-        said = ngettext("{count} day is missing: {first}", "{count} days are missing: from {first} to {last}", days,
-                        first=first, last=last)  # fmt: skip
+        said = ngettext(
+            "{count} day is missing: {first}",
+            "{count} days are missing: from {first} to {last}",
+            days,
+            first=first,
+            last=last,
+        )
     return _("{said}, and the balance differs by {amount}.", said=said, amount=shown) if shown else f"{said}."
 
 
 def twins_question(pairs: Sequence[tuple[Movement, str]], currency: str) -> Question:
     """Asks whether new lines are the known ones of their day and amount, each given with the text of that one."""
     shown = "\n".join(
-        _("{day}, {amount}: “{text}” here, “{known}” before", day=short_date(line.booked_on), text=line.text,
-          amount=amount_text(line.amount, currency), known=known)
+        _(
+            "{day}, {amount}: “{text}” here, “{known}” before",
+            day=short_date(line.booked_on),
+            text=line.text,
+            amount=amount_text(line.amount, currency),
+            known=known,
+        )
         for line, known in pairs[:_TWINS]
-    )  # fmt: skip
+    )
     other = ngettext("It is another movement: add it", "They are {count} other movements: add them", len(pairs))
     same = ngettext("It is the same, worded otherwise", "They are the same {count}, worded otherwise", len(pairs))
     return Question("twins", (("other", other), ("same", same)), shown)
@@ -98,11 +117,17 @@ def left_out_texts(statements: Sequence[TakenStatement]) -> list[str]:
     """The lines of a file that are no movements of the account."""
     pending, foreign = sum(each.pending_count for each in statements), sum(each.foreign_count for each in statements)
     said = (
-        ngettext("{count} line that is pending, refused or refunded was left out.",
-                 "{count} lines that are pending, refused or refunded were left out.", pending),
-        ngettext("{count} line in another currency was left out.",
-                 "{count} lines in another currency were left out.", foreign),
-    )  # fmt: skip
+        ngettext(
+            "{count} line that is pending, refused or refunded was left out.",
+            "{count} lines that are pending, refused or refunded were left out.",
+            pending,
+        ),
+        ngettext(
+            "{count} line in another currency was left out.",
+            "{count} lines in another currency were left out.",
+            foreign,
+        ),
+    )
     return [text for text, count in zip(said, (pending, foreign), strict=True) if count]
 
 

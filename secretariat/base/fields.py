@@ -74,8 +74,13 @@ class FieldCheck:
     def squeeze_all(self, *but: str) -> None:
         """The same for every text of the request, but those that have several lines."""
         request: Any = self.request
-        self.squeeze(*(each.name for each in fields(request)
-                       if type(getattr(request, each.name)) is str and each.name not in but))
+        self.squeeze(
+            *(
+                each.name
+                for each in fields(request)
+                if type(getattr(request, each.name)) is str and each.name not in but
+            )
+        )
 
     def require(self, field: str, message: str = N_("This field is required.")) -> None:
         """Refuse an empty text."""

@@ -165,15 +165,42 @@ _MIXED_POSTCODES = {
 
 _PROVINCES = {
     "Sud": (
-        "bouloupari", "boulouparis", "bourail", "dumbea", "farino", "ile des pins", "la foa", "mont dore", "moindou",
-        "noumea", "paita", "sarramea", "thio", "yate",
+        "bouloupari",
+        "boulouparis",
+        "bourail",
+        "dumbea",
+        "farino",
+        "ile des pins",
+        "la foa",
+        "mont dore",
+        "moindou",
+        "noumea",
+        "paita",
+        "sarramea",
+        "thio",
+        "yate",
     ),
     "Nord": (
-        "belep", "canala", "hienghene", "houailou", "kaala gomen", "kone", "kouaoua", "koumac", "ouegoa", "poindimie",
-        "ponerihouen", "pouebo", "pouembout", "poum", "poya", "touho", "voh",
+        "belep",
+        "canala",
+        "hienghene",
+        "houailou",
+        "kaala gomen",
+        "kone",
+        "kouaoua",
+        "koumac",
+        "ouegoa",
+        "poindimie",
+        "ponerihouen",
+        "pouebo",
+        "pouembout",
+        "poum",
+        "poya",
+        "touho",
+        "voh",
     ),
     "Îles Loyauté": ("lifou", "mare", "ouvea"),
-}  # fmt: skip
+}
 _PROVINCE_OF = {commune: label for label, communes in _PROVINCES.items() for commune in communes}
 
 # Post office boxes of Nouméa (« 98845 Nouméa Cedex »), which no commune lists.

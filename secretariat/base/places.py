@@ -15,10 +15,28 @@ _SYNCHRONISED = re.compile(
     r"(?![^\W_])"
 )
 _ROOTS = ("OneDrive", "OneDriveCommercial", "OneDriveConsumer")
-_NETWORK_KINDS = frozenset((
-    "afs", "autofs", "ceph", "cifs", "davfs", "fuse.davfs", "fuse.davfs2", "fuse.glusterfs", "fuse.gvfsd-fuse",
-    "fuse.rclone", "fuse.sshfs", "glusterfs", "ncpfs", "nfs", "nfs4", "smb3", "smbfs", "sshfs",
-))  # fmt: skip
+_NETWORK_KINDS = frozenset(
+    (
+        "afs",
+        "autofs",
+        "ceph",
+        "cifs",
+        "davfs",
+        "fuse.davfs",
+        "fuse.davfs2",
+        "fuse.glusterfs",
+        "fuse.gvfsd-fuse",
+        "fuse.rclone",
+        "fuse.sshfs",
+        "glusterfs",
+        "ncpfs",
+        "nfs",
+        "nfs4",
+        "smb3",
+        "smbfs",
+        "sshfs",
+    )
+)
 _MOUNTS = Path("/proc/mounts")
 _DRIVE_REMOTE = 4
 

@@ -41,10 +41,28 @@ _SOCIETIES = frozenset(("societe", "ste", "etablissements", "ets", "et"))  # « 
 _SAINT = re.compile(r"\b(?:sain|s)t(e?)\b")
 
 # Words that never give a letter to an avatar.
-_SMALL_WORDS = frozenset((
-    "a", "au", "aux", "d", "de", "des", "du", "en", "et", "l", "la", "le", "les", "of", "sur", "the", "un",
-    "une",
-))  # fmt: skip
+_SMALL_WORDS = frozenset(
+    (
+        "a",
+        "au",
+        "aux",
+        "d",
+        "de",
+        "des",
+        "du",
+        "en",
+        "et",
+        "l",
+        "la",
+        "le",
+        "les",
+        "of",
+        "sur",
+        "the",
+        "un",
+        "une",
+    )
+)
 
 
 class _FoldingTable(dict[int, str]):

@@ -73,9 +73,7 @@ def put_in_place(file: Path, target: Path) -> None:
             return
 
 
-def writing_fault(
-    error: OSError, target: Path, *, kind: type[EnvironmentFault] = EnvironmentFault
-) -> EnvironmentFault:
+def writing_fault(error: OSError, target: Path, *, kind: type[EnvironmentFault] = EnvironmentFault) -> EnvironmentFault:
     """The sentence for one refusal of the disk, and what to do about it."""
     sentence = _sentence(error, target)
     reason = error.strerror or type(error).__name__

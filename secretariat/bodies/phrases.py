@@ -36,9 +36,13 @@ def figures_text(year: HoursYear) -> str:
     said = (
         _("Worth {amount}", amount=money(whole.worth, year.currency)) if whole.worth else "",
         _("{figure} full-time equivalent", figure=number(whole.fte)),
-        ngettext("{figure} day of 7 hours by member who gave time", "{figure} days of 7 hours by member who gave time",
-                 int(days), figure=number(days)),
-    )  # fmt: skip
+        ngettext(
+            "{figure} day of 7 hours by member who gave time",
+            "{figure} days of 7 hours by member who gave time",
+            int(days),
+            figure=number(days),
+        ),
+    )
     return " · ".join(filter(None, said))
 
 
@@ -47,6 +51,8 @@ def rates_remark(year: HoursYear) -> str:
     if unvalued := total(year.entries).unvalued_minutes:
         return _("No hourly rate is known for {time}: this time is counted, and not valued.", time=duration(unvalued))
     if any(each.rate and not each.rate.is_own and each.given_on > WAGE_KNOWN_UNTIL for each in year.entries):
-        return _("The minimum wage is that of {date}, the last that the program knows: check it.",
-                 date=date_text(WAGE_KNOWN_UNTIL))  # fmt: skip
+        return _(
+            "The minimum wage is that of {date}, the last that the program knows: check it.",
+            date=date_text(WAGE_KNOWN_UNTIL),
+        )
     return ""

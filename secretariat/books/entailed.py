@@ -97,10 +97,18 @@ class _Past:
 
 _Tables = Mapping[type[Record], Callable[[_Past, Any], Iterator[_Fact]]]
 FROZEN: _Tables = {
-    Slip: _Past.slip, Payment: _Past.payment, Campaign: _Past.campaign, Due: _Past.due, DueLine: _Past.due_line,
-    Instalment: _Past.instalment, Invoice: _Past.invoice, Refund: _Past.refund, Allocation: _Past.allocation,
-    BankLine: _Past.bank_line, BankMatch: _Past.bank_match,
-}  # fmt: skip
+    Slip: _Past.slip,
+    Payment: _Past.payment,
+    Campaign: _Past.campaign,
+    Due: _Past.due,
+    DueLine: _Past.due_line,
+    Instalment: _Past.instalment,
+    Invoice: _Past.invoice,
+    Refund: _Past.refund,
+    Allocation: _Past.allocation,
+    BankLine: _Past.bank_line,
+    BankMatch: _Past.bank_match,
+}
 """The tables that a lock holds, and what their rows tell; those whose day is typed come before what follows it."""
 
 
@@ -151,8 +159,9 @@ def _written(unit: WriteUnit, kind: type[Record], last_id: int | None) -> Iterat
     """
     table: Table = kind.__table__  # type: ignore[assignment]
     images = [each for each in unit.images if each.table == table.name and each.after != {}]  # not merely touched
-    spans = [range(each.first_id, 1 + (each.last_id if last_id is None else min(each.last_id, last_id)))
-             for each in images]  # fmt: skip
+    spans = [
+        range(each.first_id, 1 + (each.last_id if last_id is None else min(each.last_id, last_id))) for each in images
+    ]
     ids = sorted({id_ for span in spans for id_ in span})
     now: dict[int, dict[str, Any]] = {}
     for start in range(0, len(ids), _CHUNK):

@@ -92,16 +92,21 @@ def gap_words(gap: Gap, code: str) -> tuple[str, str]:
                 return said, _("{amount} more than at the bank", amount=amount)
             return said, _("{amount} less than at the bank", amount=amount)
         case Lack.LATER:
-            said = ngettext("{count} bank line is explained after the period",
-                            "{count} bank lines are explained after the period", count)  # fmt: skip
+            said = ngettext(
+                "{count} bank line is explained after the period",
+                "{count} bank lines are explained after the period",
+                count,
+            )
             return said, _("{amount}, in the suspense account", amount=amount)
         case Lack.UNSEEN:
-            said = ngettext("{count} payment or refund is on no statement",
-                            "{count} payments or refunds are on no statement", count)  # fmt: skip
+            said = ngettext(
+                "{count} payment or refund is on no statement", "{count} payments or refunds are on no statement", count
+            )
             return said, _("{amount}, counted at the bank: {numbers}", amount=amount, numbers=numbers)
         case Lack.TWICE:
-            said = ngettext("{count} bank line seems to be typed already",
-                            "{count} bank lines seem to be typed already", count)  # fmt: skip
+            said = ngettext(
+                "{count} bank line seems to be typed already", "{count} bank lines seem to be typed already", count
+            )
             return said, _("{amount}, counted twice at the bank until matched", amount=amount)
         case Lack.CHEQUES:
             said = ngettext("{count} cheque not brought to the bank", "{count} cheques not brought to the bank", count)
@@ -110,10 +115,16 @@ def gap_words(gap: Gap, code: str) -> tuple[str, str]:
             said = ngettext("{count} cheque kept for later", "{count} cheques kept for later", count)
             return said, _("{amount}, counted as received once brought to the bank", amount=amount)
         case Lack.GONE_BACK:
-            said = ngettext("{count} cancelled payment is still at the bank",
-                            "{count} cancelled payments are still at the bank", count)  # fmt: skip
-            return said, _("{amount} came in, and no line of the bank takes them out again: {numbers}", amount=amount,
-                           numbers=numbers)  # fmt: skip
+            said = ngettext(
+                "{count} cancelled payment is still at the bank",
+                "{count} cancelled payments are still at the bank",
+                count,
+            )
+            return said, _(
+                "{amount} came in, and no line of the bank takes them out again: {numbers}",
+                amount=amount,
+                numbers=numbers,
+            )
         case Lack.BOUNCES:
             said = ngettext("{count} unpaid cheque to see to", "{count} unpaid cheques to see to", count)
             return said, _("{amount}, still counted as received", amount=amount)

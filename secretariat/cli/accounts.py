@@ -24,8 +24,9 @@ def add_commands(commands: Any) -> None:
     listing = command(accounts, "journal", journal, _("the entries of a period"), has_json=True)
     making = command(accounts, "file", make_file, _("make the file for the accountant"), has_json=True)
     making.add_argument("target", metavar="TARGET.zip")
-    making.add_argument("--without", action="append", default=[], choices=[each.value for each in Piece],
-                        help=_("leave this piece out"))  # fmt: skip
+    making.add_argument(
+        "--without", action="append", default=[], choices=[each.value for each in Piece], help=_("leave this piece out")
+    )
     for each in (showing, listing, making):
         each.add_argument("--year", type=calendar_year, metavar="Y")
         each.add_argument("--from", dest="first", metavar=_("DATE"), default="")
@@ -44,10 +45,16 @@ def show(context: CommandContext, arguments: Any) -> None:
     accounts = context.app.books.accounts(_span(context.app, arguments))
     code = accounts.association.currency
     if arguments.json:
-        say_json({
-            **accounts.span._asdict(), "currency": code, "totals": accounts.totals, "missing": accounts.gaps,
-            "lock": accounts.locking, "file": accounts.given,
-        })  # fmt: skip
+        say_json(
+            {
+                **accounts.span._asdict(),
+                "currency": code,
+                "totals": accounts.totals,
+                "missing": accounts.gaps,
+                "lock": accounts.locking,
+                "file": accounts.given,
+            }
+        )
         return
     said = [(term_words(accounts, each), each) for each in accounts.totals]
     say_table(
@@ -68,11 +75,25 @@ def journal(context: CommandContext, arguments: Any) -> None:
         say_rows(lines, "entry=number on journal=book piece account member=party label debit credit")
         return
     say_table(
-        (_("No."), _("Date"), pgettext("books", "Account"), pgettext("books", "Wording"),
-         pgettext("books", "Debit"), pgettext("books", "Credit")),
-        [(each.number, short_date(each.on), each.account, each.label,
-          *(money(amount, code) if amount else "" for amount in (each.debit, each.credit))) for each in lines],
-    )  # fmt: skip
+        (
+            _("No."),
+            _("Date"),
+            pgettext("books", "Account"),
+            pgettext("books", "Wording"),
+            pgettext("books", "Debit"),
+            pgettext("books", "Credit"),
+        ),
+        [
+            (
+                each.number,
+                short_date(each.on),
+                each.account,
+                each.label,
+                *(money(amount, code) if amount else "" for amount in (each.debit, each.credit)),
+            )
+            for each in lines
+        ],
+    )
 
 
 def make_file(context: CommandContext, arguments: Any) -> None:

@@ -56,10 +56,14 @@ def import_files(context: CommandContext, arguments: Any) -> None:
         try:
             taken.append(
                 bank.import_file(
-                    Path(source), answers=answers, account_id=account_id, adds_account=arguments.new_account,
-                    dry_run=arguments.dry_run, progress=ConsoleProgress(),
+                    Path(source),
+                    answers=answers,
+                    account_id=account_id,
+                    adds_account=arguments.new_account,
+                    dry_run=arguments.dry_run,
+                    progress=ConsoleProgress(),
                 )
-            )  # fmt: skip
+            )
         except Unanswered as asked:
             is_refused = True
             complain(f"{Path(source).name} : {asked}")
@@ -111,9 +115,11 @@ def list_lines(context: CommandContext, arguments: Any) -> None:
         return
     say_table(
         (_("Date"), _("Account"), _("Text"), _("Payer"), _("Amount")),
-        [(short_date(row.booked_on), row.account, row.text, row.payer, amount_text(row.amount, row.currency))
-         for row in rows],
-    )  # fmt: skip
+        [
+            (short_date(row.booked_on), row.account, row.text, row.payer, amount_text(row.amount, row.currency))
+            for row in rows
+        ],
+    )
 
 
 def check(context: CommandContext, arguments: Any) -> None:
@@ -121,15 +127,34 @@ def check(context: CommandContext, arguments: Any) -> None:
     bank = context.app.bank
     accounts, missing = bank.accounts(), bank.missing()
     if arguments.json:
-        say_json({"accounts": accounts, "missing": [
-            {"account": each.account.name, "kind": each.finding.kind, "first_on": each.finding.first_on,
-             "last_on": each.finding.last_on, "amount": each.finding.amount} for each in missing]})  # fmt: skip
+        say_json(
+            {
+                "accounts": accounts,
+                "missing": [
+                    {
+                        "account": each.account.name,
+                        "kind": each.finding.kind,
+                        "first_on": each.finding.first_on,
+                        "last_on": each.finding.last_on,
+                        "amount": each.finding.amount,
+                    }
+                    for each in missing
+                ],
+            }
+        )
     else:
         say_table(
             (_("Account"), _("Lines"), _("Until"), pgettext("account", "Balance")),
-            [(row.name, row.line_count, short_date(row.last_on) if row.last_on else "",
-              amount_text(row.balance, row.currency) if row.balance is not None else "") for row in accounts],
-        )  # fmt: skip
+            [
+                (
+                    row.name,
+                    row.line_count,
+                    short_date(row.last_on) if row.last_on else "",
+                    amount_text(row.balance, row.currency) if row.balance is not None else "",
+                )
+                for row in accounts
+            ],
+        )
         for each in missing:
             complain(f"{each.account.name} : {finding_text(each)}")
         if accounts and not missing:

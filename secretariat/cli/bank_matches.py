@@ -120,9 +120,17 @@ def explained(context: CommandContext, arguments: Any) -> None:
         return
     say_table(
         (_("No."), _("Date"), _("Text"), _("Amount"), _("Noted as")),
-        [(row.id, short_date(row.line.booked_on), row.line.text, amount_text(row.line.amount, row.currency),
-          shares_text(row.shares)) for row in rows],
-    )  # fmt: skip
+        [
+            (
+                row.id,
+                short_date(row.line.booked_on),
+                row.line.text,
+                amount_text(row.line.amount, row.currency),
+                shares_text(row.shares),
+            )
+            for row in rows
+        ],
+    )
 
 
 def _waiting(app: Application, line_id: int) -> MatchRow:
@@ -157,6 +165,8 @@ def _clues(proposal: Proposal, row: MatchRow) -> list[str]:
 
 def _proposed(proposal: Proposal, row: MatchRow) -> dict[str, object]:
     return {
-        "score": proposal.score, "certain": proposal.proof if proposal.is_certain else None,
-        "shares": _shares(proposal.shares), "reasons": _clues(proposal, row),
-    }  # fmt: skip
+        "score": proposal.score,
+        "certain": proposal.proof if proposal.is_certain else None,
+        "shares": _shares(proposal.shares),
+        "reasons": _clues(proposal, row),
+    }

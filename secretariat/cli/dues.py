@@ -48,8 +48,14 @@ def add_commands(commands: Any) -> None:
     paying.add_argument("--bank", default="", metavar="TEXT")
     paying.add_argument("--credit", action="store_true", help=_("keep what exceeds the dues as credit"))
     paying.add_argument("--again", action="store_true", help=_("the same amount was received a second time"))
-    paying.add_argument("--for", dest="debtors", action="append", default=[], metavar=_("MEMBER"),
-                        help=_("pay the dues of this member instead"))  # fmt: skip
+    paying.add_argument(
+        "--for",
+        dest="debtors",
+        action="append",
+        default=[],
+        metavar=_("MEMBER"),
+        help=_("pay the dues of this member instead"),
+    )
     paying.add_argument("--unknown", action="store_true", help=_("MEMBER is the name of somebody who is none"))
     paying.add_argument("--bank-from", metavar=_("DATE"), default="", help=_("keep the cheque until this day"))
     paying.add_argument("--operation", metavar="TEXT", help=_("a number under which it is recorded only once"))
@@ -229,7 +235,9 @@ def _say_due(app: Application, reference: str) -> None:
     say(
         _(
             "{reference}: {called} called, {balance} left, due on {date}.",
-            reference=reference, called=money(row.called, code), balance=money(row.balance, code),
+            reference=reference,
+            called=money(row.called, code),
+            balance=money(row.balance, code),
             date=short_date(row.due_on),
         )
-    )  # fmt: skip
+    )

@@ -95,8 +95,14 @@ def penalty(context: CommandContext, arguments: Any) -> None:
     if arguments.json:
         say_json({"owed": due.balance, "days": days, "penalty": amount, "fee": RECOVERY_FEE if unit is EUR else None})
         return
-    say(_("Penalty on {owed} since {day}: {amount}", owed=money(due.balance, unit), day=short_date(invoice.due_on),
-          amount=money(amount, unit)))  # fmt: skip
+    say(
+        _(
+            "Penalty on {owed} since {day}: {amount}",
+            owed=money(due.balance, unit),
+            day=short_date(invoice.due_on),
+            amount=money(amount, unit),
+        )
+    )
     if unit is EUR:
         say(_("A professional also owes {amount} for the costs of recovery.", amount=money(RECOVERY_FEE, unit)))
 
@@ -112,11 +118,21 @@ def _say(app: Application, ids: Sequence[int], arguments: Any) -> None:
     book, wanted = app.dues.invoices(), set(ids)
     rows = [row for row in book.rows if row.id in wanted]
     if arguments.json:
-        say_rows(rows, "number issued_on due_on name taxation net tax total order=order_reference "
-                       "cancels cancelled_by reason")
+        say_rows(
+            rows,
+            "number issued_on due_on name taxation net tax total order=order_reference cancels cancelled_by reason",
+        )
         return
     say_table(
         (pgettext("books", "Voucher"), _("Date"), _("Member"), _("Total"), pgettext("books", "Cancels")),
-        [(row.number, short_date(row.issued_on), row.name,
-          money(-row.total if row.cancels else row.total, book.currency), row.cancels) for row in rows],
-    )  # fmt: skip
+        [
+            (
+                row.number,
+                short_date(row.issued_on),
+                row.name,
+                money(-row.total if row.cancels else row.total, book.currency),
+                row.cancels,
+            )
+            for row in rows
+        ],
+    )

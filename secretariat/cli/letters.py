@@ -112,8 +112,12 @@ def send_letters(
         return _("{waiting}: “mail send” sends what is due.", waiting=waiting)
     folder = free_file((target.parent if target else Path.cwd()) / safe_file_name(letters.known_as))
     app.write_drafts(mailing_id, folder)
-    return ngettext("{count} e-mail to send with your mail program: {folder}",
-                    "{count} e-mails to send with your mail program: {folder}", count, folder=folder)
+    return ngettext(
+        "{count} e-mail to send with your mail program: {folder}",
+        "{count} e-mails to send with your mail program: {folder}",
+        count,
+        folder=folder,
+    )
 
 
 def _told(addressee: Addressee) -> dict[str, Any]:

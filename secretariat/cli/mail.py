@@ -61,9 +61,11 @@ def list_mailings(context: CommandContext, arguments: Any) -> None:
     zone = context.app.zone
     say_table(
         ("n°", _("Date"), _("Title"), _("Readers"), _("State")),
-        [(row.id, short_date(row.created_at.astimezone(zone).date()), row.title, row.reader_count, _standing(row))
-         for row in rows],
-    )  # fmt: skip
+        [
+            (row.id, short_date(row.created_at.astimezone(zone).date()), row.title, row.reader_count, _standing(row))
+            for row in rows
+        ],
+    )
 
 
 def _standing(row: MailingRow) -> str:
@@ -76,8 +78,11 @@ def show_mailing(context: CommandContext, arguments: Any) -> None:
     """``mail show``."""
     rows = context.app.outbox.messages(context.app.outbox.mailing(arguments.mailing).id)
     if arguments.json:
-        say_rows(rows, "id party_id name channel address subject state state_at attempts next_at reply trouble sent_on "
-                       "returned_on return_reason present_address is_ready")  # fmt: skip
+        say_rows(
+            rows,
+            "id party_id name channel address subject state state_at attempts next_at reply trouble sent_on "
+            "returned_on return_reason present_address is_ready",
+        )
         return
     zone = context.app.zone
 
@@ -87,9 +92,17 @@ def show_mailing(context: CommandContext, arguments: Any) -> None:
 
     say_table(
         (_("Reader"), _("Address"), _("State"), _("Since"), ""),
-        [(row.name, ", ".join(row.address.splitlines()), _(row.state.label), at(row),
-          _(row.trouble.label) if row.trouble else "") for row in rows],
-    )  # fmt: skip
+        [
+            (
+                row.name,
+                ", ".join(row.address.splitlines()),
+                _(row.state.label),
+                at(row),
+                _(row.trouble.label) if row.trouble else "",
+            )
+            for row in rows
+        ],
+    )
 
 
 def send(context: CommandContext, arguments: Any) -> None:
@@ -102,8 +115,14 @@ def send(context: CommandContext, arguments: Any) -> None:
             return
         for row in waiting:
             count = row.emails[MessageState.WAITING]
-            say(ngettext("{title}: {count} e-mail would leave", "{title}: {count} e-mails would leave", count,
-                         title=row.title))  # fmt: skip
+            say(
+                ngettext(
+                    "{title}: {count} e-mail would leave",
+                    "{title}: {count} e-mails would leave",
+                    count,
+                    title=row.title,
+                )
+            )
         return
     _ask_passwords(app)
     made = app.deliver(ConsoleProgress())
@@ -202,8 +221,14 @@ def try_address(context: CommandContext, arguments: Any) -> None:
         raise Refusal(N_("Nobody knows the outgoing server of this address: give it after --server."))
     account = Account(address=address, name=arguments.name, server=server)
     if host is not None and host.server == server:
-        account = Account(address=address, name=arguments.name, server=server, port=host.port,
-                          encryption=host.encryption, username=host.username_of(address))  # fmt: skip
+        account = Account(
+            address=address,
+            name=arguments.name,
+            server=server,
+            port=host.port,
+            encryption=host.encryption,
+            username=host.username_of(address),
+        )
     prompt = _("Password of this mailbox: ")
     password = getpass.getpass(prompt) if sys.stdin.isatty() else sys.stdin.readline().rstrip("\n")
 

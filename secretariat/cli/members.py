@@ -98,9 +98,14 @@ def import_members(context: CommandContext, arguments: Any) -> None:
         overrides[header] = field
     try:
         report = context.app.imports.import_file(
-            Path(arguments.source), overrides, arguments.dry_run, ConsoleProgress(), sheet=arguments.sheet,
-            records_dues=arguments.dues, takes_doubtful=arguments.doubtful,
-        )  # fmt: skip
+            Path(arguments.source),
+            overrides,
+            arguments.dry_run,
+            ConsoleProgress(),
+            sheet=arguments.sheet,
+            records_dues=arguments.dues,
+            takes_doubtful=arguments.doubtful,
+        )
     except NothingToRead as refusal:
         raise WrongMapping(
             N_("{refusal} Write for example --map HEADER=name, or --map 1=name for the first column."), refusal=refusal

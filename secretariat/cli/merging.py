@@ -23,8 +23,13 @@ def add_commands(commands: Any) -> None:
     merging.add_argument("--dry-run", action="store_true", help=_("only say what would change"))
     for option, said in (("--keep", _("keep this field as it is")), ("--take", _("take this field from the other"))):
         merging.add_argument(option, action="append", default=[], metavar=_("FIELD"), help=said)
-    merging.add_argument("--call", action="append", default=[], metavar=_("REFERENCE"),
-                         help=_("the call that stays, where a year was called twice"))  # fmt: skip
+    merging.add_argument(
+        "--call",
+        action="append",
+        default=[],
+        metavar=_("REFERENCE"),
+        help=_("the call that stays, where a year was called twice"),
+    )
     other = merging.add_mutually_exclusive_group()
     other.add_argument("--distinct", action="store_true", help=_("they are two: never propose them again"))
     other.add_argument("--separate", action="store_true", help=_("bring back the record that had this number"))
@@ -81,8 +86,11 @@ def _merge(context: CommandContext, arguments: Any) -> None:
     calls = {each.reference: each.id for double in seen.doubles for each in double.calls}
     for typed, known in (((*arguments.keep, *arguments.take), sources), (arguments.call, calls)):
         if unknown := [each for each in typed if each not in known]:
-            raise Refusal(N_("“{text}” is not to be chosen here. There is: {choices}."), text=unknown[0],
-                          choices=enumeration([*known]) or NOTHING)  # fmt: skip
+            raise Refusal(
+                N_("“{text}” is not to be chosen here. There is: {choices}."),
+                text=unknown[0],
+                choices=enumeration([*known]) or NOTHING,
+            )
     if both := [each for each in arguments.keep if each in arguments.take]:
         raise Refusal(N_("“{text}” is both kept and taken: choose one."), text=both[0])
     sources |= dict.fromkeys(arguments.keep, kept_id) | dict.fromkeys(arguments.take, absorbed_id)
@@ -101,11 +109,22 @@ def _merge(context: CommandContext, arguments: Any) -> None:
         _say_lines(seen.consequences)
     if seen.doubt:
         complain(seen.doubt)
-    fields = [{"field": each.key, "kept": each.kept.text, "absorbed": each.absorbed.text, "chosen": value(each)}
-              for each in seen.points]  # fmt: skip
+    fields = [
+        {"field": each.key, "kept": each.kept.text, "absorbed": each.absorbed.text, "chosen": value(each)}
+        for each in seen.points
+    ]
     cancelled = [other.reference for _staying, other in ordered]
-    _end(context, arguments, {"kept": seen.kept.number, "absorbed": seen.absorbed.number, "fields": fields,
-                              "cancelled_calls": cancelled, "follows": _plain(seen.consequences)})  # fmt: skip
+    _end(
+        context,
+        arguments,
+        {
+            "kept": seen.kept.number,
+            "absorbed": seen.absorbed.number,
+            "fields": fields,
+            "cancelled_calls": cancelled,
+            "follows": _plain(seen.consequences),
+        },
+    )
 
 
 def _separate(context: CommandContext, arguments: Any) -> None:
@@ -130,8 +149,10 @@ def _stop_at(obstacle: str) -> None:
 
 
 def _say_points(seen: Comparison, chosen: list[str]) -> None:
-    lines = [(each.title, each.key, each.kept.text, each.absorbed.text, value)
-             for each, value in zip(seen.points, chosen, strict=True)]  # fmt: skip
+    lines = [
+        (each.title, each.key, each.kept.text, each.absorbed.text, value)
+        for each, value in zip(seen.points, chosen, strict=True)
+    ]
     if lines:
         say_table(("", _("FIELD"), seen.kept.number, seen.absorbed.number, _("Value kept")), lines)
 

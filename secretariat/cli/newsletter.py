@@ -50,9 +50,16 @@ def show(context: CommandContext, arguments: Any) -> None:
     if issue.tenders:
         say_table(
             (_("Until"), _("Call for tenders"), _("Domains"), _("Readers")),
-            [(short_date(each.answer_by) if each.answer_by else "", each.title, enumeration(each.domains),
-              each.reader_count) for each in issue.tenders],
-        )  # fmt: skip
+            [
+                (
+                    short_date(each.answer_by) if each.answer_by else "",
+                    each.title,
+                    enumeration(each.domains),
+                    each.reader_count,
+                )
+                for each in issue.tenders
+            ],
+        )
 
 
 def send(context: CommandContext, arguments: Any) -> None:
@@ -67,8 +74,19 @@ def send(context: CommandContext, arguments: Any) -> None:
         target = document(arguments.target, ending=".pdf") if arguments.target else None
         said = send_letters(app, letters, chosen, [each.name for each in letters.joined], target)
     if arguments.json:
-        say_json([{"number": each.number, "name": each.name, "person": each.person, "channel": each.channel,
-                   "email": each.email, "version": letters.version(each)} for each in chosen])  # fmt: skip
+        say_json(
+            [
+                {
+                    "number": each.number,
+                    "name": each.name,
+                    "person": each.person,
+                    "channel": each.channel,
+                    "email": each.email,
+                    "version": letters.version(each),
+                }
+                for each in chosen
+            ]
+        )
     elif arguments.dry_run:
         say_table((_("No."), _("Name"), ""), [(each.number, each.name, letters.version(each)) for each in chosen])
     else:

@@ -118,5 +118,12 @@ def _say(app: Application, arguments: Any, done: str = "") -> None:
     if arguments.json:
         say_rows([row], _KEYS)
         return
-    say(done or _("{number} went to {references}; {credit} kept as credit.", number=row.number,
-                  references=row.allocated_to or "—", credit=money(row.credit, code)))  # fmt: skip
+    say(
+        done
+        or _(
+            "{number} went to {references}; {credit} kept as credit.",
+            number=row.number,
+            references=row.allocated_to or "—",
+            credit=money(row.credit, code),
+        )
+    )

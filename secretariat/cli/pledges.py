@@ -24,8 +24,9 @@ if TYPE_CHECKING:
 
 def add_commands(commands: Any) -> None:
     """Declare the commands of this module."""
-    listing = command(commands, "pledges", list_pledges, _("charters and manifestos, and who signed them"),
-                      has_json=True)
+    listing = command(
+        commands, "pledges", list_pledges, _("charters and manifestos, and who signed them"), has_json=True
+    )
     below = listing.add_subparsers(dest="action")
 
     def of_text(name: str, run: Any, words: str) -> Any:
@@ -59,14 +60,18 @@ def add_commands(commands: Any) -> None:
     asking = of_text("ask", ask, _("give the request to sign to the outbox"))
     asking.add_argument("target", metavar="TARGET.pdf", nargs="?", default="", help=_("print those that go by post"))
     asking.add_argument("--dry-run", action="store_true", help=_("only tell to whom"))
-    for name, words in (("wall", _("List to put up")), ("sheet", _("Text to sign")),
-                        ("certificate", _("Certificate of signature"))):
+    for name, words in (
+        ("wall", _("List to put up")),
+        ("sheet", _("Text to sign")),
+        ("certificate", _("Certificate of signature")),
+    ):
         printing = of_text(name, print_paper, words)
         printing.add_argument("target", metavar="TARGET.pdf")
         if name != "wall":
             printing.add_argument("members", nargs="*", metavar="NUMBER")
-    of_text("export", export,
-            _("the signatories for the web site: .html, .json or a table")).add_argument("target", metavar="TARGET")
+    of_text("export", export, _("the signatories for the web site: .html, .json or a table")).add_argument(
+        "target", metavar="TARGET"
+    )
 
 
 def _text(context: CommandContext, typed: str) -> PledgeRow:
@@ -85,22 +90,39 @@ def _day(context: CommandContext, arguments: Any) -> date:
 def _counts(sheet: PledgeSheet) -> dict[str, Any]:
     text = sheet.pledge
     return {
-        "id": text.id, "title": text.title, "kind": text.kind, "version": text.edition.number,
-        "dated_on": text.edition.dated_on, "members": sheet.members(), "signatories": len(sheet.signatories),
-        **{str(each): sheet.members((each,)) for each in Commitment}, "to_ask": len(sheet.to_ask),
-    }  # fmt: skip
+        "id": text.id,
+        "title": text.title,
+        "kind": text.kind,
+        "version": text.edition.number,
+        "dated_on": text.edition.dated_on,
+        "members": sheet.members(),
+        "signatories": len(sheet.signatories),
+        **{str(each): sheet.members((each,)) for each in Commitment},
+        "to_ask": len(sheet.to_ask),
+    }
 
 
 def _told(line: SignatoryLine) -> dict[str, Any]:
     signatures = [
-        {"version": each.number, "signed_on": each.signed_on, "signer": each.signer, "capacity": each.capacity,
-         "means": each.means, "is_public": each.is_public, "withdrawn_on": each.withdrawn_on}
+        {
+            "version": each.number,
+            "signed_on": each.signed_on,
+            "signer": each.signer,
+            "capacity": each.capacity,
+            "means": each.means,
+            "is_public": each.is_public,
+            "withdrawn_on": each.withdrawn_on,
+        }
         for each in line.signatures
-    ]  # fmt: skip
+    ]
     return {
-        "number": line.number, "name": line.name, "is_member": line.is_member, "state": line.commitment,
-        "asked_on": line.asked_on, "signatures": signatures,
-    }  # fmt: skip
+        "number": line.number,
+        "name": line.name,
+        "is_member": line.is_member,
+        "state": line.commitment,
+        "asked_on": line.asked_on,
+        "signatures": signatures,
+    }
 
 
 def list_pledges(context: CommandContext, arguments: Any) -> None:
@@ -113,8 +135,10 @@ def list_pledges(context: CommandContext, arguments: Any) -> None:
     elif not sheets:
         say(_("No charter or manifesto yet"))
     else:
-        rows = [(each.pledge.id, each.pledge.title, each.pledge.edition.number, tally(each), len(each.to_ask))
-                for each in sheets]
+        rows = [
+            (each.pledge.id, each.pledge.title, each.pledge.edition.number, tally(each), len(each.to_ask))
+            for each in sheets
+        ]
         say_table((_("No."), _("Title"), _("Version"), _("Signatories of it"), _("To be asked")), rows)
 
 
@@ -128,11 +152,20 @@ def show(context: CommandContext, arguments: Any) -> None:
         say_json(_counts(sheet) | {"lines": [_told(each) for each in lines]})
         return
     say(" · ".join((sheet.pledge.title, edition_words(sheet.pledge.edition), tally(sheet))))
-    say_table((_("No."), _("Name"), _("State"), _("Version"), _("Signed on"), _("Who signed, and as what")), [
-        (each.number, each.name, _(each.commitment.label), last.number if (last := each.signature) else "",
-         short_date(last.signed_on) if last else "", signer_words(each))
-        for each in lines
-    ])  # fmt: skip
+    say_table(
+        (_("No."), _("Name"), _("State"), _("Version"), _("Signed on"), _("Who signed, and as what")),
+        [
+            (
+                each.number,
+                each.name,
+                _(each.commitment.label),
+                last.number if (last := each.signature) else "",
+                short_date(last.signed_on) if last else "",
+                signer_words(each),
+            )
+            for each in lines
+        ],
+    )
 
 
 def _read_text(file: Path) -> str:
@@ -155,10 +188,20 @@ def add(context: CommandContext, arguments: Any) -> None:
     """``pledges add``."""
     from secretariat.pledges.commands import SavePledge
 
-    _say_done(context, arguments, context.app.pledges.save_pledge(SavePledge(
-        title=arguments.title, kind=arguments.kind, is_open=arguments.open, text=_read_text(arguments.file),
-        dated_on=_day(context, arguments), adopted_by=arguments.adopted_by,
-    )))  # fmt: skip
+    _say_done(
+        context,
+        arguments,
+        context.app.pledges.save_pledge(
+            SavePledge(
+                title=arguments.title,
+                kind=arguments.kind,
+                is_open=arguments.open,
+                text=_read_text(arguments.file),
+                dated_on=_day(context, arguments),
+                adopted_by=arguments.adopted_by,
+            )
+        ),
+    )
 
 
 def change(context: CommandContext, arguments: Any) -> None:
@@ -167,11 +210,23 @@ def change(context: CommandContext, arguments: Any) -> None:
 
     text = _text(context, arguments.text)
     day = text.edition.dated_on if arguments.correction and not arguments.on else _day(context, arguments)
-    _say_done(context, arguments, context.app.pledges.save_pledge(SavePledge(
-        id=text.id, version=text.version, title=text.title, kind=text.kind, is_open=text.is_open, dated_on=day,
-        text=_read_text(arguments.file), is_correction=arguments.correction,
-        adopted_by=arguments.adopted_by or (text.edition.adopted_by if arguments.correction else ""),
-    )))  # fmt: skip
+    _say_done(
+        context,
+        arguments,
+        context.app.pledges.save_pledge(
+            SavePledge(
+                id=text.id,
+                version=text.version,
+                title=text.title,
+                kind=text.kind,
+                is_open=text.is_open,
+                dated_on=day,
+                text=_read_text(arguments.file),
+                is_correction=arguments.correction,
+                adopted_by=arguments.adopted_by or (text.edition.adopted_by if arguments.correction else ""),
+            )
+        ),
+    )
 
 
 def sign(context: CommandContext, arguments: Any) -> None:
@@ -180,8 +235,13 @@ def sign(context: CommandContext, arguments: Any) -> None:
 
     app, text = context.app, _text(context, arguments.text)
     ids = tuple(member_numbered(app, each) for each in arguments.members)
-    common = {"pledge_id": text.id, "signed_on": _day(context, arguments), "means": arguments.means,
-              "is_public": arguments.publish, "has_consented": arguments.consent}  # fmt: skip
+    common = {
+        "pledge_id": text.id,
+        "signed_on": _day(context, arguments),
+        "means": arguments.means,
+        "is_public": arguments.publish,
+        "has_consented": arguments.consent,
+    }
     is_told = any((arguments.name, arguments.signer, arguments.capacity))
     if len(ids) + bool(arguments.name) > 1 and is_told:
         raise Refusal(N_("--name, --signer and --capacity are for one signature at a time."))
@@ -189,10 +249,17 @@ def sign(context: CommandContext, arguments: Any) -> None:
         app.pledges.sign_together(SignTogether(line_ids=ids, **common))
     else:
         party_id = ids[0] if ids else None
-        app.pledges.save_signature(SaveSignature(
-            party_id=party_id, is_person=arguments.person, name=arguments.name,
-            email=arguments.email, signer=arguments.signer, capacity=arguments.capacity, **common,
-        ))  # fmt: skip
+        app.pledges.save_signature(
+            SaveSignature(
+                party_id=party_id,
+                is_person=arguments.person,
+                name=arguments.name,
+                email=arguments.email,
+                signer=arguments.signer,
+                capacity=arguments.capacity,
+                **common,
+            )
+        )
     _say_done(context, arguments, text.id)
 
 
@@ -222,8 +289,12 @@ def ask(context: CommandContext, arguments: Any) -> None:
         target = document(arguments.target, ending=".pdf") if arguments.target else None
         said = send_letters(app, letters, chosen, [each.key for each in letters.enclosures if each.is_on], target)
     if arguments.json:
-        say_json([{"number": each.number, "name": each.name, "channel": each.channel, "email": each.email}
-                  for each in chosen])
+        say_json(
+            [
+                {"number": each.number, "name": each.name, "channel": each.channel, "email": each.email}
+                for each in chosen
+            ]
+        )
     elif chosen and arguments.dry_run:
         say_table((_("No."), _("Name"), _("Has signed")), [(each.number, each.name, each.detail) for each in chosen])
     else:

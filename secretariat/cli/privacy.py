@@ -133,9 +133,17 @@ def anonymise(context: CommandContext, arguments: Any) -> None:
         parts.append((title, list(plan.documents)))
     done = app.anonymise(ids, with_documents=arguments.documents, progress=ConsoleProgress()) if arguments.yes else None
     if arguments.json:
-        say_json({"people": [each.name for each in plan.people], "erased": done.names if done else [],
-                  "wiped": done and done.is_wiped, "by_law": plan.by_law, "shared": plan.shared,
-                  "documents": plan.documents, "told": dict(parts)})  # fmt: skip
+        say_json(
+            {
+                "people": [each.name for each in plan.people],
+                "erased": done.names if done else [],
+                "wiped": done and done.is_wiped,
+                "by_law": plan.by_law,
+                "shared": plan.shared,
+                "documents": plan.documents,
+                "told": dict(parts),
+            }
+        )
         return
     say(enumeration([each.name for each in plan.people]))
     for title, sentences in parts:
@@ -186,10 +194,13 @@ def request(context: CommandContext, arguments: Any) -> None:
     app = context.app
     known = _only(app, arguments.person)
     made = SaveRequest(
-        person_id=known.id if known else None, name=known.name if known else arguments.person,
-        email=known.email if known and known.id < 0 else "", kind=Right(arguments.kind),
-        received_on=_day(app, arguments.on), identity=arguments.identity,
-    )  # fmt: skip
+        person_id=known.id if known else None,
+        name=known.name if known else arguments.person,
+        email=known.email if known and known.id < 0 else "",
+        kind=Right(arguments.kind),
+        received_on=_day(app, arguments.on),
+        identity=arguments.identity,
+    )
     requests(context, arguments, app.privacy.save_request(made))
 
 
@@ -223,17 +234,24 @@ def _say_people(rows: Sequence[PersonRow], arguments: Any) -> None:
         return
     say_table(
         ("#", _("Name"), _("E-mail"), _("Organisation"), _("Who"), _("Kept until")),
-        [(row.id, row.name, row.email, row.organisation, row.standing, row.until and short_date(row.until))
-         for row in rows],
-    )  # fmt: skip
+        [
+            (row.id, row.name, row.email, row.organisation, row.standing, row.until and short_date(row.until))
+            for row in rows
+        ],
+    )
 
 
 def _only(app: Application, typed: str) -> PersonRow | None:
     """The one who is named whole: a part of a name is never enough to be erased."""
-    found = [
-        each for each in app.privacy.people()
-        if is_same_name(typed, each.name) or typed.casefold() in (each.email, each.number.casefold(), f"#{each.id}")
-    ] if search_key(typed) else []  # fmt: skip
+    found = (
+        [
+            each
+            for each in app.privacy.people()
+            if is_same_name(typed, each.name) or typed.casefold() in (each.email, each.number.casefold(), f"#{each.id}")
+        ]
+        if search_key(typed)
+        else []
+    )
     if len(found) > 1:
         said = N_("Several people answer to “{text}”: name one by {ids}.")
         raise Refusal(said, text=typed, ids=", ".join(f"#{each.id}" for each in found))

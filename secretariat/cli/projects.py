@@ -52,9 +52,18 @@ def list_projects(context: CommandContext, arguments: Any) -> None:
     else:
         say_table(
             (_("No."), _("Project"), _("Carrier"), _("Closing"), _("State"), _("Attestation of the label")),
-            [(each.id, each.title, each.carrier, short_date(each.closes_on), phrases.state_text(each),
-              each.label and each.label.number) for each in rows],
-        )  # fmt: skip
+            [
+                (
+                    each.id,
+                    each.title,
+                    each.carrier,
+                    short_date(each.closes_on),
+                    phrases.state_text(each),
+                    each.label and each.label.number,
+                )
+                for each in rows
+            ],
+        )
 
 
 def show_project(context: CommandContext, arguments: Any) -> None:
@@ -64,25 +73,42 @@ def show_project(context: CommandContext, arguments: Any) -> None:
     row = _project(context, arguments.id)
     if arguments.json:
         opinions = [
-            {"meeting": each.reference.rpartition("-")[0], "on": each.given_on, "opinion": each.opinion,
-             "vote": each.state, "reasons": each.reasons, "advice": each.advice, "notified_on": each.notified_on,
-             "recused": [name for name, _reason in each.recused]}
+            {
+                "meeting": each.reference.rpartition("-")[0],
+                "on": each.given_on,
+                "opinion": each.opinion,
+                "vote": each.state,
+                "reasons": each.reasons,
+                "advice": each.advice,
+                "notified_on": each.notified_on,
+                "recused": [name for name, _reason in each.recused],
+            }
             for each in row.opinions
-        ]  # fmt: skip
-        say_json(_told(row) | {
-            "summary": row.summary, "days": row.days, "criteria": row.grid.criteria, "opinions": opinions,
-            "rapporteurs": [{"name": each.name, "marks": each.marks} for each in row.reviews],
-            "follow_ups": [{"on": each.noted_on, "advance": each.advance, "jobs": each.jobs, "text": each.text}
-                           for each in row.follow_ups],
-        })  # fmt: skip
+        ]
+        say_json(
+            _told(row)
+            | {
+                "summary": row.summary,
+                "days": row.days,
+                "criteria": row.grid.criteria,
+                "opinions": opinions,
+                "rapporteurs": [{"name": each.name, "marks": each.marks} for each in row.reviews],
+                "follow_ups": [
+                    {"on": each.noted_on, "advance": each.advance, "jobs": each.jobs, "text": each.text}
+                    for each in row.follow_ups
+                ],
+            }
+        )
         return
     say(" · ".join((row.title, row.carrier, phrases.state_text(row))))
     say(phrases.call_text(row))
     say_table(
         (_("Criterion"), _("Weight"), *(each.name for each in row.reviews)),
-        [(name, weight, *(each.marks[rank] if each.marks else "" for each in row.reviews))
-         for rank, (name, weight) in enumerate(row.grid.criteria)],
-    )  # fmt: skip
+        [
+            (name, weight, *(each.marks[rank] if each.marks else "" for each in row.reviews))
+            for rank, (name, weight) in enumerate(row.grid.criteria)
+        ],
+    )
     say(phrases.proposal_text(row))
     for each in row.opinions:
         say(" · ".join(filter(None, (short_date(each.given_on), _(each.state.label), phrases.vote_text(each)))))
@@ -100,8 +126,12 @@ def count_back(context: CommandContext, arguments: Any) -> None:
     if arguments.json:
         say_json(days)
         return
-    told = ((_("Complete file"), days.file_on), (_("Marks of the rapporteurs"), days.review_on),
-            (_("Committee"), days.committee_on), (_("Closing day of the call"), closes_on))  # fmt: skip
+    told = (
+        (_("Complete file"), days.file_on),
+        (_("Marks of the rapporteurs"), days.review_on),
+        (_("Committee"), days.committee_on),
+        (_("Closing day of the call"), closes_on),
+    )
     for title, day in told:
         say(_("{title}: {text}", title=title, text=long_date(day)))
 
@@ -147,9 +177,11 @@ def list_actions(context: CommandContext, arguments: Any) -> None:
     else:
         say_table(
             (_("Objective"), _("Name"), _("In charge"), _("By when"), _("State")),
-            [(each.objective, each.name, each.responsible, each.due_on and short_date(each.due_on), state_text(each))
-             for each in rows],
-        )  # fmt: skip
+            [
+                (each.objective, each.name, each.responsible, each.due_on and short_date(each.due_on), state_text(each))
+                for each in rows
+            ],
+        )
 
 
 def _project(context: CommandContext, project_id: int) -> ProjectRow:

@@ -52,11 +52,10 @@ def list_register(context: CommandContext, arguments: Any) -> None:
     say_table(
         (_("Number"), _("Kind"), _("Reference"), _("Title"), _("Date"), _("Fingerprint on its pages")),
         [
-            (row.number, _(row.kind.label), row.reference, row.title, short_date(row.held_on),
-             row.printed[:16])
+            (row.number, _(row.kind.label), row.reference, row.title, short_date(row.held_on), row.printed[:16])
             for row in rows
         ],
-    )  # fmt: skip
+    )
 
 
 def print_register(context: CommandContext, arguments: Any) -> None:

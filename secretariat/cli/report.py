@@ -33,9 +33,11 @@ def add_commands(commands: Any) -> None:
 def report(context: CommandContext, arguments: Any) -> None:
     """``report``."""
     service = context.app.reports
-    papers = [(name, document(target, ending=ending))
-              for name, ending in (("pdf", ".pdf"), ("portrait", ".pdf"), ("xlsx", ".xlsx"))
-              if (target := getattr(arguments, name))]  # fmt: skip
+    papers = [
+        (name, document(target, ending=ending))
+        for name, ending in (("pdf", ".pdf"), ("portrait", ".pdf"), ("xlsx", ".xlsx"))
+        if (target := getattr(arguments, name))
+    ]
     year = arguments.year or service.year_in_hand()
     _step(context, arguments, year)
     sheet = service.sheet(year, compared_year=arguments.compare, number=arguments.number)
@@ -76,19 +78,28 @@ def _told(sheet: ReportSheet) -> dict[str, Any]:
     report = sheet.report
     figures = {
         each.key: {
-            "card": each.indicator.card, "label": label_of(report, each), "unit": unit_name(each.unit, report.currency),
+            "card": each.indicator.card,
+            "label": label_of(report, each),
+            "unit": unit_name(each.unit, report.currency),
             "value": plain(each.value, each.whole, each.unit, report.currency),
             "before": plain(each.before, each.before_whole, each.unit, report.currency),
-            "aside": each.aside, "definition": _(each.indicator.definition),
+            "aside": each.aside,
+            "definition": _(each.indicator.definition),
         }
         for each in report.figures
-    }  # fmt: skip
+    }
     return {
-        "year": report.year, "first_on": report.span.first_on, "last_on": report.span.last_on,
-        "compared_year": report.compared_year, "number": report.number, "frozen_on": report.frozen_on,
-        "approved_on": report.approved_on, "changed_since": sheet.changed, "figures": figures,
+        "year": report.year,
+        "first_on": report.span.first_on,
+        "last_on": report.span.last_on,
+        "compared_year": report.compared_year,
+        "number": report.number,
+        "frozen_on": report.frozen_on,
+        "approved_on": report.approved_on,
+        "changed_since": sheet.changed,
+        "figures": figures,
         "sentences": {card.value: said.text for card, said in report.sentences.items()},
-    }  # fmt: skip
+    }
 
 
 def _say_figures(sheet: ReportSheet) -> None:
@@ -103,9 +114,17 @@ def _say_figures(sheet: ReportSheet) -> None:
         say("")
         say_table(
             (phrases.card_title(report, card), report.label, report.compared_label, "", "--lines"),
-            [(phrases.label_of(report, each), phrases.value_text(report, each), phrases.before_text(report, each),
-              phrases.change_text(each), each.key) for each in report.of(card)],
-        )  # fmt: skip
+            [
+                (
+                    phrases.label_of(report, each),
+                    phrases.value_text(report, each),
+                    phrases.before_text(report, each),
+                    phrases.change_text(each),
+                    each.key,
+                )
+                for each in report.of(card)
+            ],
+        )
         if card in report.sentences and report.sentences[card].text:
             say(report.sentences[card].text)
 
@@ -117,11 +136,18 @@ def _say_lines(sheet: ReportSheet, key: str, *, as_json: bool) -> None:
     report: Report = sheet.today
     lines, unit = sheet.lines[key], indicator_of(key).line_unit
     if as_json:
-        say_json([
-            {"label": line.label, "kind": line.lead, "id": line.lead_id, "on": line.on,
-             **{name: plain(getattr(line, name), None, unit, report.currency) for name in ("amount", "whole")}}
-            for line in lines
-        ])  # fmt: skip
+        say_json(
+            [
+                {
+                    "label": line.label,
+                    "kind": line.lead,
+                    "id": line.lead_id,
+                    "on": line.on,
+                    **{name: plain(getattr(line, name), None, unit, report.currency) for name in ("amount", "whole")},
+                }
+                for line in lines
+            ]
+        )
     else:
         rows = [(line.on and short_date(line.on), line.label, line_text(line, unit, report.currency)) for line in lines]
         say_table((_("Date"), _("Name"), ""), rows)

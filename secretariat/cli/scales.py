@@ -40,8 +40,12 @@ def add_commands(commands: Any) -> None:
     for each in (adding, printing):
         each.add_argument("name", metavar=_("NAME"))
     adding.add_argument("day", metavar=_("DATE"), help=_("In force from"))
-    adding.add_argument("lines", nargs="*", metavar=_("CATEGORY[:FROM]=AMOUNT"),
-                        help=_("all the amounts of a category, each from its headcount on"))  # fmt: skip
+    adding.add_argument(
+        "lines",
+        nargs="*",
+        metavar=_("CATEGORY[:FROM]=AMOUNT"),
+        help=_("all the amounts of a category, each from its headcount on"),
+    )
     adding.add_argument("--prorata", choices=[each.value for each in Prorata])
     adding.add_argument("--dry-run", action="store_true", help=_("only say what it would bring"))
     printing.add_argument("target", metavar="TARGET.pdf")
@@ -63,9 +67,18 @@ def list_scales(context: CommandContext, arguments: Any) -> None:
         return
     say_table(
         (_("Scale"), _("In force from"), _("Category"), _("Bracket"), _("Amount")),
-        [(scale.name, short_date(scale.effective_on), line.category, bracket_text(line.bracket),
-          money(line.amount, sheet.currency)) for scale in sheet.scales for line in scale.lines],
-    )  # fmt: skip
+        [
+            (
+                scale.name,
+                short_date(scale.effective_on),
+                line.category,
+                bracket_text(line.bracket),
+                money(line.amount, sheet.currency),
+            )
+            for scale in sheet.scales
+            for line in scale.lines
+        ],
+    )
 
 
 def add(context: CommandContext, arguments: Any) -> None:
@@ -77,10 +90,12 @@ def add(context: CommandContext, arguments: Any) -> None:
     named = {line.category_id for line in typed}
     kept = [line for line in (latest.lines if latest else ()) if line.category_id not in named]
     scale = SaveScale(
-        name=arguments.name, effective_on=parse_date(arguments.day, Tense.COMING, app.today), lines=(*typed, *kept),
+        name=arguments.name,
+        effective_on=parse_date(arguments.day, Tense.COMING, app.today),
+        lines=(*typed, *kept),
         prorata=Prorata(arguments.prorata or (latest.prorata if latest else Prorata.NONE)),
         reductions=latest.reductions if latest else (),
-    )  # fmt: skip
+    )
     tried = app.dues.try_scale(made_from(TryScale, scale))
     if not arguments.dry_run:
         app.dues.save_scale(scale)
@@ -176,8 +191,23 @@ def _say(rows: Sequence[HeadcountRow], code: str, arguments: Any) -> None:
         say_rows(rows, "number name known declared former_bracket bracket price change outcome")
         return
     say_table(
-        (_("No."), _("Member"), pgettext("headcount", "Known"), pgettext("headcount", "Declared"), _("Difference"),
-         _("Its call")),
-        [(row.number, row.name, row.known, row.declared, money(row.change, code) if row.change else "",
-          _(row.outcome.label)) for row in rows],
-    )  # fmt: skip
+        (
+            _("No."),
+            _("Member"),
+            pgettext("headcount", "Known"),
+            pgettext("headcount", "Declared"),
+            _("Difference"),
+            _("Its call"),
+        ),
+        [
+            (
+                row.number,
+                row.name,
+                row.known,
+                row.declared,
+                money(row.change, code) if row.change else "",
+                _(row.outcome.label),
+            )
+            for row in rows
+        ],
+    )

@@ -29,11 +29,19 @@ def search(context: CommandContext, arguments: Any) -> None:
     found = context.app.search.find(text, group=arguments.group and Group(arguments.group), most=arguments.most)
     if arguments.json:
         answers = [
-            {"group": each.group, "title": each.passage.title, "sentence": each.sentence, "detail": each.detail.text,
-             "date": each.passage.day, "source": each.passage.source.title, "phone": each.called[0],
-             "email": each.passage.email, "is_synonym": each.fit is Fit.NEAR}
+            {
+                "group": each.group,
+                "title": each.passage.title,
+                "sentence": each.sentence,
+                "detail": each.detail.text,
+                "date": each.passage.day,
+                "source": each.passage.source.title,
+                "phone": each.called[0],
+                "email": each.passage.email,
+                "is_synonym": each.fit is Fit.NEAR,
+            }
             for each in found.answers
-        ]  # fmt: skip
+        ]
         counts = {each.group.value: each.count for each in found.sections}
         say_json({"question": text, "instead": found.instead or None, "counts": counts, "answers": answers})
         return

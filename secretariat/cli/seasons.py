@@ -20,8 +20,13 @@ if TYPE_CHECKING:
 def add_command(events: Any) -> None:
     """Declare ``copy`` among the commands on events."""
     copy = command(events, "copy", copy_events, _("do again one event, a series or a whole season"), has_json=True)
-    copy.add_argument("events", nargs="*", type=whole_number, metavar="NUMBER",
-                      help=_("as “events list” gives it; none: the whole season"))  # fmt: skip
+    copy.add_argument(
+        "events",
+        nargs="*",
+        type=whole_number,
+        metavar="NUMBER",
+        help=_("as “events list” gives it; none: the whole season"),
+    )
     way = copy.add_mutually_exclusive_group()
     way.add_argument("--on", metavar="DATE", help=_("on this day, and not on the next one that is free"))
     way.add_argument("--monthly", action="store_true", help=_("each month of a season, on the same day of the month"))
@@ -42,18 +47,28 @@ def copy_events(context: CommandContext, arguments: Any) -> None:
         ticked -= {*context.app.seasons.repeat(Repeat.of(lines), ConsoleProgress()).overtaken}
     told = [(line, copy_of(line)) for line in lines]
     if arguments.json:
-        say_json([
-            {"date": line.day, "hour": copy.hour, "title": copy.title, "place": line.occasion.place,
-             "is_made": line.id in ticked, "is_draft": copy.is_draft,
-             "remarks": [each.trouble for each in line.remarks]}
-            for line, copy in told
-        ])  # fmt: skip
+        say_json(
+            [
+                {
+                    "date": line.day,
+                    "hour": copy.hour,
+                    "title": copy.title,
+                    "place": line.occasion.place,
+                    "is_made": line.id in ticked,
+                    "is_draft": copy.is_draft,
+                    "remarks": [each.trouble for each in line.remarks],
+                }
+                for line, copy in told
+            ]
+        )
         return
     say_table(
         ("", _("Date"), _("Hour"), _("Title"), _("That day")),
-        [("+" if line.id in ticked else "", short_date(line.day), time_text(copy.hour), copy.title, in_short(line))
-         for line, copy in told],
-    )  # fmt: skip
+        [
+            ("+" if line.id in ticked else "", short_date(line.day), time_text(copy.hour), copy.title, in_short(line))
+            for line, copy in told
+        ],
+    )
     if arguments.dry_run:
         say(ngettext("{count} event would be created.", "{count} events would be created.", len(ticked)))
     else:

@@ -37,12 +37,26 @@ def list_slips(context: CommandContext, arguments: Any) -> None:
         return
     say_table(
         (_("Slip"), _("Date"), _("Cheques"), pgettext("payment", "Amount"), _("State")),
-        [(row.number, short_date(row.deposited_on), row.cheque_count, money(row.total, waiting.currency), _state(row))
-         for row in rows],
-    )  # fmt: skip
+        [
+            (
+                row.number,
+                short_date(row.deposited_on),
+                row.cheque_count,
+                money(row.total, waiting.currency),
+                _state(row),
+            )
+            for row in rows
+        ],
+    )
     if waiting.ids:
-        say(ngettext("{count} cheque waits for a slip: {total}.", "{count} cheques wait for a slip: {total}.",
-                     len(waiting.ids), total=money(waiting.total, waiting.currency)))  # fmt: skip
+        say(
+            ngettext(
+                "{count} cheque waits for a slip: {total}.",
+                "{count} cheques wait for a slip: {total}.",
+                len(waiting.ids),
+                total=money(waiting.total, waiting.currency),
+            )
+        )
 
 
 def make(context: CommandContext, arguments: Any) -> None:

@@ -30,13 +30,16 @@ def add_commands(commands: Any) -> None:
     adding.add_argument("year", type=calendar_year, metavar="YEAR")
     adding.add_argument("--until", type=calendar_year, metavar="YEAR")
     adding.add_argument("--kind", choices=[*map(str, Aid)], default="money")
-    made = [command(below, name, run, words, has_json=True) for name, run, words in (
-        ("show", show, _("one subsidy: costs, what is asked twice, papers")),
-        ("step", step, _("date a step, or note a payment")),
-        ("expense", expense, _("add or change an expense, with its shares")),
-        ("keep", keep, _("keep files with a subsidy")),
-        ("dossier", dossier, _("write the dossier as a ZIP or one PDF")),
-    )]  # fmt: skip
+    made = [
+        command(below, name, run, words, has_json=True)
+        for name, run, words in (
+            ("show", show, _("one subsidy: costs, what is asked twice, papers")),
+            ("step", step, _("date a step, or note a payment")),
+            ("expense", expense, _("add or change an expense, with its shares")),
+            ("keep", keep, _("keep files with a subsidy")),
+            ("dossier", dossier, _("write the dossier as a ZIP or one PDF")),
+        )
+    ]
     for each in made:
         each.add_argument("id", type=whole_number, metavar="N")
     _showing, stepping, spending, keeping, writing = made
@@ -75,9 +78,11 @@ def list_subsidies(context: CommandContext, arguments: Any) -> None:
     else:
         say_table(
             (_("No."), _("Title"), _("Funder"), _("Amount"), _("State")),
-            [(row.id, row.title, row.funder, phrases.sum_text(row.amount, row.currency), phrases.state(row)[0])
-             for row in found.rows],
-        )  # fmt: skip
+            [
+                (row.id, row.title, row.funder, phrases.sum_text(row.amount, row.currency), phrases.state(row)[0])
+                for row in found.rows
+            ],
+        )
         for year in found.totals:
             say(" · ".join(phrases.total_sentences(year, found.currency)))
 
@@ -88,11 +93,17 @@ def deadlines(context: CommandContext, arguments: Any) -> None:
 
     found = context.app.subsidies.deadlines()
     if arguments.json:
-        say_json([{"id": each.subsidy.id, "title": each.subsidy.title, "step": each.kind, "due_on": each.due_on}
-                  for each in found])  # fmt: skip
+        say_json(
+            [
+                {"id": each.subsidy.id, "title": each.subsidy.title, "step": each.kind, "due_on": each.due_on}
+                for each in found
+            ]
+        )
     else:
-        say_table((_("No."), _("By when"), _("Task")),
-                  [(each.subsidy.id, short_date(each.due_on), to_do(each)) for each in found])  # fmt: skip
+        say_table(
+            (_("No."), _("By when"), _("Task")),
+            [(each.subsidy.id, short_date(each.due_on), to_do(each)) for each in found],
+        )
 
 
 def show(context: CommandContext, arguments: Any) -> None:
@@ -103,18 +114,34 @@ def show(context: CommandContext, arguments: Any) -> None:
     found = context.app.subsidies.dossier(arguments.id)
     sheet, row = found.sheet, found.sheet.row
     if arguments.json:
-        say_json(_told(row) | {
-            "steps": row.steps, "costs": sheet.costs, "kept": sheet.kept, "planned": sheet.planned,
-            "asked_twice": sheet.twice, "over_ceiling": sheet.over_ceiling,
-            "papers": [{"paper": each.paper, "state": each.readiness, "lacks": each.lacks} for each in found.wanted],
-        })  # fmt: skip
+        say_json(
+            _told(row)
+            | {
+                "steps": row.steps,
+                "costs": sheet.costs,
+                "kept": sheet.kept,
+                "planned": sheet.planned,
+                "asked_twice": sheet.twice,
+                "over_ceiling": sheet.over_ceiling,
+                "papers": [
+                    {"paper": each.paper, "state": each.readiness, "lacks": each.lacks} for each in found.wanted
+                ],
+            }
+        )
         return
     say(f"{row.title} · {phrases.second_line(row)} · {phrases.state(row)[0]}")
-    say_table((_("Expense"), _("Paid in all"), "%", _("Kept here"), _("Forecast")), [
-        (each.label, phrases.sum_text(each.paid, row.currency), each.own.percent,
-         *(phrases.sum_text(amount, row.currency) for amount in (each.own.kept, each.own.planned)))
-        for each in sheet.costs
-    ])  # fmt: skip
+    say_table(
+        (_("Expense"), _("Paid in all"), "%", _("Kept here"), _("Forecast")),
+        [
+            (
+                each.label,
+                phrases.sum_text(each.paid, row.currency),
+                each.own.percent,
+                *(phrases.sum_text(amount, row.currency) for amount in (each.own.kept, each.own.planned)),
+            )
+            for each in sheet.costs
+        ],
+    )
     for caution in phrases.cautions(sheet):
         say("\n".join(filter(None, caution[1:])))
     for paper in found.wanted:
@@ -138,10 +165,20 @@ def add(context: CommandContext, arguments: Any) -> None:
     """``subsidies add``."""
     from secretariat.subsidies.commands import SaveSubsidy
 
-    _say_done(context, arguments, context.app.subsidies.save_subsidy(SaveSubsidy(
-        funder=arguments.funder, action=arguments.name, asked=_amount(context, arguments.amount) or Decimal(0),
-        year_from=arguments.year, year_to=arguments.until, aid=arguments.kind,
-    )))  # fmt: skip
+    _say_done(
+        context,
+        arguments,
+        context.app.subsidies.save_subsidy(
+            SaveSubsidy(
+                funder=arguments.funder,
+                action=arguments.name,
+                asked=_amount(context, arguments.amount) or Decimal(0),
+                year_from=arguments.year,
+                year_to=arguments.until,
+                aid=arguments.kind,
+            )
+        ),
+    )
 
 
 def step(context: CommandContext, arguments: Any) -> None:
@@ -159,24 +196,39 @@ def step(context: CommandContext, arguments: Any) -> None:
     if kind is StepKind.ADVANCE:
         fitting = (each for each in row.advances if arguments.on and not each.done_on and amount in (None, each.amount))
         was = next(fitting, type(was)(kind=kind))
-    days: dict[str, Any] = {"subsidy_id": row.id, "due_on": day(arguments.due, Tense.COMING, was.due_on),
-                            "done_on": day(arguments.on, Tense.PAST, was.done_on)}
+    days: dict[str, Any] = {
+        "subsidy_id": row.id,
+        "due_on": day(arguments.due, Tense.COMING, was.due_on),
+        "done_on": day(arguments.on, Tense.PAST, was.done_on),
+    }
     if kind in PAID:
         try:
-            service.save_instalment(SaveInstalment(
-                **days, id=was.id, version=was.version, kind=kind, amount=amount or was.amount, line_id=was.line_id,
-                is_another=arguments.again,
-            ))
+            service.save_instalment(
+                SaveInstalment(
+                    **days,
+                    id=was.id,
+                    version=was.version,
+                    kind=kind,
+                    amount=amount or was.amount,
+                    line_id=was.line_id,
+                    is_another=arguments.again,
+                )
+            )
         except SamePayment as refusal:
             raise SamePayment(N_("{refusal} If this is another one: --again."), refusal=refusal) from refusal
     elif kind is StepKind.DECISION:
         told = (amount, arguments.refused) if amount or arguments.refused else (row.granted, row.refusal)
         service.record_decision(RecordDecision(**days, granted=told[0], refusal=told[1]))
     elif kind is StepKind.CONVENTION:
-        service.record_convention(RecordConvention(
-            **days, reference=arguments.ref or row.reference, cap_percent=arguments.cap or row.cap_percent,
-            gap_percent=row.gap_percent, volunteering=row.volunteering,
-        ))  # fmt: skip
+        service.record_convention(
+            RecordConvention(
+                **days,
+                reference=arguments.ref or row.reference,
+                cap_percent=arguments.cap or row.cap_percent,
+                gap_percent=row.gap_percent,
+                volunteering=row.volunteering,
+            )
+        )
     else:
         service.date_step(DateStep(**days, kind=kind))
     _say_done(context, arguments, row.id)
@@ -192,15 +244,32 @@ def expense(context: CommandContext, arguments: Any) -> None:
     if not all(percent.isdecimal() and len(percent) <= len("100") for _name, percent in shares):
         raise Refusal(N_("Write each share as “Salon=30”."))
     year = arguments.year or sheet.row.year_from
-    was = next((each for each in (*sheet.costs, *sheet.spare)
-                if (bare(each.label), each.year) == (bare(arguments.label), year)), None)
+    was = next(
+        (
+            each
+            for each in (*sheet.costs, *sheet.spare)
+            if (bare(each.label), each.year) == (bare(arguments.label), year)
+        ),
+        None,
+    )
     paid, planned = _amount(context, arguments.paid), _amount(context, arguments.planned)
-    _say_done(context, arguments, context.app.subsidies.save_expense(SaveExpense(
-        subsidy_id=sheet.row.id, id=was.id if was else None, version=was.version if was else None,
-        label=arguments.label, nature=arguments.nature, year=year, paid=was.paid if was and paid is None else paid,
-        planned=was.own.planned if was and planned is None else planned,
-        shares=tuple((name, int(percent)) for name, percent in shares),
-    )))  # fmt: skip
+    _say_done(
+        context,
+        arguments,
+        context.app.subsidies.save_expense(
+            SaveExpense(
+                subsidy_id=sheet.row.id,
+                id=was.id if was else None,
+                version=was.version if was else None,
+                label=arguments.label,
+                nature=arguments.nature,
+                year=year,
+                paid=was.paid if was and paid is None else paid,
+                planned=was.own.planned if was and planned is None else planned,
+                shares=tuple((name, int(percent)) for name, percent in shares),
+            )
+        ),
+    )
 
 
 def keep(context: CommandContext, arguments: Any) -> None:
@@ -214,8 +283,9 @@ def keep(context: CommandContext, arguments: Any) -> None:
 def dossier(context: CommandContext, arguments: Any) -> None:
     """``subsidies dossier``."""
     target = document(arguments.target, ending=".pdf" if arguments.target.lower().endswith(".pdf") else ".zip")
-    left = context.app.subsidies.save_dossier(arguments.id, target, StepKind(arguments.step)
-                                              if arguments.step else None)
+    left = context.app.subsidies.save_dossier(
+        arguments.id, target, StepKind(arguments.step) if arguments.step else None
+    )
     if arguments.json:
         say_json({"file": str(target), "to_supply": left})
     else:

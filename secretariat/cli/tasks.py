@@ -67,10 +67,14 @@ def add_task(context: CommandContext, arguments: Any) -> None:
     text, due_on = without_day(arguments.text, today)
     if arguments.due:
         text, due_on = arguments.text, parse_date(arguments.due, Tense.COMING, today)
-    task_id = app.notes.save_task(SaveTask(
-        party_id=member_numbered(app, arguments.member) if arguments.member else None, text=text, due_on=due_on,
-        assignee=app.store.actor if arguments.assignee is None else arguments.assignee,
-    ))  # fmt: skip
+    task_id = app.notes.save_task(
+        SaveTask(
+            party_id=member_numbered(app, arguments.member) if arguments.member else None,
+            text=text,
+            due_on=due_on,
+            assignee=app.store.actor if arguments.assignee is None else arguments.assignee,
+        )
+    )
     if arguments.json:
         say_json({"id": task_id, "text": text, "due_on": due_on})
     else:

@@ -53,12 +53,17 @@ def import_people(context: CommandContext, arguments: Any) -> None:
     say_table(
         (_("Person"), _("Organisation"), _("Recognised by"), _("Price"), _("What will be done")),
         [
-            (step.name, words.firm_text(step), words.by_text(step),
-             money(step.seat.price, sheet.currency) if step.seat and step.seat.price else "",
-             words.deed_text(step, sheet.currency) + ("" if step.is_ticked == step.can_tick else f" ({_left_out()})"))
+            (
+                step.name,
+                words.firm_text(step),
+                words.by_text(step),
+                money(step.seat.price, sheet.currency) if step.seat and step.seat.price else "",
+                words.deed_text(step, sheet.currency)
+                + ("" if step.is_ticked == step.can_tick else f" ({_left_out()})"),
+            )
             for step in planned.steps
         ],
-    )  # fmt: skip
+    )
     if since := planned.unchanged_since:
         say(_("Nothing new since {day}", day=date_text(since)))
     elif taken is not None:
@@ -77,7 +82,13 @@ def _left_out() -> str:
 def _plain(step: Step) -> dict[str, Any]:
     who, seat = step.who, step.seat
     return {
-        "line": step.line.number or None, "name": step.name, "person_id": who and who.person_id,
-        "organisation": who.organisation_name if who else step.line.organisation, "recognised_by": step.by,
-        "deed": step.deed, "is_done": step.is_ticked, "price": seat and seat.price, "paid": seat and seat.paid,
-    }  # fmt: skip
+        "line": step.line.number or None,
+        "name": step.name,
+        "person_id": who and who.person_id,
+        "organisation": who.organisation_name if who else step.line.organisation,
+        "recognised_by": step.by,
+        "deed": step.deed,
+        "is_done": step.is_ticked,
+        "price": seat and seat.price,
+        "paid": seat and seat.paid,
+    }

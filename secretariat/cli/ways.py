@@ -75,32 +75,43 @@ def list_resolutions(context: CommandContext, arguments: Any) -> None:
     say_table(
         (_("Number"), _("Title"), _("Way of voting"), _("Result")),
         [
-            (row.number, row.title, way_text(row.stage),
-             short_outcome(row.stage, row.figures) if row.figures else _(row.state.label))
+            (
+                row.number,
+                row.title,
+                way_text(row.stage),
+                short_outcome(row.stage, row.figures) if row.figures else _(row.state.label),
+            )
             for row in rows
         ],
-    )  # fmt: skip
+    )
 
 
 def _told(row: ResolutionRow) -> dict[str, Any]:
     question, rounds = row.question, (*row.earlier, *filter(None, [row.figures]))
     retained = [each.ranking.retained for each in rounds if each.ranking is not None and each.ranking.retained]
     return {
-        "number": row.number, "title": row.title, "state": row.state, "way": question.way,
+        "number": row.number,
+        "title": row.title,
+        "state": row.state,
+        "way": question.way,
         "proposals": {letter: question.text_of(letter) for letter in question.letters},
         "mentions": question.mentions if question.way is Way.MENTIONS else (),
-        "rounds": [each.tally.to_json() for each in rounds], "retained": retained[-1] if retained else None,
-    }  # fmt: skip
+        "rounds": [each.tally.to_json() for each in rounds],
+        "retained": retained[-1] if retained else None,
+    }
 
 
 def set_question(context: CommandContext, arguments: Any) -> None:
     """``resolutions REF way``; texts and mentions that are not given stay."""
     row = _chosen(_resolutions(context, arguments), arguments.number)
     question = replace(
-        row.question, way=Way(arguments.way), proposals=tuple(arguments.text or row.question.proposals),
-        mentions=tuple(arguments.mention or row.question.mentions), missing_is_null=arguments.missing_is_null,
+        row.question,
+        way=Way(arguments.way),
+        proposals=tuple(arguments.text or row.question.proposals),
+        mentions=tuple(arguments.mention or row.question.mentions),
+        missing_is_null=arguments.missing_is_null,
         has_final_vote=arguments.final_vote,
-    )  # fmt: skip
+    )
     context.app.voting.set_question(row.id, question, starts_again=arguments.again)
     say(_("Way of voting on resolution {number} changed", number=row.number))
 
@@ -117,11 +128,20 @@ def list_elections(context: CommandContext, arguments: Any) -> None:
     rows = _elections(context, arguments).items()
     elected = {number: [each.name for each in row.candidates if keeps_seat(each)] for number, row in rows}
     if arguments.json:
-        say_json([
-            {"number": number, "title": row.title, "way": row.kind, "seats": row.seats, "closed": row.is_closed,
-             "elected": elected[number], "until": row.ends_on}
-            for number, row in rows
-        ])  # fmt: skip
+        say_json(
+            [
+                {
+                    "number": number,
+                    "title": row.title,
+                    "way": row.kind,
+                    "seats": row.seats,
+                    "closed": row.is_closed,
+                    "elected": elected[number],
+                    "until": row.ends_on,
+                }
+                for number, row in rows
+            ]
+        )
         return
     say_table(
         (_("Number"), _("Title"), _("Way of voting"), _("Result")),

@@ -10,9 +10,12 @@ from secretariat.bank.rows import TakenFile
 from secretariat.base.text import fold
 
 _TRANSFERS = (
-    "VIR SEPA RECU {name} {reference}", "VIR INST RECU {name} {reference}", "VIR SEPA RECU {name} {reference}",
-    "VIR SEPA RECU {name} COTISATION", "VIR SEPA RECU HOLDING DES TROIS RIVES",
-)  # fmt: skip
+    "VIR SEPA RECU {name} {reference}",
+    "VIR INST RECU {name} {reference}",
+    "VIR SEPA RECU {name} {reference}",
+    "VIR SEPA RECU {name} COTISATION",
+    "VIR SEPA RECU HOLDING DES TROIS RIVES",
+)
 _OTHERS = (("VIR SEPA RECU REGION SUBVENTION", 8_000), ("PRLV SEPA SCI DES ATELIERS LOYER", -820), ("FRAIS", -12))
 
 

@@ -109,9 +109,16 @@ def save_after_assembly(services: Any, board: Board, today: date, elected_on: da
         row = elected.get(person.person_id)
         if row is not None and index < len(_BUREAU):
             _seat(
-                services, board.id, person, elected_on, row.planned_end_on, ELECTED_LOT, _function(index),
-                title_of(index, person), mandate_id=row.id,
-            )  # fmt: skip
+                services,
+                board.id,
+                person,
+                elected_on,
+                row.planned_end_on,
+                ELECTED_LOT,
+                _function(index),
+                title_of(index, person),
+                mandate_id=row.id,
+            )
     bureau = board.bodies[BodyKind.BUREAU]
     for index in range(len(_BUREAU)):
         person = board.people[index]

@@ -20,8 +20,11 @@ if TYPE_CHECKING:
 YEARS = 3
 BANKS = ("Banque du Val", "Crédit de l’Estuaire", "Caisse des Deux-Rives")
 _METHODS = (
-    (PaymentMethod.TRANSFER, 62), (PaymentMethod.CHEQUE, 24), (PaymentMethod.CARD, 9), (PaymentMethod.DEBIT, 5),
-)  # fmt: skip
+    (PaymentMethod.TRANSFER, 62),
+    (PaymentMethod.CHEQUE, 24),
+    (PaymentMethod.CARD, 9),
+    (PaymentMethod.DEBIT, 5),
+)
 
 
 def save_scale(services: Any, profile: Profile, categories: Mapping[str, int], today: date) -> int:

@@ -88,9 +88,15 @@ def audience(profile: Profile, details: EventDetails) -> int:
 
 
 def _event(
-    random: Random, profile: Profile, index: int, day: date, series: Series, today: date, guests: Sequence[Guest],
+    random: Random,
+    profile: Profile,
+    index: int,
+    day: date,
+    series: Series,
+    today: date,
+    guests: Sequence[Guest],
     city: str,
-) -> BulkEvent:  # fmt: skip
+) -> BulkEvent:
     is_free = series.kind not in (EventKind.TRAINING, EventKind.CONFERENCE)
     treat = _TREATS.get(series.kind, 0) if day < today else 0
     euro = profile.currency == "EUR"

@@ -55,8 +55,11 @@ def _help(services: Any, events: Mapping[int, BulkEvent]) -> Iterator[SaveHours]
     joined = {row.id: row.joined_on for row in services.directory.rows() if row.state is State.ACTIVE}
     for event_id, event in events.items():
         day, (task, count, minutes) = event.details.starts_on, _HELP.get(event.details.kind, ("", 0, 0))
-        there = [each for each in event.registrations
-                 if each.state is RegistrationState.PRESENT and joined.get(each.organisation_id, day) < day]  # fmt: skip
+        there = [
+            each
+            for each in event.registrations
+            if each.state is RegistrationState.PRESENT and joined.get(each.organisation_id, day) < day
+        ]
         for each in there[:count]:
             yield made_from(SaveHours, each, given_on=day, minutes=minutes, task=task, event_id=event_id)
 
@@ -67,15 +70,23 @@ def _duties(profile: Profile, board: Board, today: date) -> Iterator[SaveHours]:
         for seat, body, task, rank, minutes in _DUTIES:
             for day in days_of(profile, rank, year):
                 if day < today:
-                    yield made_from(SaveHours, board.people[seat], given_on=day, task=task, body_id=board.bodies[body],
-                                    minutes=minutes + 30 * random.randint(-2, 2))  # fmt: skip
+                    yield made_from(
+                        SaveHours,
+                        board.people[seat],
+                        given_on=day,
+                        task=task,
+                        body_id=board.bodies[body],
+                        minutes=minutes + 30 * random.randint(-2, 2),
+                    )
 
 
 def note_hours(services: Any, years: range, waiting: int = 0) -> None:
     """From the presences; so many of the latest sittings of the last year are ``waiting`` for their click."""
     for year in years:
         found = services.presence_hours.occasions(year)
-        if keys := {each.key for each in (found[:-waiting] if waiting and year == years[-1] else found) if each.minutes}:
+        if keys := {
+            each.key for each in (found[:-waiting] if waiting and year == years[-1] else found) if each.minutes
+        }:
             services.presence_hours.note(year, keys)
 
 

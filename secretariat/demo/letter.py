@@ -20,10 +20,13 @@ def save_tenders(services: Any, profile: Profile, today: date, known: Collection
     """Three of them, to answer from four weeks on; a few members have only some of the domains, those ``known``."""
     for rank, (title, page, domains) in enumerate(words.TENDERS, start=4):
         services.newsletter.save_tender(
-            SaveTender(title=profile.local(title), link=f"https://marches.example/{profile.local(page)}",
-                       answer_by=today + timedelta(weeks=rank),
-                       domains=tuple(each for each in domains if each in known))
-        )  # fmt: skip
+            SaveTender(
+                title=profile.local(title),
+                link=f"https://marches.example/{profile.local(page)}",
+                answer_by=today + timedelta(weeks=rank),
+                domains=tuple(each for each in domains if each in known),
+            )
+        )
 
 
 def send_last_letter(services: Any, today: date) -> None:

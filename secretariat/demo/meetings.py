@@ -58,9 +58,11 @@ def save_meetings(
     rank = 1 if active <= _QUORUM_IN_REACH else 2
     past = _sitting(services, _assembly(board, place, held_on, president, rank))
     for title in (f"Comptes {held_on.year - 1}", "Rapport du commissaire aux comptes"):
-        services.meetings.save_document(SaveDocument(
-            meeting_id=past.meeting_id, title=title, content=specimen(services, title), file_name=f"{title}.pdf"
-        ))  # fmt: skip
+        services.meetings.save_document(
+            SaveDocument(
+                meeting_id=past.meeting_id, title=title, content=specimen(services, title), file_name=f"{title}.pdf"
+            )
+        )
     hold_assembly(past, random, board, held_on - timedelta(days=22))
     with services.store.write("") as unit:  # the vote froze the report today, and was on that evening
         for version in versions_of(unit.session, held_on.year - 1):
@@ -160,6 +162,12 @@ def _assembly(board: Board, place: Mapping[str, Any], held_on: date, president: 
 
 def _board(board: Board, place: Mapping[str, Any], held_on: date) -> SaveMeeting:
     return SaveMeeting(
-        kind=MeetingKind.BOARD, held_on=held_on, starts=time(12), ends=time(14), body_id=board.id,
-        room="Siège", with_typical_agenda=True, **place,
-    )  # fmt: skip
+        kind=MeetingKind.BOARD,
+        held_on=held_on,
+        starts=time(12),
+        ends=time(14),
+        body_id=board.id,
+        room="Siège",
+        with_typical_agenda=True,
+        **place,
+    )

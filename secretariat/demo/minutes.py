@@ -21,7 +21,12 @@ DECISIONS = (
     ("Préparer l’appel à candidatures au conseil", 30, "short"),
     ("Demander trois devis pour l’impression de l’annuaire", 12, "short"),
 )
-FORMER_AGENDA = ("Rapport moral", "Approbation des comptes", "Quitus au conseil d’administration", "Budget prévisionnel")
+FORMER_AGENDA = (
+    "Rapport moral",
+    "Approbation des comptes",
+    "Quitus au conseil d’administration",
+    "Budget prévisionnel",
+)
 # What the board looks into in each quarter, and its minutes.
 QUARTERS = ("le budget de l’année", "les comptes de l’exercice", "les demandes de subvention", "le programme à venir")
 SHORT_MINUTES = """Convoqué par e-mail, le conseil se réunit à 12 h. Le quorum est atteint.

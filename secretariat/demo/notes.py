@@ -19,6 +19,13 @@ def save_notes(services: Any, people: list[Any], today: date) -> None:
     notes, party_id = services.notes, caller.organisation_id
     notes.pin_note(notes.add_note(AddNote(party_id=party_id, text="Appeler le matin : l’accueil ferme à midi.")))
     plan = SaveTask(text=f"Envoyer le plan des stands à {caller.name}", due_on=today + timedelta(days=2))
-    notes.add_note(AddNote(party_id=party_id, kind=NoteKind.CALL, person_id=caller.person_id, tasks=(plan,),
-                           text="Veut un stand de 9 m². Lui envoyer le plan des stands après-demain."))  # fmt: skip
+    notes.add_note(
+        AddNote(
+            party_id=party_id,
+            kind=NoteKind.CALL,
+            person_id=caller.person_id,
+            tasks=(plan,),
+            text="Veut un stand de 9 m². Lui envoyer le plan des stands après-demain.",
+        )
+    )
     notes.save_task(SaveTask(text="Racheter des timbres", due_on=today + timedelta(days=9)))

@@ -94,9 +94,11 @@ def _event(random: Random, profile: Profile, details: EventDetails, rank: int, p
     came = list(dict.fromkeys(random.choices(pool, k=3 * wanted) if pool else ()))[:wanted]
     begins = datetime.combine(day, details.starts, ZoneInfo(profile.time_zone)).astimezone(UTC)
     return BulkEvent(
-        details=details, state=EventState.HELD, registrations=tuple(_registrations(random, came, begins)),
+        details=details,
+        state=EventState.HELD,
+        registrations=tuple(_registrations(random, came, begins)),
         uid=f"demonstration-{day.year}-{rank:03d}@secretariat.example",
-    )  # fmt: skip
+    )
 
 
 def _registrations(random: Random, guests: Sequence[Guest], begins: datetime) -> Iterator[BulkRegistration]:
@@ -104,6 +106,9 @@ def _registrations(random: Random, guests: Sequence[Guest], begins: datetime) ->
     for guest in guests:
         is_there = random.random() > _EXCUSED
         yield made_from(
-            BulkRegistration, guest, state=RegistrationState.PRESENT if is_there else RegistrationState.EXCUSED,
-            registered_at=registered, arrived_at=begins if is_there else None,
-        )  # fmt: skip
+            BulkRegistration,
+            guest,
+            state=RegistrationState.PRESENT if is_there else RegistrationState.EXCUSED,
+            registered_at=registered,
+            arrived_at=begins if is_there else None,
+        )

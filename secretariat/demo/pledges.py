@@ -45,16 +45,32 @@ def save_pledges(services: Any, figures: Profile, today: date) -> None:
 
     def sign(pledge_id: int, ids: list[int], days: int, means: Means = Means.PAPER, *, is_public: bool = True) -> None:
         if ids:
-            pledges.sign_together(SignTogether(pledge_id=pledge_id, line_ids=tuple(ids), signed_on=ago(days), means=means, is_public=is_public))
+            pledges.sign_together(
+                SignTogether(
+                    pledge_id=pledge_id, line_ids=tuple(ids), signed_on=ago(days), means=means, is_public=is_public
+                )
+            )
 
     def write(pledge_id: int | None, lines: tuple[str, ...], days: int) -> int:
-        return int(pledges.save_pledge(SavePledge(id=pledge_id, title="Charte des adhérents", text="\n".join(lines), dated_on=ago(days), adopted_by="Conseil d’administration")))
+        return int(
+            pledges.save_pledge(
+                SavePledge(
+                    id=pledge_id,
+                    title="Charte des adhérents",
+                    text="\n".join(lines),
+                    dated_on=ago(days),
+                    adopted_by="Conseil d’administration",
+                )
+            )
+        )
 
     charter = write(None, _CHARTER[:4], _FIRST)
     members = list(pledges.sheet(charter).lines[:_MOST])
     random.shuffle(members)
     count = len(members)
-    early, settled = ({each.id for each in pledges.sheet(charter, ago(days)).lines} for days in (_FIRST - 20, _MANIFESTO))
+    early, settled = (
+        {each.id for each in pledges.sheet(charter, ago(days)).lines} for days in (_FIRST - 20, _MANIFESTO)
+    )
     first = [each.id for each in members if each.id in early][: count * 3 // 4]
     outdated = set(first[: round(count * _OUTDATED)])
     sign(charter, first, _FIRST - 20, Means.FORM)
@@ -69,12 +85,37 @@ def save_pledges(services: Any, figures: Profile, today: date) -> None:
     sign(charter, second[most:public], 19)
     sign(charter, second[public:], 12, is_public=False)
 
-    manifesto = pledges.save_pledge(SavePledge(kind=PledgeKind.MANIFESTO, title="Manifeste pour le numérique de proximité", text="\n".join(_DEMANDS), dated_on=ago(_MANIFESTO), adopted_by="Bureau"))
+    manifesto = pledges.save_pledge(
+        SavePledge(
+            kind=PledgeKind.MANIFESTO,
+            title="Manifeste pour le numérique de proximité",
+            text="\n".join(_DEMANDS),
+            dated_on=ago(_MANIFESTO),
+            adopted_by="Bureau",
+        )
+    )
     firms = [each.id for each in reversed(members) if each.id in settled and not each.is_person]
     sign(manifesto, firms[: round(count * _SUPPORTING)], _MANIFESTO - 9, Means.FORM)
     for rank, (name, signer, capacity, email) in enumerate(_OTHERS):
-        pledges.save_signature(SaveSignature(pledge_id=manifesto, name=name, signer=signer, capacity=capacity, email=email, signed_on=ago(100 - 9 * rank), is_public=True, is_signer_public=not rank))
+        pledges.save_signature(
+            SaveSignature(
+                pledge_id=manifesto,
+                name=name,
+                signer=signer,
+                capacity=capacity,
+                email=email,
+                signed_on=ago(100 - 9 * rank),
+                is_public=True,
+                is_signer_public=not rank,
+            )
+        )
     is_metropole = figures.territory is Territory.METROPOLE
-    officials = ("Présidence du conseil régional", "Députée de la circonscription") if is_metropole else ("Présidence de la province Sud",)
+    officials = (
+        ("Présidence du conseil régional", "Députée de la circonscription")
+        if is_metropole
+        else ("Présidence de la province Sud",)
+    )
     for rank, official in enumerate(officials):
-        pledges.note_approach(NoteApproach(pledge_id=manifesto, made_on=ago(60 - 21 * rank), made_by="La coprésidente", official=official))
+        pledges.note_approach(
+            NoteApproach(pledge_id=manifesto, made_on=ago(60 - 21 * rank), made_by="La coprésidente", official=official)
+        )

@@ -13,8 +13,12 @@ def save_request(services: Any, person: Any, today: date) -> None:
     """The first line of the register."""
     services.privacy.save_request(
         SaveRequest(
-            person_id=person.person_id, name=person.name, kind=Right.ACCESS, received_on=today - timedelta(days=60),
-            identity="A écrit de son adresse habituelle", answered_on=today - timedelta(days=52),
+            person_id=person.person_id,
+            name=person.name,
+            kind=Right.ACCESS,
+            received_on=today - timedelta(days=60),
+            identity="A écrit de son adresse habituelle",
+            answered_on=today - timedelta(days=52),
             answer="Copie remise en main propre",
         )
-    )  # fmt: skip
+    )

@@ -65,8 +65,9 @@ def days_of(profile: Profile, rank: Rank, year: int) -> Iterator[date]:
         usual = rank.in_month(date(year, month, 1))
         if month != profile.summer_month and not is_over(usual):
             near = (usual + weeks * WEEK for weeks in (0, 1, -1, 2, 3))
-            yield next(day for day in near
-                       if day.month == month and (month, day.day) >= _OPENS and profile.works_on(day))  # fmt: skip
+            yield next(
+                day for day in near if day.month == month and (month, day.day) >= _OPENS and profile.works_on(day)
+            )
 
 
 def is_over(day: date) -> bool:

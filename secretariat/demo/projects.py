@@ -34,27 +34,68 @@ class _Told(NamedTuple):
 
 
 _FORMER = (
-    _Told("Capteurs pour l’eau potable", "Repérer les fuites des réseaux ruraux.", 420, ("444454", "454344"),
-          "Un besoin avéré et deux collectivités prêtes à l’essayer."),
-    _Told("Dossier de soins à domicile", "Un carnet partagé entre soignants et familles.", 310, ("444343", "344453"),
-          "Un consortium complet, jusqu’à la mise sur le marché."),
-)  # fmt: skip
+    _Told(
+        "Capteurs pour l’eau potable",
+        "Repérer les fuites des réseaux ruraux.",
+        420,
+        ("444454", "454344"),
+        "Un besoin avéré et deux collectivités prêtes à l’essayer.",
+    ),
+    _Told(
+        "Dossier de soins à domicile",
+        "Un carnet partagé entre soignants et familles.",
+        310,
+        ("444343", "344453"),
+        "Un consortium complet, jusqu’à la mise sur le marché.",
+    ),
+)
 _LAST = (
-    _Told("Jumeau numérique du port", "Simuler les escales pour réduire l’attente à quai.", 680, ("434352", "335443"),
-          "Un projet innovant, bien ancré dans le territoire.", "Préciser le calendrier de mise sur le marché."),
-    _Told("Traçabilité des circuits courts", "Suivre un produit de la ferme à la cantine.", 240, ("333443", "343342"),
-          "Un marché réel et des partenaires engagés.", "Joindre les lettres d’engagement des cantines."),
-    _Told("Cyberveille des petites communes", "Une surveillance mutualisée des réseaux.", 350, ("343342", "433332"),
-          "Une réponse utile à un risque croissant.", "Revoir le budget de la deuxième année."),
-    _Told("Musée en réalité augmentée", "Des visites guidées sur téléphone.", 190, ("322232", "421232"),
-          "Le partenariat et le budget ne sont pas arrêtés.", "Trouver un second partenaire parmi les adhérents."),
-    _Told("Place de marché du bâtiment", "Mettre en relation artisans et particuliers.", 150, ("121221", "122211"),
-          "Des offres semblables existent, et le projet ne s’en distingue pas."),
-)  # fmt: skip
+    _Told(
+        "Jumeau numérique du port",
+        "Simuler les escales pour réduire l’attente à quai.",
+        680,
+        ("434352", "335443"),
+        "Un projet innovant, bien ancré dans le territoire.",
+        "Préciser le calendrier de mise sur le marché.",
+    ),
+    _Told(
+        "Traçabilité des circuits courts",
+        "Suivre un produit de la ferme à la cantine.",
+        240,
+        ("333443", "343342"),
+        "Un marché réel et des partenaires engagés.",
+        "Joindre les lettres d’engagement des cantines.",
+    ),
+    _Told(
+        "Cyberveille des petites communes",
+        "Une surveillance mutualisée des réseaux.",
+        350,
+        ("343342", "433332"),
+        "Une réponse utile à un risque croissant.",
+        "Revoir le budget de la deuxième année.",
+    ),
+    _Told(
+        "Musée en réalité augmentée",
+        "Des visites guidées sur téléphone.",
+        190,
+        ("322232", "421232"),
+        "Le partenariat et le budget ne sont pas arrêtés.",
+        "Trouver un second partenaire parmi les adhérents.",
+    ),
+    _Told(
+        "Place de marché du bâtiment",
+        "Mettre en relation artisans et particuliers.",
+        150,
+        ("121221", "122211"),
+        "Des offres semblables existent, et le projet ne s’en distingue pas.",
+    ),
+)
 _COMING = (
-    _Told("Réemploi des serveurs", "Remettre en service le matériel des centres de données.", 280, ("434445", "452435")),
+    _Told(
+        "Réemploi des serveurs", "Remettre en service le matériel des centres de données.", 280, ("434445", "452435")
+    ),
     _Told("Assistant vocal pour l’atelier", "Dicter les rapports d’intervention.", 330, ("443332",)),
-)  # fmt: skip
+)
 _NEW = _Told("Données ouvertes des transports", "Publier les horaires de tous les réseaux.", 120)
 
 
@@ -78,11 +119,18 @@ class _Committee:
 
     def receive(self, told: _Told, call: str, closes_on: date, partner: str = "") -> int:
         budget = Decimal(told.thousands * 1000 * self.rate)
-        found: int = self.services.projects.save_project(SaveProject(
-            title=told.title, summary=told.summary, carrier_id=next(self.firms).id, call_title=call,
-            closes_on=closes_on, partners=(partner or next(self.firms).name, "Laboratoire de l’université"),
-            budget=budget, asked=budget * 45 / 100,
-        ))  # fmt: skip
+        found: int = self.services.projects.save_project(
+            SaveProject(
+                title=told.title,
+                summary=told.summary,
+                carrier_id=next(self.firms).id,
+                call_title=call,
+                closes_on=closes_on,
+                partners=(partner or next(self.firms).name, "Laboratoire de l’université"),
+                budget=budget,
+                asked=budget * 45 / 100,
+            )
+        )
         return found
 
     def prepare(self, projects: Sequence[_Told], call: str, held_on: date, closes_on: date, partner: str = "") -> int:
@@ -95,9 +143,15 @@ class _Committee:
             service.name_rapporteurs(NameRapporteurs(project_id=project_id, first_id=first, second_id=second))
             for review, marks in zip(service.project(project_id).reviews, told.marks, strict=False):
                 service.give_marks(GiveMarks(review_id=review.id, marks=tuple(map(int, marks))))
-            meeting_id = service.schedule(Schedule(
-                project_id=project_id, meeting_id=meeting_id, body_id=self.body_id, held_on=held_on, starts=time(10),
-            ))  # fmt: skip
+            meeting_id = service.schedule(
+                Schedule(
+                    project_id=project_id,
+                    meeting_id=meeting_id,
+                    body_id=self.body_id,
+                    held_on=held_on,
+                    starts=time(10),
+                )
+            )
             if told.reasons:
                 opinion: Opinion = service.project(project_id).proposal
                 service.write_opinion(
@@ -118,10 +172,15 @@ class _Committee:
             each.party_id for vote in services.voting.resolutions(meeting_id) for each in vote.recused
         }
         sitting.come(sorted(seats, key=lambda each: each not in ours)[:7], sitting.at(9, 55))
-        services.sitting.open_sitting(OpenSitting(
-            meeting_id=meeting_id, chair_id=chair.person_id, chaired_by=chair.name, secretary=SECRETARY,
-            at=sitting.at(10, 5),
-        ))  # fmt: skip
+        services.sitting.open_sitting(
+            OpenSitting(
+                meeting_id=meeting_id,
+                chair_id=chair.person_id,
+                chaired_by=chair.name,
+                secretary=SECRETARY,
+                at=sitting.at(10, 5),
+            )
+        )
         for rank, vote in enumerate(services.voting.resolutions(meeting_id)):
             sitting.vote(vote.id, sitting.at(10, 25) + timedelta(minutes=20 * rank), against=rank % 2)
         services.sitting.close_sitting(meeting_id, sitting.at(12, 0))
@@ -150,19 +209,31 @@ def save_projects(services: Any, board: Board, today: date, *, is_whole: bool) -
     """
     association, body_id = services.association.sheet(), board.bodies[BodyKind.COMMISSION]
     since, seated = date(today.year - 3, 9, 1), [board.people[rank] for rank in RAPPORTEURS]
-    services.association.set_statute(SetStatute(
-        meeting_kind=MeetingKind.COMMISSION, name="quorum", value="1/2", article="art. 15", effective_on=since,
-    ))  # fmt: skip
+    services.association.set_statute(
+        SetStatute(
+            meeting_kind=MeetingKind.COMMISSION,
+            name="quorum",
+            value="1/2",
+            article="art. 15",
+            effective_on=since,
+        )
+    )
     tied = {each.organisation_id for each in board.people}
     rows = [each for each in services.directory.rows(today) if each.state is State.ACTIVE and each.id not in tied]
-    reached = {each.party_id for each in services.member_letters.to([each.id for each in rows[:200]]).addressees
-               if each.aside is None}  # fmt: skip
+    reached = {
+        each.party_id
+        for each in services.member_letters.to([each.id for each in rows[:200]]).addressees
+        if each.aside is None
+    }
     firms = [each for each in rows if each.id in reached]
     step = max(1, len(firms) // 24)
     committee = _Committee(
-        services=services, body_id=body_id, readers=seated[:-1], firms=iter(firms[::step] * 3),
+        services=services,
+        body_id=body_id,
+        readers=seated[:-1],
+        firms=iter(firms[::step] * 3),
         rate=1 if association.currency == "EUR" else _FRANCS,
-    )  # fmt: skip
+    )
 
     def worked(days: int) -> date:
         return previous_working_day(today + timedelta(days=days), association.territory)
@@ -172,10 +243,17 @@ def save_projects(services: Any, board: Board, today: date, *, is_whole: bool) -
         held = committee.hold(_FORMER, f"Innovation collaborative {former.year}", former, _closing(former))
         committee.notify(held, former)
         funded = services.projects.projects()[0]
-        services.projects.save_follow_up(SaveFollowUp(
-            project_id=funded.id, noted_on=today - timedelta(days=8), advance=Advance.RUNNING, jobs=3, aid=funded.asked,
-            aid_on=former + timedelta(days=120), text="Quarante capteurs posés dans deux communes.",
-        ))  # fmt: skip
+        services.projects.save_follow_up(
+            SaveFollowUp(
+                project_id=funded.id,
+                noted_on=today - timedelta(days=8),
+                advance=Advance.RUNNING,
+                jobs=3,
+                aid=funded.asked,
+                aid_on=former + timedelta(days=120),
+                text="Quarante capteurs posés dans deux communes.",
+            )
+        )
     closes_on = _closing(last if is_whole else today)
     held = committee.hold(_LAST, f"Territoires numériques {last.year}", last, closes_on, seated[-1].organisation)
     if is_whole:

@@ -10,23 +10,39 @@ from secretariat.association.commands import SetStatute
 from secretariat.association.rules import MeetingKind
 
 _EVERYWHERE: Mapping[str, Any] = {
-    "notice_mode": "clear", "convening_organ": "president", "second_gap_days": 15, "second_without_quorum": True,
-    "proxies_members_only": True, "holder_leaves": "lapse", "majority": "1/2", "majority_is_strict": True,
-    "secret_if_asked_by": 1, "elections_are_secret": True, "first_round_is_absolute": True, "tie_break": "oldest",
+    "notice_mode": "clear",
+    "convening_organ": "president",
+    "second_gap_days": 15,
+    "second_without_quorum": True,
+    "proxies_members_only": True,
+    "holder_leaves": "lapse",
+    "majority": "1/2",
+    "majority_is_strict": True,
+    "secret_if_asked_by": 1,
+    "elections_are_secret": True,
+    "first_round_is_absolute": True,
+    "tie_break": "oldest",
     "candidates_up_to_date": True,
-}  # fmt: skip
+}
 _SMALL: Mapping[str, Any] = {**_EVERYWHERE, "notice_days": 8, "max_proxies": 1}
 CUSTOMS: Mapping[MeetingKind, Mapping[str, Any]] = {
     MeetingKind.ORDINARY: {
-        **_EVERYWHERE, "notice_days": 15, "documents_days": 15, "candidacies_days": 7, "proxies_days": 2,
-        "requires_up_to_date": True, "max_proxies": 2, "blank_proxies": "void", "remote_allowed": True,
+        **_EVERYWHERE,
+        "notice_days": 15,
+        "documents_days": 15,
+        "candidacies_days": 7,
+        "proxies_days": 2,
+        "requires_up_to_date": True,
+        "max_proxies": 2,
+        "blank_proxies": "void",
+        "remote_allowed": True,
         "quorum_counts_remote": True,
     },
     MeetingKind.EXTRAORDINARY: {"quorum": None, "majority": "2/3", "majority_is_strict": False},
     MeetingKind.BOARD: {**_SMALL, "co_option_allowed": True, "seats_per_organisation": 1},
     MeetingKind.BUREAU: {**_SMALL, "seats_per_organisation": 1},
     MeetingKind.COMMISSION: _SMALL,
-}  # fmt: skip
+}
 """What most statutes say, by kind of meeting."""
 _OWN: tuple[tuple[MeetingKind, str, Any, str], ...] = (
     (MeetingKind.ORDINARY, "notice_days", 15, "art. 11"),

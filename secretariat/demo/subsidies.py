@@ -22,7 +22,10 @@ from secretariat.subsidies.rules import Nature, StepKind
 from secretariat.subsidies.rules.papers import GAP, Paper
 
 _MAIN, _FAIR, _FIRMS, _GREEN = (
-    "Animation de la filière", "Salon du numérique", "Accompagnement des entreprises", "Numérique responsable"
+    "Animation de la filière",
+    "Salon du numérique",
+    "Accompagnement des entreprises",
+    "Numérique responsable",
 )
 # Label, nature, paid, then share and budget of the three actions; what no share takes is the seat's.
 _EXPENSES = (
@@ -40,16 +43,22 @@ _REPORT = {
 _REQUEST = {
     "aims": "Aider 40 petites entreprises à mesurer puis à réduire l’empreinte de leur informatique en deux ans.",
     "description": "Un diagnostic d’une journée par entreprise, six ateliers, un guide publié.",
-    "public": "Entreprises de moins de 50 salariés", "volunteers": "100", "staff": "3",
-    "full_time": "100 % + 80 % + 80 % 6 mois", "signer": "Hélène Castan, déléguée générale",
-}  # fmt: skip
+    "public": "Entreprises de moins de 50 salariés",
+    "volunteers": "100",
+    "staff": "3",
+    "full_time": "100 % + 80 % + 80 % 6 mois",
+    "signer": "Hélène Castan, déléguée générale",
+}
 
 
 def save_subsidies(services: Any, figures: Profile, today: date, *, is_whole: bool) -> None:
     """Each step has its day in the year, and is done once that is past; where it ``is_whole``, all give every year."""
     is_metropole = figures.territory is Territory.METROPOLE
-    region, town, europe = (("Région Nouvelle-Aquitaine", "Niort Agglo", "Europe, FEDER") if is_metropole
-                            else ("Province Sud", "Ville de Nouméa", "Gouvernement de la Nouvelle-Calédonie"))
+    region, town, europe = (
+        ("Région Nouvelle-Aquitaine", "Niort Agglo", "Europe, FEDER")
+        if is_metropole
+        else ("Province Sud", "Ville de Nouméa", "Gouvernement de la Nouvelle-Calédonie")
+    )
     making, last = _Making(services, today, 1 if is_metropole else 60), today.year - 1
     funders = (region, "État", town)
     main, fair, firms = making.year(funders, last, 100)
@@ -63,9 +72,15 @@ def save_subsidies(services: Any, figures: Profile, today: date, *, is_whole: bo
     again, gone = services.subsidies.repeat(main), today.timetuple().tm_yday - 1
     renewed = [making.ask(*each, today.year) for each in (("État", _FAIR, 45_000), (town, _FIRMS, 22_000)) if is_whole]
     for cost, (_label, _nature, paid, *parts) in zip(services.subsidies.sheet(again).costs, _EXPENSES, strict=True):
-        making.spend(cost.label, cost.nature, today.year, paid * gone // 36_600 * 100,
-                     tuple((each.action, each.percent) for each in cost.shares),
-                     dict(zip((again, *renewed), parts, strict=False)), cost.id)
+        making.spend(
+            cost.label,
+            cost.nature,
+            today.year,
+            paid * gone // 36_600 * 100,
+            tuple((each.action, each.percent) for each in cost.shares),
+            dict(zip((again, *renewed), parts, strict=False)),
+            cost.id,
+        )
     if is_whole:
         making.follow(renewed[0], today.year, 42_000, 42_000, date.max, reference=f"FNADT-{today.year}-11")
         making.follow(renewed[1], today.year, 22_000, 22_000, date.max)
@@ -108,14 +123,30 @@ class _Making:
             self.spend(label, nature, year, paid * percent // 100, shares, dict(zip(ids, parts, strict=True)))
         return ids
 
-    def spend(self, label: str, nature: Nature, year: int, paid: int, shares: tuple[tuple[str, int], ...],
-              parts: dict[int, tuple[int, int]], expense_id: int | None = None) -> None:  # fmt: skip
+    def spend(
+        self,
+        label: str,
+        nature: Nature,
+        year: int,
+        paid: int,
+        shares: tuple[tuple[str, int], ...],
+        parts: dict[int, tuple[int, int]],
+        expense_id: int | None = None,
+    ) -> None:
         for subsidy_id, (percent, planned) in parts.items():
             if percent:
-                expense_id = self._service.save_expense(SaveExpense(
-                    subsidy_id=subsidy_id, id=expense_id, label=label, nature=nature, year=year, shares=shares,
-                    paid=paid * self._units, planned=planned * self._units,
-                ))  # fmt: skip
+                expense_id = self._service.save_expense(
+                    SaveExpense(
+                        subsidy_id=subsidy_id,
+                        id=expense_id,
+                        label=label,
+                        nature=nature,
+                        year=year,
+                        shares=shares,
+                        paid=paid * self._units,
+                        planned=planned * self._units,
+                    )
+                )
 
     def answer(self, subsidy_id: int) -> None:
         halls = next(each.id for each in self._service.sheet(subsidy_id).costs if each.nature is Nature.RENTS)
@@ -129,8 +160,9 @@ class _Making:
         service = self._service
         service.date_step(DateStep(**self._days(id_, date(year - 1, 10, 14)), kind=StepKind.REQUEST))
         decided = self._days(id_, date(year, 1, 12))
-        service.record_decision(RecordDecision(**decided, granted=granted * self._units
-                                               if "done_on" in decided else None))
+        service.record_decision(
+            RecordDecision(**decided, granted=granted * self._units if "done_on" in decided else None)
+        )
         if "done_on" not in decided:
             return
         if terms:
@@ -139,8 +171,13 @@ class _Making:
         if rendered_on <= self._today:
             service.date_step(DateStep(subsidy_id=id_, kind=StepKind.REPORT, done_on=rendered_on))
             if granted > advance:
-                service.save_instalment(SaveInstalment(**self._days(id_, date(year + 1, 9, 15)), kind=StepKind.BALANCE,
-                                                       amount=(granted - advance) * self._units))  # fmt: skip
+                service.save_instalment(
+                    SaveInstalment(
+                        **self._days(id_, date(year + 1, 9, 15)),
+                        kind=StepKind.BALANCE,
+                        amount=(granted - advance) * self._units,
+                    )
+                )
 
     def keep(self, subsidy_id: int, step: StepKind, paper: Paper, title: str) -> None:
         self._service.keep(subsidy_id, step, paper, [(f"{title}.pdf", specimen(self._services, title))])

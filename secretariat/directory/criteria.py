@@ -45,8 +45,12 @@ class Sort(enum.Enum):
     WORDS = (Relation.CONTAINS, Relation.LACKS)  # as the search of the list reads them
 
 
-_SORTS = {ExtraKind.NUMBER: Sort.NUMBER, ExtraKind.DATE: Sort.DAY, ExtraKind.YES_NO: Sort.WORD,
-          ExtraKind.CHOICE: Sort.WORD}  # fmt: skip
+_SORTS = {
+    ExtraKind.NUMBER: Sort.NUMBER,
+    ExtraKind.DATE: Sort.DAY,
+    ExtraKind.YES_NO: Sort.WORD,
+    ExtraKind.CHOICE: Sort.WORD,
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,8 +76,13 @@ def state_of(row: MemberRow) -> str:
 
 def lacking(row: MemberRow) -> tuple[str, ...]:
     """What a record has yet to be completed with."""
-    lacks = {"email": not row.email, "address": not (row.postcode and row.city), "phone": not row.phone,
-             "representative": not row.representative, "founded_on": row.is_undated}  # fmt: skip
+    lacks = {
+        "email": not row.email,
+        "address": not (row.postcode and row.city),
+        "phone": not row.phone,
+        "representative": not row.representative,
+        "founded_on": row.is_undated,
+    }
     return tuple(name for name, is_lacking in lacks.items() if is_lacking)
 
 
@@ -103,8 +112,11 @@ def subjects(extra_fields: Sequence[ExtraField]) -> dict[str, Subject]:
     for name in (each for each in facts if each not in said and MemberRow.__annotations__.get(each, "str") in _SIMPLE):
         found.append(Subject(name, BY_KEY[name].label, Sort.DAY if BY_KEY[name].tense else Sort.TEXT, facts[name]))
     for field in extra_fields:
-        found.append(Subject(f"{_EXTRA}{field.name}", field.title, _SORTS.get(field.kind, Sort.TEXT),
-                             partial(_extra, field.name)))  # fmt: skip
+        found.append(
+            Subject(
+                f"{_EXTRA}{field.name}", field.title, _SORTS.get(field.kind, Sort.TEXT), partial(_extra, field.name)
+            )
+        )
     return {each.key: each for each in found}
 
 
@@ -195,8 +207,10 @@ def _keeps(criterion: Criterion, subject: Subject, today: date) -> Keeps:
 
 _OPPOSITES = {Relation.IS_NOT: Relation.IS, Relation.LACKS: Relation.CONTAINS, Relation.EMPTY: Relation.FILLED}
 _OF_TEXTS: dict[Relation, Callable[[str, str], bool]] = {
-    Relation.IS: operator.eq, Relation.CONTAINS: operator.contains, Relation.BEGINS: str.startswith,
-}  # fmt: skip
+    Relation.IS: operator.eq,
+    Relation.CONTAINS: operator.contains,
+    Relation.BEGINS: str.startswith,
+}
 
 
 def _comparable(text: str) -> str:

@@ -10,13 +10,18 @@ from secretariat.mailing.phrases.fields import with_common
 from secretariat.mailing.phrases.wordings import MergeField, Origin, WordingKind
 from secretariat.privacy.rules import ANSWER
 
-_FIELDS = with_common({
-    "joined_on": MergeField(
-        label=N_("Day of joining"), is_personal=True,
-        if_so=N_("the day of joining is known"), if_not=N_("the day of joining is not known"),
-    ),
-    "category": MergeField(label=N_("Category of the member"), is_personal=True),
-}, Origin.MEMBER)  # fmt: skip
+_FIELDS = with_common(
+    {
+        "joined_on": MergeField(
+            label=N_("Day of joining"),
+            is_personal=True,
+            if_so=N_("the day of joining is known"),
+            if_not=N_("the day of joining is not known"),
+        ),
+        "category": MergeField(label=N_("Category of the member"), is_personal=True),
+    },
+    Origin.MEMBER,
+)
 
 LETTER = WordingKind(name="letter", label=N_("Free letter"), fields=_FIELDS, hint="Écrivez ici votre message")
 WELCOME = WordingKind(name="welcome", label=N_("Welcome"), fields=_FIELDS)

@@ -90,9 +90,7 @@ class MemberRow:
 
 
 # What the record says of the party that has no place of its own in a row.
-OTHER_FACTS = tuple(
-    name for name in PARTY_FACTS if name not in (*MemberRow.__dataclass_fields__, *telling(RECORD))
-)
+OTHER_FACTS = tuple(name for name in PARTY_FACTS if name not in (*MemberRow.__dataclass_fields__, *telling(RECORD)))
 
 
 class Occasion(enum.StrEnum):

@@ -213,20 +213,27 @@ def _cards(member: Current) -> Iterator[VCard]:
     site = values["website"] or ""
     if values["kind"] is PartyKind.PERSON:
         yield VCard(
-            full_name=values["name"], family_name=values["last_name"], given_name=values["first_name"],
-            prefix=values["civility"], emails=_reached(values["email"], "HOME"),
+            full_name=values["name"],
+            family_name=values["last_name"],
+            given_name=values["first_name"],
+            prefix=values["civility"],
+            emails=_reached(values["email"], "HOME"),
             telephones=_reached(values["phone"], "HOME") + _reached(values["mobile"], "CELL"),
-            addresses=addresses, url=site,
-        )  # fmt: skip
+            addresses=addresses,
+            url=site,
+        )
     elif member.contacts:
         for contact in member.contacts:
             yield _contact_card(values, contact, addresses, site)
     else:
         yield VCard(
-            full_name=values["name"], organization=values["name"], emails=_reached(values["email"], "WORK"),
+            full_name=values["name"],
+            organization=values["name"],
+            emails=_reached(values["email"], "WORK"),
             telephones=_reached(values["phone"], "WORK") + _reached(values["mobile"], "CELL"),
-            addresses=addresses, url=site,
-        )  # fmt: skip
+            addresses=addresses,
+            url=site,
+        )
 
 
 def _contact_card(values: dict[str, Any], contact: ContactRow, addresses: tuple[Address, ...], site: str) -> VCard:

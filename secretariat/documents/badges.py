@@ -63,9 +63,15 @@ def write_badges(
     check_placing(form, start_cell, offset_mm)
     with new_paper(target, title=_("Badges: {title}", title=document.title), author=document.issuer.name) as paper:
         return fill_sheets(
-            paper, form, document.badges, lambda: _BadgeArtist(paper, document, form).badge,
-            start_cell=start_cell, offset_mm=offset_mm, outlines=outlines, progress=progress,
-        )  # fmt: skip
+            paper,
+            form,
+            document.badges,
+            lambda: _BadgeArtist(paper, document, form).badge,
+            start_cell=start_cell,
+            offset_mm=offset_mm,
+            outlines=outlines,
+            progress=progress,
+        )
 
 
 class _BadgeArtist:
@@ -76,9 +82,13 @@ class _BadgeArtist:
         self._wide, self._bottom = sheet.width - 2 * CLEAR, sheet.height - CLEAR
         self._scale = min(1.0, (sheet.height - 2 * CLEAR) / (_FULL_HEIGHT - 2 * CLEAR))
         issuer, ink, scale = document.issuer, paper.ink(), self._scale
-        left = CLEAR + 2.0 + draw_emblem(
-            paper, ink, name=issuer.name, logo=issuer.logo, accent=issuer.accent, x=CLEAR, y=CLEAR, side=7.0 * scale
-        )  # fmt: skip
+        left = (
+            CLEAR
+            + 2.0
+            + draw_emblem(
+                paper, ink, name=issuer.name, logo=issuer.logo, accent=issuer.accent, x=CLEAR, y=CLEAR, side=7.0 * scale
+            )
+        )
         room = CLEAR + self._wide - left
         _say(ink, left, CLEAR + 2.8 * scale, document.title, Face.SEMIBOLD, 7.5 * scale, room)
         if issuer.is_demonstration:

@@ -33,9 +33,16 @@ def write_convocations(
         return _Convocations(paper, convocation).write
 
     return write_series(
-        target, recipients, begin, title=convocation.title, author=convocation.letterhead.name, on_recto=on_recto,
-        progress=progress, invariant=invariant, pages_of=pages_of,
-    )  # fmt: skip
+        target,
+        recipients,
+        begin,
+        title=convocation.title,
+        author=convocation.letterhead.name,
+        on_recto=on_recto,
+        progress=progress,
+        invariant=invariant,
+        pages_of=pages_of,
+    )
 
 
 def each_convocation(convocation: Convocation, recipients: Iterable[Recipient]) -> list[bytes]:

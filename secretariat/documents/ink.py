@@ -36,9 +36,22 @@ class Ink:
     """
 
     __slots__ = (
-        "_aside", "_count", "_encoder", "_end", "_fill", "_is_brief", "_is_plain", "_marks", "_open", "_ops", "_places",
-        "_streams", "_under", "height", "width",
-    )  # fmt: skip
+        "_aside",
+        "_count",
+        "_encoder",
+        "_end",
+        "_fill",
+        "_is_brief",
+        "_is_plain",
+        "_marks",
+        "_open",
+        "_ops",
+        "_places",
+        "_streams",
+        "_under",
+        "height",
+        "width",
+    )
 
     def __init__(self, encoder: Encoder, width: float, height: float, *, is_brief: bool = False) -> None:
         self._encoder = encoder

@@ -37,8 +37,10 @@ def write_attestation(target: Target, attestation: Attestation) -> int:
     strips = [
         *paragraph(attestation.title, size=22.0, pitch=14.0, face=Face.BOLD, mark=TITLE),
         *paragraph(attestation.number, size=14.0, pitch=7.0, face=Face.SEMIBOLD, fill=head.accent),
-        gap(8.0), *paragraph(attestation.statement, size=11.0, pitch=5.6), gap(6.0),
-    ]  # fmt: skip
+        gap(8.0),
+        *paragraph(attestation.statement, size=11.0, pitch=5.6),
+        gap(6.0),
+    ]
     x, wide = MARGIN + _INSET, TEXT_WIDTH - 2 * _INSET
     for rank, (name, text) in enumerate(attestation.facts):
         size = 11.0 if rank else 16.0

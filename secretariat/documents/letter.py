@@ -61,15 +61,27 @@ def write_letters(
     """Write the letter of each reader into one PDF of that title, as :func:`write_series` does."""
     begin = partial(_writer, head, letter_of, following)
     return write_series(
-        target, readers, begin, title=title, author=head.name, on_recto=on_recto, progress=progress,
-        invariant=invariant, pages_of=pages_of, factur_x=factur_x,
-    )  # fmt: skip
+        target,
+        readers,
+        begin,
+        title=title,
+        author=head.name,
+        on_recto=on_recto,
+        progress=progress,
+        invariant=invariant,
+        pages_of=pages_of,
+        factur_x=factur_x,
+    )
 
 
 def each_letter(
-    head: Letterhead, readers: Iterable[T], letter_of: Callable[[T], Letter], *, title: str,
+    head: Letterhead,
+    readers: Iterable[T],
+    letter_of: Callable[[T], Letter],
+    *,
+    title: str,
     following: Following[T] | None = None,
-) -> list[bytes]:  # fmt: skip
+) -> list[bytes]:
     """The letter of each reader as a PDF of its own, to go with an e-mail or to be kept."""
     return each_of_series(readers, partial(_writer, head, letter_of, following), title=title, author=head.name)
 

@@ -242,7 +242,5 @@ def _link(part: Link, accent: str) -> list[Strip]:
     if address:
         at = len(strips) - len(lines)
         wide = max(sum(width(text, face, 9.5) for face, text in line) for line in lines) / MM
-        strips[at] = strips[at]._replace(
-            draws=lambda ink, top: ink.link(MARGIN, top, wide, 4.8 * len(lines), address)
-        )
+        strips[at] = strips[at]._replace(draws=lambda ink, top: ink.link(MARGIN, top, wide, 4.8 * len(lines), address))
     return strips

@@ -204,10 +204,12 @@ def _web_news(part: News) -> str:
         said.append((escape(item.day), "<br>".join(filter(None, (pieces, escape(item.detail))))))
     if not any(day for day, _text in said):
         return heading + "\n".join(_line(text) for _day, text in said)
-    return heading + _table([
-        f'<tr><td style="{_CELL};white-space:nowrap">{day}</td><td style="{_CELL}">{text}</td></tr>'
-        for day, text in said
-    ])
+    return heading + _table(
+        [
+            f'<tr><td style="{_CELL};white-space:nowrap">{day}</td><td style="{_CELL}">{text}</td></tr>'
+            for day, text in said
+        ]
+    )
 
 
 def _opened(address: str) -> str:

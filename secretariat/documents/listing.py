@@ -34,9 +34,7 @@ def write_listing(
 ) -> int:
     """Write the list and return its number of pages; raises ``CannotWrite`` and ``Cancelled``."""
     head, is_wide = listing.letterhead, listing.is_landscape
-    with new_paper(
-        target, title=listing.title, author=head.name, invariant=invariant, is_landscape=is_wide
-    ) as paper:
+    with new_paper(target, title=listing.title, author=head.name, invariant=invariant, is_landscape=is_wide) as paper:
         page = paper.ink()
         wide = page.width - 2 * MARGIN
         columns = roomy(listing.columns, listing.rows, wide=wide)

@@ -90,8 +90,19 @@ def write_years(target: Target, words: YearWords, pages: Sequence[YearPage], pro
         kept[:] = kept or [YearPages(paper, words)]
         return kept[0].write
 
-    return len(write_series(target, pages, begin, title=words.title, author=words.letterhead.name, on_recto=False,
-                            progress=progress, invariant=False, pages_of=None))  # fmt: skip
+    return len(
+        write_series(
+            target,
+            pages,
+            begin,
+            title=words.title,
+            author=words.letterhead.name,
+            on_recto=False,
+            progress=progress,
+            invariant=False,
+            pages_of=None,
+        )
+    )
 
 
 def each_year(words: YearWords, pages: Sequence[YearPage]) -> list[bytes]:
@@ -157,8 +168,12 @@ class YearPages:
     def _framed(self, number: int, count: int) -> Part:
         """The head and the foot."""
         ink, head, text = self._paper.ink(), self._words.letterhead, self._text
-        left = MARGIN + 4.0 + draw_emblem(
-            self._paper, ink, name=head.name, logo=head.logo, accent=head.accent, x=MARGIN, y=15.0, side=13.0
+        left = (
+            MARGIN
+            + 4.0
+            + draw_emblem(
+                self._paper, ink, name=head.name, logo=head.logo, accent=head.accent, x=MARGIN, y=15.0, side=13.0
+            )
         )
         ink.tag(PARAGRAPH)
         said = (
@@ -182,10 +197,12 @@ class YearPages:
 
     def _ruled(self, top: float, rows: int, has_months: bool) -> str:
         months = enumerate(self._words.months if has_months else ())
-        return "\n".join((
-            *(box(MARGIN, top + rank * _ROW, TEXT_WIDTH, 0.18, HAIRLINE) for rank in range(rows + 1)),
-            *(self._text(_FIRST_MONTH + rank * _MONTH, top - 1.9, name, _MONTH_NAME, 9.5) for rank, name in months),
-        ))  # fmt: skip
+        return "\n".join(
+            (
+                *(box(MARGIN, top + rank * _ROW, TEXT_WIDTH, 0.18, HAIRLINE) for rank in range(rows + 1)),
+                *(self._text(_FIRST_MONTH + rank * _MONTH, top - 1.9, name, _MONTH_NAME, 9.5) for rank, name in months),
+            )
+        )
 
     def _counted(self, month: int, y: float, count: int) -> str:
         x = _FIRST_MONTH + month * _MONTH
@@ -217,8 +234,11 @@ class YearPages:
         self._seen.append(self._grid(top, len(page.events), False))
         for rank, (day, name, count) in enumerate(page.events):
             y = top + rank * _ROW + 4.9
-            self._say(text(MARGIN, y, day, _STRONG, 44.0), text(66.0, y, name, _PLAIN, 116.0),
-                      text(RIGHT, y, str(count), _SUM))  # fmt: skip
+            self._say(
+                text(MARGIN, y, day, _STRONG, 44.0),
+                text(66.0, y, name, _PLAIN, 116.0),
+                text(RIGHT, y, str(count), _SUM),
+            )
         return top + len(page.events) * _ROW
 
     def _people(self, page: YearPage, y: float) -> float:
@@ -243,13 +263,17 @@ class YearPages:
             self._say(text(166.0, y, paid, _CAPTION), text(RIGHT, y, guest, _CAPTION))
             for name, paid, guest in page.costs[:-1]:
                 y += 5.5
-                self._say(text(x, y, name, _PLAIN, 146.0 - x), text(166.0, y, paid, _AMOUNT, 19.0),
-                          text(RIGHT, y, guest, _SOFT_AMOUNT, 22.0))  # fmt: skip
+                self._say(
+                    text(x, y, name, _PLAIN, 146.0 - x),
+                    text(166.0, y, paid, _AMOUNT, 19.0),
+                    text(RIGHT, y, guest, _SOFT_AMOUNT, 22.0),
+                )
             y += 7.0
             name, paid, guest = page.costs[-1]
             self._seen.append(self._box(x, y - 4.5, RIGHT - x, 0.2, BORDER))
-            self._say(text(x, y, name, _STRONG), text(166.0, y, paid, _SUM, 30.0),
-                      text(RIGHT, y, guest, _SOFT_AMOUNT, 22.0))  # fmt: skip
+            self._say(
+                text(x, y, name, _STRONG), text(166.0, y, paid, _SUM, 30.0), text(RIGHT, y, guest, _SOFT_AMOUNT, 22.0)
+            )
         if page.costs_remark:
             y += 5.4 if page.costs else 7.8
             self._say(text(x, y, page.costs_remark, _SMALL if page.costs else _SOFT, RIGHT - x))
@@ -257,8 +281,10 @@ class YearPages:
 
     def _coming(self, page: YearPage, top: float) -> float:
         text, high = self._text, 14.6 + 5.8 * len(page.coming)
-        self._seen += [self._box(MARGIN, top, TEXT_WIDTH, high, PANEL, 1.5),
-                       self._box(MARGIN, top, 1.2, high, self._accent)]  # fmt: skip
+        self._seen += [
+            self._box(MARGIN, top, TEXT_WIDTH, high, PANEL, 1.5),
+            self._box(MARGIN, top, 1.2, high, self._accent),
+        ]
         self._read.append((CHAPTER, text(26.0, top + 7.4, page.coming_title, _HEADING, 58.0)))
         if page.coming_remark:
             self._say(text(185.0, top + 7.4, page.coming_remark, _SMALL_END, 98.0))

@@ -74,9 +74,15 @@ def write_cards(
     check_placing(form, start_cell, offset_mm)
     with new_paper(target, title=_("Membership cards"), author=issuer.name, invariant=invariant) as paper:
         return fill_sheets(
-            paper, form, cards, lambda: _CardArtist(paper, issuer, form).card,
-            start_cell=start_cell, offset_mm=offset_mm, outlines=outlines, progress=progress,
-        )  # fmt: skip
+            paper,
+            form,
+            cards,
+            lambda: _CardArtist(paper, issuer, form).card,
+            start_cell=start_cell,
+            offset_mm=offset_mm,
+            outlines=outlines,
+            progress=progress,
+        )
 
 
 def fill_sheets(

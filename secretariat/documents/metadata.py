@@ -63,9 +63,11 @@ _PROPERTY = """<rdf:li rdf:parseType="Resource">\
 <pdfaProperty:name>{}</pdfaProperty:name><pdfaProperty:valueType>{}</pdfaProperty:valueType>\
 <pdfaProperty:category>{}</pdfaProperty:category><pdfaProperty:description>{}</pdfaProperty:description></rdf:li>"""
 _READ_ALOUD = _SCHEMA.format(
-    "PDF/UA identification schema", "http://www.aiim.org/pdfua/ns/id/", "pdfuaid",
+    "PDF/UA identification schema",
+    "http://www.aiim.org/pdfua/ns/id/",
+    "pdfuaid",
     _PROPERTY.format("part", "Integer", "internal", "Part of PDF/UA"),
-)  # fmt: skip
+)
 _FX = "urn:factur-x:pdfa:CrossIndustryDocument:invoice:1p0#"
 _INVOICE = {"DocumentType": "INVOICE", "DocumentFileName": _FACTUR_X, "Version": "1.0", "ConformanceLevel": "EN 16931"}
 
@@ -84,9 +86,12 @@ def xmp(info: PDFInfo, made: TimeStamp, held: Sequence[Held]) -> bytes:
     year, month, day, hour, minute, second = made.YMDhms
     date = f"{year:04d}-{month:02d}-{day:02d}T{hour:02d}:{minute:02d}:{second:02d}{made.dhh:+03d}:{made.dmm:02d}"
     texts = {
-        "title": info.title, "author": info.author, "subject": info.subject, "tool": info.creator,
+        "title": info.title,
+        "author": info.author,
+        "subject": info.subject,
+        "tool": info.creator,
         "producer": info.producer,
-    }  # fmt: skip
+    }
     told = {name: escape(text, quote=False) for name, text in texts.items()}
     return _PACKET.format(**told, date=date, archive=_archive(any(each.name == _FACTUR_X for each in held))).encode()
 

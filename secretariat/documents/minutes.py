@@ -74,9 +74,13 @@ def write_minutes(
 ) -> int:
     """Write the minutes and return their number of pages; raises ``CannotWrite`` and ``Cancelled``."""
     with new_paper(
-        target, title=minutes.title, author=minutes.letterhead.name, invariant=invariant, held=minutes.votes,
+        target,
+        title=minutes.title,
+        author=minutes.letterhead.name,
+        invariant=invariant,
+        held=minutes.votes,
         annexes=minutes.annexes,
-    ) as paper:  # fmt: skip
+    ) as paper:
         lines = tuple(text for text in (minutes.subtitle, minutes.state) if text)
         start = heading_strips(minutes.title, lines, wide=TEXT_WIDTH)
         start += _facts(minutes.facts) + _agenda(minutes.agenda)
@@ -89,9 +93,7 @@ def write_minutes(
             body[-1] = _kept_with_signatures(body[-1])
             ending = [*(strip._replace(keeps_with_next=True) for strip in ending[:-1]), ending[-1]]
         blocks = [Block(tuple(start)), *body, Block(tuple(ending)), *annexes, *([Block(tuple(names))] if names else ())]
-        return write_stacked(
-            paper, minutes.letterhead, minutes.title, blocks, progress=progress, mark=minutes.mark
-        )
+        return write_stacked(paper, minutes.letterhead, minutes.title, blocks, progress=progress, mark=minutes.mark)
 
 
 def _signed_and_annexes(body: str) -> tuple[str, str]:

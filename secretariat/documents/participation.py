@@ -184,8 +184,9 @@ class ParticipationPages:
         for title, texts in ((what.advance_title, what.advance_text), (what.candidacy_title, what.candidacy_text)):
             if texts:
                 strips.append(gap(min(2.4, air.gap * 2) if strips else air.gap))
-                strips += paragraph(title, size=air.size + 1.4, pitch=air.heading, face=Face.BOLD,
-                                    keeps_with_next=True, mark=CHAPTER)  # fmt: skip
+                strips += paragraph(
+                    title, size=air.size + 1.4, pitch=air.heading, face=Face.BOLD, keeps_with_next=True, mark=CHAPTER
+                )
             for rank, text in enumerate([" ".join(texts)] if air is _TIGHT and texts else texts):
                 if rank:
                     strips.append(gap(1.4))

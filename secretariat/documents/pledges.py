@@ -73,11 +73,13 @@ def _page_count(paper: Paper, blocks: Sequence[Block]) -> int:
 
 
 def _heading(title: str, subtitle: str, accent: str) -> Block:
-    return Block((
-        *paragraph(unbroken(title), size=22.0, pitch=10.0, face=Face.BOLD, fill=accent, mark=TITLE),
-        *paragraph(subtitle, size=10.5, pitch=6.0, fill=INK_SOFT),
-        Strip(5.0, boxes=(PlacedBox(MARGIN, 3.0, TEXT_WIDTH, 0.3, fill=HAIRLINE),)),
-    ))  # fmt: skip
+    return Block(
+        (
+            *paragraph(unbroken(title), size=22.0, pitch=10.0, face=Face.BOLD, fill=accent, mark=TITLE),
+            *paragraph(subtitle, size=10.5, pitch=6.0, fill=INK_SOFT),
+            Strip(5.0, boxes=(PlacedBox(MARGIN, 3.0, TEXT_WIDTH, 0.3, fill=HAIRLINE),)),
+        )
+    )
 
 
 def _text(text: str, size: float) -> Block:

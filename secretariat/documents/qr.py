@@ -15,9 +15,20 @@ from secretariat.documents.styles import MM
 QUIET_MODULES = 4
 # By version from 1: how many bytes of data a code has, in how many blocks, and how many correct each of them.
 _BLOCKS = (
-    (16, 1, 10), (28, 1, 16), (44, 1, 26), (64, 2, 18), (86, 2, 24), (108, 4, 16), (124, 4, 18), (154, 4, 22),
-    (182, 5, 22), (216, 5, 26), (254, 5, 30), (290, 8, 22), (334, 9, 22),
-)  # fmt: skip
+    (16, 1, 10),
+    (28, 1, 16),
+    (44, 1, 26),
+    (64, 2, 18),
+    (86, 2, 24),
+    (108, 4, 16),
+    (124, 4, 18),
+    (154, 4, 22),
+    (182, 5, 22),
+    (216, 5, 26),
+    (254, 5, 30),
+    (290, 8, 22),
+    (334, 9, 22),
+)
 _FORMAT = 0b101010000010010
 _VERSIONS = (0x07C94, 0x085BC, 0x09A99, 0x0A4D3, 0x0BBF6, 0x0C762, 0x0D847)  # from the seventh, which tell their number
 _DOUBLE = bytes(byte << 1 ^ (0x11D if byte > 127 else 0) for byte in range(256))

@@ -190,8 +190,10 @@ class PagesDocument(PDFDocument):
         names = b" ".join(b"(%b) %d 0 R" % each for each in files)
         shown = b"/PageMode/UseAttachments" if any(each.relation == ANNEXED for each in held) else b""
         return b"/AF[%b]/Names<</EmbeddedFiles<</Names[%b]>>>>%b" % (
-            _references([number for _name, number in files]), names, shown,
-        )  # fmt: skip
+            _references([number for _name, number in files]),
+            names,
+            shown,
+        )
 
     def _held_file(self, held: Held) -> int:
         """Write one of them; the number of its description."""
@@ -226,8 +228,7 @@ class PagesDocument(PDFDocument):
         self._file.append(
             b"%d 0 obj\n<</Type/XRef/Size %d/W[1 4 2]/Index[%b]/ID[<%b><%b>]%b/Filter/FlateDecode"
             b"/DecodeParms<</Predictor 12/Columns 7>>/Length %d>>stream\n%b\nendstream\nendobj\n"
-            b"startxref\n%d\n%%%%EOF\n"
-            % (number, number + 1, index, digest, digest, entries, len(data), data, start)
+            b"startxref\n%d\n%%%%EOF\n" % (number, number + 1, index, digest, digest, entries, len(data), data, start)
         )
         return b"".join(self._file)
 

@@ -73,7 +73,10 @@ def _blocks(paper: Paper, summary: Summary) -> list[Block]:
             blocks.append(Block(tuple(strip for cells in part.rows for strip in shape.row(cells)), header=header))
             blocks += [Block((gap(1.5),))] * bool(part.texts)
         blocks += (Block((*paragraph(text, size=8.5, pitch=4.0, fill=INK_SOFT), gap(1.0))) for text in part.texts)
-    ending = [strip for text in summary.closing
-              for strip in (gap(4.0, keeps_with_next=True), *paragraph(text, keeps_with_next=True))]  # fmt: skip
+    ending = [
+        strip
+        for text in summary.closing
+        for strip in (gap(4.0, keeps_with_next=True), *paragraph(text, keeps_with_next=True))
+    ]
     ending += signature_strips(paper, summary.signatories, room=22.0)
     return [*blocks, Block(tuple(ending))] if ending else blocks

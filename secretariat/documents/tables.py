@@ -56,9 +56,7 @@ def roomy(
         moved = min(sum(spare), sum(lacking))
         if moved > 0:
             share, gain = moved / sum(spare), moved / sum(lacking)
-            given = [
-                has - free * share + lack * gain for has, free, lack in zip(given, spare, lacking, strict=True)
-            ]
+            given = [has - free * share + lack * gain for has, free, lack in zip(given, spare, lacking, strict=True)]
             lacking = [lack * (1 - gain) for lack in lacking]
     return tuple(replace(column, width=has) for column, has in zip(columns, given, strict=True))
 

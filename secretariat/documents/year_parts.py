@@ -131,9 +131,17 @@ def part_strips(part: Part, heading: Mark) -> list[Strip]:
 
 
 def _fit(
-    ink: Ink, x: float, y: float, text: str, room: float, size: float, *, face: Face = Face.REGULAR, fill: str = INK,
+    ink: Ink,
+    x: float,
+    y: float,
+    text: str,
+    room: float,
+    size: float,
+    *,
+    face: Face = Face.REGULAR,
+    fill: str = INK,
     align: str = "left",
-) -> None:  # fmt: skip
+) -> None:
     fitted = fit_line(text, face, (size, size - 0.5, size - 1.0), room)
     ink.line(x, y, fitted.lines[0], size=fitted.size, scale=fitted.scale, fill=fill, align=align)
 

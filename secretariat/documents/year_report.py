@@ -102,8 +102,10 @@ def _draw_head(paper: Paper, ink: Ink, report: YearReport) -> None:
     head = report.letterhead
     used = draw_emblem(paper, ink, name=head.name, logo=head.logo, accent=head.accent, x=MARGIN, y=15.0, side=13.0)
     left = MARGIN + used + 4.0
-    for y, text, face, sizes in ((20.4, head.name, Face.BOLD, (14.0, 12.0, 10.0)),
-                                 (26.2, head.tagline, Face.REGULAR, (8.5, 7.5))):  # fmt: skip
+    for y, text, face, sizes in (
+        (20.4, head.name, Face.BOLD, (14.0, 12.0, 10.0)),
+        (26.2, head.tagline, Face.REGULAR, (8.5, 7.5)),
+    ):
         if text:
             fitted = fit_line(text, face, sizes, RIGHT - left - 50.0)
             ink.tag(PARAGRAPH)

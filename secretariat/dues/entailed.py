@@ -39,8 +39,11 @@ def refuse_called_twice(unit: WriteUnit) -> None:
     query = query.join(other, and_(*same)).where(Due.cancelled_on.is_(None), other.cancelled_on.is_(None))
     for id_, name, reference in unit.session.execute(query.where(Due.id.between(min(back), max(back)))):
         if id_ in back:
-            raise Refusal(N_("{name} was called again for that year, {reference}: first cancel that due."),
-                          name=name, reference=reference)  # fmt: skip
+            raise Refusal(
+                N_("{name} was called again for that year, {reference}: first cancel that due."),
+                name=name,
+                reference=reference,
+            )
 
 
 def _today(unit: WriteUnit) -> date:
@@ -63,9 +66,10 @@ def _other_brackets(unit: WriteUnit) -> Iterator[str]:
     if len(rows) == 1 and (price := rows[0].price) is not None:
         yield _(
             "The bracket changes: {price} instead of {called} for {year}. Correct the call in “Dues”, “Headcounts”.",
-            price=money(price, sheet.currency), called=money(price - rows[0].change, sheet.currency),
+            price=money(price, sheet.currency),
+            called=money(price - rows[0].change, sheet.currency),
             year=campaigns[0].label,
-        )  # fmt: skip
+        )
     elif rows:
         yield _("{count} members change bracket: correct their calls in “Dues”, “Headcounts”.", count=len(rows))
 
@@ -79,8 +83,10 @@ def _not_to_post(unit: WriteUnit) -> Iterator[str]:
     printed = select(Message.paper).where(Message.state == MessageState.PRINTED)
     query = select(Invoice.number).where(Invoice.number.in_(printed), is_credited()).order_by(Invoice.id)
     if numbers := unit.session.scalars(query).all():
-        yield _("Cancelled, but still to be posted: {numbers}. Take the letter out in “Mail”.",
-                numbers=" … ".join(sorted({numbers[0], numbers[-1]})))  # fmt: skip
+        yield _(
+            "Cancelled, but still to be posted: {numbers}. Take the letter out in “Mail”.",
+            numbers=" … ".join(sorted({numbers[0], numbers[-1]})),
+        )
 
 
 def _still_owed(unit: WriteUnit) -> Iterator[str]:

@@ -51,8 +51,7 @@ def findings(session: Session, meeting: Meeting, now: datetime, today: date) -> 
         }
     votes = sum(voters[each].votes for each in hands)
     on = min(today, meeting.held_on)
-    facts = [*_of_records(parties, voters), *_of_people(session, parties, on),
-             *_of_payments(session, parties, on)]  # fmt: skip
+    facts = [*_of_records(parties, voters), *_of_people(session, parties, on), *_of_payments(session, parties, on)]
     own = own_domain(association_row(session).email)
     facts = [each for each in facts if each[0] in voters and each[1:3] != (Tie.DOMAIN, own)]
     groups, weak = groups_of(links_of(facts))
@@ -61,29 +60,43 @@ def findings(session: Session, meeting: Meeting, now: datetime, today: date) -> 
         held = in_hands(group.party_ids, hands)
         count = sum(voters[each].votes for each in held)
         weighed.append(
-            WeighedGroup(group=group, proxies=sum(hands[each] != each for each in held), votes=count,
-                         is_over_limit=reaches(count, votes, chosen.group_percent),
-                         makes_quorum=is_in_room and _makes_quorum(sheet, moment, held))
-        )  # fmt: skip
+            WeighedGroup(
+                group=group,
+                proxies=sum(hands[each] != each for each in held),
+                votes=count,
+                is_over_limit=reaches(count, votes, chosen.group_percent),
+                makes_quorum=is_in_room and _makes_quorum(sheet, moment, held),
+            )
+        )
     told = [each for each in weighed if not is_in_room or each.is_over_limit or each.makes_quorum]
     newcomers = _admitted(session, voters, meeting.held_on - timedelta(days=chosen.days))
     sponsors = links_of(each for each in facts if each[1] is Tie.SPONSOR and each[0] in newcomers)
     return Findings(
-        title=meeting.title, held_on=meeting.held_on, today=today, statutes=sheet.statutes, limits=chosen,
-        names={id_: each.name for id_, each in parties.items()}, is_in_room=is_in_room, voters=len(voters), votes=votes,
-        groups=tuple(sorted(told, key=lambda each: -each.votes)), smaller_groups=len(weighed) - len(told),
-        weak_links=tuple(each for each in weak if each.tie is Tie.ADDRESS), newcomers=newcomers,
+        title=meeting.title,
+        held_on=meeting.held_on,
+        today=today,
+        statutes=sheet.statutes,
+        limits=chosen,
+        names={id_: each.name for id_, each in parties.items()},
+        is_in_room=is_in_room,
+        voters=len(voters),
+        votes=votes,
+        groups=tuple(sorted(told, key=lambda each: -each.votes)),
+        smaller_groups=len(weighed) - len(told),
+        weak_links=tuple(each for each in weak if each.tie is Tie.ADDRESS),
+        newcomers=newcomers,
         is_surge=reaches(len(newcomers), len(voters), chosen.newcomers_percent),
         sponsors=tuple(each for each in sponsors if len(each.party_ids) >= chosen.sponsored),
         holders=_holders(moment, chosen.proxies),
-    )  # fmt: skip
+    )
 
 
 def _makes_quorum(sheet: SittingSheet, moment: Moment, held: Collection[int]) -> bool:
     quorum, statutes = moment.quorum, sheet.statutes
     counts = {Mode.ROOM: True, Mode.REMOTE: statutes.quorum_counts_remote, None: statutes.quorum_counts_represented}
-    weight = sum(moment.electors[each].votes if quorum.counts_votes else 1
-                 for each in held if counts[moment.present.get(each)])  # fmt: skip
+    weight = sum(
+        moment.electors[each].votes if quorum.counts_votes else 1 for each in held if counts[moment.present.get(each)]
+    )
     return quorum.threshold is not None and quorum.counted - weight < quorum.threshold <= quorum.counted
 
 
@@ -93,12 +106,16 @@ def _holders(moment: Moment, least: int) -> tuple[Holder, ...]:
         if each.holder_id is not None and each.standing in (*_GOOD, *_BEYOND):
             named[each.holder_id].append(each)
     found = (
-        Holder(party_id=id_, givers=tuple(each.giver_id for each in held),
-               beyond=sum(each.standing in _BEYOND for each in held))
+        Holder(
+            party_id=id_,
+            givers=tuple(each.giver_id for each in held),
+            beyond=sum(each.standing in _BEYOND for each in held),
+        )
         for id_, held in named.items()
-    )  # fmt: skip
-    return tuple(sorted((each for each in found if len(each.givers) >= least or each.beyond),
-                        key=lambda each: -len(each.givers)))  # fmt: skip
+    )
+    return tuple(
+        sorted((each for each in found if len(each.givers) >= least or each.beyond), key=lambda each: -len(each.givers))
+    )
 
 
 def _admitted(session: Session, voters: Collection[int], since: date) -> dict[int, date]:
@@ -136,11 +153,15 @@ def _of_records(parties: dict[int, Party], voters: Collection[int]) -> Iterator[
 
 def _of_people(session: Session, parties: dict[int, Party], on: date) -> Iterator[Fact]:
     """Representatives only: an outside accountant is the contact of many who have nothing else in common."""
-    query = select(Contact.organisation_id, Contact.person_id, Contact.email).join(ContactRole).where(
-        ContactRole.role == Role.REPRESENTATIVE,
-        *(or_(kind.since.is_(None), kind.since <= on) for kind in (Contact, ContactRole)),
-        *(or_(kind.until.is_(None), kind.until >= on) for kind in (Contact, ContactRole)),
-    )  # fmt: skip
+    query = (
+        select(Contact.organisation_id, Contact.person_id, Contact.email)
+        .join(ContactRole)
+        .where(
+            ContactRole.role == Role.REPRESENTATIVE,
+            *(or_(kind.since.is_(None), kind.since <= on) for kind in (Contact, ContactRole)),
+            *(or_(kind.until.is_(None), kind.until >= on) for kind in (Contact, ContactRole)),
+        )
+    )
     for firm_id, person_id, email in session.execute(query):
         domain = own_domain(email or parties[person_id].email)
         yield firm_id, Tie.REPRESENTATIVE, person_id, parties[person_id].name
@@ -151,12 +172,14 @@ def _of_payments(session: Session, parties: dict[int, Party], on: date) -> Itera
     """Who paid whose dues in two years, and from which account; a ticket site pays for all, and is nobody."""
     query = (
         select(Due.party_id, Payment.party_id, Payment.payer, BankLine.iban, BankAccount.is_online)
-        .select_from(Allocation).join(Due, Due.id == Allocation.due_id)
-        .join(Payment, Payment.id == Allocation.payment_id).outerjoin(BankMatch, BankMatch.payment_id == Payment.id)
+        .select_from(Allocation)
+        .join(Due, Due.id == Allocation.due_id)
+        .join(Payment, Payment.id == Allocation.payment_id)
+        .outerjoin(BankMatch, BankMatch.payment_id == Payment.id)
         .outerjoin(BankLine, BankLine.id == BankMatch.line_id)
         .outerjoin(BankAccount, BankAccount.id == BankLine.account_id)
         .where(Allocation.ends_on.is_(None), Payment.paid_on > on - timedelta(days=730))
-    )  # fmt: skip
+    )
     for debtor_id, payer_id, payer, iban, is_online in session.execute(query):
         if payer_id is None:
             yield debtor_id, Tie.PAYER, bare(payer), payer

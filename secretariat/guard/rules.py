@@ -90,10 +90,16 @@ def groups_of(links: Collection[Link]) -> tuple[tuple[Group, ...], tuple[Link, .
         joined = link.party_ids.union(*(each for each in sets if each & link.party_ids))
         sets = [*(each for each in sets if not each & joined), joined]
     groups = tuple(
-        Group(party_ids=ids, links=tuple(Link(tie=each.tie, shown=each.shown, party_ids=each.party_ids & ids)
-                                         for each in links if len(each.party_ids & ids) > 1))
+        Group(
+            party_ids=ids,
+            links=tuple(
+                Link(tie=each.tie, shown=each.shown, party_ids=each.party_ids & ids)
+                for each in links
+                if len(each.party_ids & ids) > 1
+            ),
+        )
         for ids in sorted(sets, key=lambda each: (-len(each), min(each)))
-    )  # fmt: skip
+    )
     return groups, tuple(each for each in links if not any(each.party_ids <= ids for ids in sets))
 
 

@@ -40,8 +40,14 @@ class GuardService(Actions):
         found = self.findings(meeting_id)
         with self._store.read() as unit:
             head = letterhead(association.association_sheet(unit.session), association.logo(unit.session))
-        return write_findings(target, head, phrases.title(), caution=phrases.caution(), basis=phrases.basis(found),
-                              chapters=phrases.chapters(found))  # fmt: skip
+        return write_findings(
+            target,
+            head,
+            phrases.title(),
+            caution=phrases.caution(),
+            basis=phrases.basis(found),
+            chapters=phrases.chapters(found),
+        )
 
     def set_limits(self, command: SetLimits) -> None:
         """Change from where on things are marked."""

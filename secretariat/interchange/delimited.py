@@ -92,9 +92,7 @@ def _rows(text: str, delimiter: str, first_line: int) -> Iterator[Row]:
     strip = methodcaller("strip", _TRIMMED) if any(char in text for char in _INVISIBLE) else str.strip
     cut = _quoted if '"' in text else _unquoted
     rows: Iterator[Row] = (
-        _row((line, kept))
-        for line, cells in cut(text, delimiter, first_line)
-        if any(kept := tuple(map(strip, cells)))
+        _row((line, kept)) for line, cells in cut(text, delimiter, first_line) if any(kept := tuple(map(strip, cells)))
     )
     if cut is _quoted and text.count('"') % 2:
         rows = _closed(rows)

@@ -57,9 +57,12 @@ def parts(content: bytes, *, longest: int) -> Iterator[Any]:
     sender, address = parseaddr(_clean(str(message["From"])))
     body = message.get_body(("plain", "html"))
     yield {
-        "sender": squeeze(sender), "address": address, "subject": squeeze(_clean(str(message["Subject"] or ""))),
-        "at": _sent_at(message), "text": _text(body)[:longest] if body is not None else "",
-    }  # fmt: skip
+        "sender": squeeze(sender),
+        "address": address,
+        "subject": squeeze(_clean(str(message["Subject"] or ""))),
+        "at": _sent_at(message),
+        "text": _text(body)[:longest] if body is not None else "",
+    }
     for part in list(_attached(message))[:_MOST_FILES]:
         inner = part.get_payload(0) if part.is_multipart() else None
         held = inner.as_bytes() if isinstance(inner, EmailMessage) else part.get_payload(decode=True)

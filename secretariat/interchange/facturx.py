@@ -15,9 +15,11 @@ from xml.etree.ElementTree import Element, indent, tostring
 from secretariat.base.i18n import _
 
 _SPACES = {
-    "rsm": "CrossIndustryInvoice", "qdt": "QualifiedDataType", "udt": "UnqualifiedDataType",
+    "rsm": "CrossIndustryInvoice",
+    "qdt": "QualifiedDataType",
+    "udt": "UnqualifiedDataType",
     "ram": "ReusableAggregateBusinessInformationEntity",
-}  # fmt: skip
+}
 _NOT_IN_XML = re.compile("[\x00-\x1f\ud800-\udfff\ufffe\uffff]")
 _Part = Element | None
 """Nothing stands for an element that would be empty, which the norm refuses."""
@@ -85,20 +87,24 @@ def bill_xml(bill: Bill) -> bytes:
         _group("GuidelineSpecifiedDocumentContextParameter", _text("ID", "urn:cen.eu:en16931:2017")),
     )
     document = _group(
-        "rsm:ExchangedDocument", _text("ID", bill.number), _text("TypeCode", "381" if bill.cancels else "380"),
-        _day("IssueDateTime", bill.issued_on), *_notes(bill),
-    )  # fmt: skip
+        "rsm:ExchangedDocument",
+        _text("ID", bill.number),
+        _text("TypeCode", "381" if bill.cancels else "380"),
+        _day("IssueDateTime", bill.issued_on),
+        *_notes(bill),
+    )
     trade = _group(
         "rsm:SupplyChainTradeTransaction",
         *(_line(rank, text, amount, bill.rate) for rank, (text, amount) in enumerate(bill.lines, start=1)),
         _group(
-            "ApplicableHeaderTradeAgreement", _trader("SellerTradeParty", bill.seller),
+            "ApplicableHeaderTradeAgreement",
+            _trader("SellerTradeParty", bill.seller),
             _trader("BuyerTradeParty", bill.buyer),
             _group("BuyerOrderReferencedDocument", _text("IssuerAssignedID", bill.order_reference)),
         ),
         Element("ram:ApplicableHeaderTradeDelivery"),
         _settlement(bill),
-    )  # fmt: skip
+    )
     whole = Element("rsm:CrossIndustryInvoice", spaces)
     whole.extend(each for each in (context, document, trade) if each is not None)
     indent(whole)
@@ -114,8 +120,11 @@ def _notes(bill: Bill) -> Iterable[_Part]:
         "AAB": _("No discount for early payment."),
         "BAR": "B2B" if buyer.siren else "B2C" if buyer.is_person else "",
     }
-    return (_group("IncludedNote", _text("Content", text), _text("SubjectCode", code))
-            for code, text in said.items() if text)  # fmt: skip
+    return (
+        _group("IncludedNote", _text("Content", text), _text("SubjectCode", code))
+        for code, text in said.items()
+        if text
+    )
 
 
 def _line(rank: int, text: str, amount: Decimal, rate: Decimal) -> _Part:
@@ -139,13 +148,21 @@ def _trader(name: str, trader: Trader) -> _Part:
     first, second = (trader.street, trader.locality) if trader.street else (trader.locality, "")
     reached = _text("URIID", siren or trader.email, schemeID="0225" if siren else "EM")
     return _group(
-        name, _text("GlobalID", trader.siret, schemeID="0009"), _text("Name", trader.name),
+        name,
+        _text("GlobalID", trader.siret, schemeID="0009"),
+        _text("Name", trader.name),
         _group("SpecifiedLegalOrganization", _text("ID", siren, schemeID="0002")),
-        _group("PostalTradeAddress", _text("PostcodeCode", trader.postcode), _text("LineOne", first),
-               _text("LineTwo", second), _text("CityName", trader.city), _text("CountryID", trader.country)),
+        _group(
+            "PostalTradeAddress",
+            _text("PostcodeCode", trader.postcode),
+            _text("LineOne", first),
+            _text("LineTwo", second),
+            _text("CityName", trader.city),
+            _text("CountryID", trader.country),
+        ),
         _group("URIUniversalCommunication", reached),
         _group("SpecifiedTaxRegistration", _text("ID", trader.vat_number, schemeID="VA")),
-    )  # fmt: skip
+    )
 
 
 def _settlement(bill: Bill) -> _Part:
@@ -157,19 +174,31 @@ def _settlement(bill: Bill) -> _Part:
         number, day = bill.cancels
         earlier = [_text("IssuerAssignedID", number), _day("FormattedIssueDateTime", day, "qdt")]
     return _group(
-        "ApplicableHeaderTradeSettlement", _text("PaymentReference", bill.number), _text("InvoiceCurrencyCode", "EUR"),
+        "ApplicableHeaderTradeSettlement",
+        _text("PaymentReference", bill.number),
+        _text("InvoiceCurrencyCode", "EUR"),
         means,
-        _group("ApplicableTradeTax", _amount("CalculatedAmount", bill.tax), _text("TypeCode", "VAT"),
-               _amount("BasisAmount", bill.net), _text("CategoryCode", "S"),
-               _amount("RateApplicablePercent", bill.rate)),
+        _group(
+            "ApplicableTradeTax",
+            _amount("CalculatedAmount", bill.tax),
+            _text("TypeCode", "VAT"),
+            _amount("BasisAmount", bill.net),
+            _text("CategoryCode", "S"),
+            _amount("RateApplicablePercent", bill.rate),
+        ),
         _group("BillingSpecifiedPeriod", _day("StartDateTime", bill.period[0]), _day("EndDateTime", bill.period[1])),
         _group("SpecifiedTradePaymentTerms", _day("DueDateDateTime", due_on)),
-        _group("SpecifiedTradeSettlementHeaderMonetarySummation", _amount("LineTotalAmount", bill.net),
-               _amount("TaxBasisTotalAmount", bill.net), _amount("TaxTotalAmount", bill.tax, currencyID="EUR"),
-               _amount("GrandTotalAmount", bill.net + bill.tax), _amount("TotalPrepaidAmount", bill.paid),
-               _amount("DuePayableAmount", bill.left)),
+        _group(
+            "SpecifiedTradeSettlementHeaderMonetarySummation",
+            _amount("LineTotalAmount", bill.net),
+            _amount("TaxBasisTotalAmount", bill.net),
+            _amount("TaxTotalAmount", bill.tax, currencyID="EUR"),
+            _amount("GrandTotalAmount", bill.net + bill.tax),
+            _amount("TotalPrepaidAmount", bill.paid),
+            _amount("DuePayableAmount", bill.left),
+        ),
         _group("InvoiceReferencedDocument", *earlier),
-    )  # fmt: skip
+    )
 
 
 def _tag(name: str) -> str:

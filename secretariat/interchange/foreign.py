@@ -81,9 +81,14 @@ def open_statement(
     data = read_bytes(source, progress) if isinstance(source, Path) else source
     name = file_name or (source.name if isinstance(source, Path) else "?")
     work = ask(
-        "secretariat.interchange.statements.reading:parts", data, seconds=_LONG_S, progress=progress, file_name=name,
-        answers=dict(answers or {}), remembered=dict(remembered or {}),
-    )  # fmt: skip
+        "secretariat.interchange.statements.reading:parts",
+        data,
+        seconds=_LONG_S,
+        progress=progress,
+        file_name=name,
+        answers=dict(answers or {}),
+        remembered=dict(remembered or {}),
+    )
     answer = _told(work, name)
     about = next(answer)
     if "question" in about:
@@ -115,9 +120,7 @@ def _section(told: dict[str, Any]) -> Section:
 
 def _block(part: Any) -> tuple[int, list[StatementLine]]:
     at, lines = part
-    return at, [
-        StatementLine._make((each[0], plain_day(each[1]), *each[2:-1], plain_day(each[-1]))) for each in lines
-    ]
+    return at, [StatementLine._make((each[0], plain_day(each[1]), *each[2:-1], plain_day(each[-1]))) for each in lines]
 
 
 def _told(answer: Iterator[Any], name: str) -> Iterator[Any]:

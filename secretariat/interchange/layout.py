@@ -88,9 +88,7 @@ def find_layout(rows: Sequence[Row], *, has_header: bool | None = None) -> Layou
         index, known = found
         group = next((above for above in (index, index - 1) if above >= 0 and _gathers(rows, above)), None)
         index = index if group is None else group + 1
-        return Layout(
-            header_index=index, first_index=index + 1, known_count=known, is_certain=True, group_index=group
-        )
+        return Layout(header_index=index, first_index=index + 1, known_count=known, is_certain=True, group_index=group)
 
     first = wide[0]
     cells = rows[first].cells

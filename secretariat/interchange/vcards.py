@@ -233,10 +233,16 @@ def _addresses(properties: list[_Property]) -> tuple[Address, ...]:
         if any((box, extended, street, city, region, postcode, country)):
             found.append(
                 Address(
-                    box=box, extended=extended, street=street, city=city, region=region, postcode=postcode,
-                    country=country, kinds=_shown(item.kinds),
+                    box=box,
+                    extended=extended,
+                    street=street,
+                    city=city,
+                    region=region,
+                    postcode=postcode,
+                    country=country,
+                    kinds=_shown(item.kinds),
                 )
-            )  # fmt: skip
+            )
     return tuple(found)
 
 

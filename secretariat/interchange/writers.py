@@ -70,10 +70,13 @@ class Sheet(NamedTuple):
 def write_sheets(target: Path, sheets: Sequence[Sheet], *, progress: Progress | None = None) -> None:
     """Write several lists, of different titles, as one XLSX workbook; whole or not at all, as :func:`write_table`."""
     with replacing(target) as partial:
-        write_xlsx(partial, *(
-            Worksheet(title, [_clean(header) for header in headers], *_first(_reported(rows, progress)))
-            for title, headers, rows in sheets
-        ))  # fmt: skip
+        write_xlsx(
+            partial,
+            *(
+                Worksheet(title, [_clean(header) for header in headers], *_first(_reported(rows, progress)))
+                for title, headers, rows in sheets
+            ),
+        )
 
 
 def protect(text: str) -> str:

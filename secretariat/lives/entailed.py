@@ -34,8 +34,9 @@ def refuse_absorbed(unit: WriteUnit) -> None:
         if any(id_ == absorbed_id and table not in SEALED for table, id_ in named):
             raise Refusal(
                 N_("The record “{name}” was merged with “{kept}” meanwhile: do this on that one."),
-                name=unit.get(Party, absorbed_id).name, kept=unit.get(Party, kept_id).name,
-            )  # fmt: skip
+                name=unit.get(Party, absorbed_id).name,
+                kept=unit.get(Party, kept_id).name,
+            )
 
 
 def _named(unit: WriteUnit) -> Iterator[tuple[str, int]]:

@@ -44,9 +44,13 @@ class LivesService(Actions):
     separation = reading(separation.separation)
 
     def __init__(
-        self, store: Store, *, join_dues: Callable[[WriteUnit, Due, Due, date], None], add_item: moving.AddItem,
+        self,
+        store: Store,
+        *,
+        join_dues: Callable[[WriteUnit, Due, Due, date], None],
+        add_item: moving.AddItem,
         give_places: GivePlaces,
-    ) -> None:  # fmt: skip
+    ) -> None:
         super().__init__(store)
         self._join_dues, self._add_item, self._give_places = join_dues, add_item, give_places
 

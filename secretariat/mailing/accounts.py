@@ -229,11 +229,16 @@ def send_test(account: Account, line: Line, content: bytes) -> None:
 def _test(account: Account) -> bytes:
     return mail_bytes(
         Mail(
-            name=account.name, email=account.address, sender=account.address, sender_name=account.name,
-            subject=_("Secrétariat test"), at=SystemClock().now(), number=new_number(account.address),
+            name=account.name,
+            email=account.address,
+            sender=account.address,
+            sender_name=account.name,
+            subject=_("Secrétariat test"),
+            at=SystemClock().now(),
+            number=new_number(account.address),
             text=_("This message has arrived: Secrétariat can send from this address.") + "\n",
         )
-    )  # fmt: skip
+    )
 
 
 def refusal_of(account: Account, fault: LineFault) -> AccountRefused:

@@ -268,8 +268,13 @@ class WrittenLetters(Correspondence):
         if (following := self._following(keys)) is None:
             super().print_ahead(addressees, keys)
             return
-        pages = each_letter(self.head, addressees, lambda each: self.letter(each, by_email=False),
-                            title=_(self.wording.label), following=following)  # fmt: skip
+        pages = each_letter(
+            self.head,
+            addressees,
+            lambda each: self.letter(each, by_email=False),
+            title=_(self.wording.label),
+            following=following,
+        )
         self._ahead.update(zip((each.party_id for each in addressees), pages, strict=True))
 
     def _following(self, keys: Collection[str]) -> Following[Addressee] | None:
@@ -299,15 +304,25 @@ class WrittenLetters(Correspondence):
         )
 
     def _write(
-        self, target: Target, addressees: Sequence[Addressee], progress: Progress | None = None, pages_of: Any = None,
+        self,
+        target: Target,
+        addressees: Sequence[Addressee],
+        progress: Progress | None = None,
+        pages_of: Any = None,
         following: Following[Addressee] | None = None,
-    ) -> None:  # fmt: skip
+    ) -> None:
         write_letters(
-            target, self.head, addressees, lambda each: self.letter(each, by_email=False),
-            title=_(self.wording.label), on_recto=self.stationery.association.letters_on_recto, progress=progress,
-            pages_of=pages_of, factur_x=self.factur_x(addressees[0]) if len(addressees) == 1 else b"",
+            target,
+            self.head,
+            addressees,
+            lambda each: self.letter(each, by_email=False),
+            title=_(self.wording.label),
+            on_recto=self.stationery.association.letters_on_recto,
+            progress=progress,
+            pages_of=pages_of,
+            factur_x=self.factur_x(addressees[0]) if len(addressees) == 1 else b"",
             following=following,
-        )  # fmt: skip
+        )
 
     def _parts(self, addressee: Addressee, values: Mapping[str, Any]) -> tuple[Part, ...]:
         """The paragraphs with what stands between them."""

@@ -55,11 +55,22 @@ def stranger(key: int, name: str, email: str, *, person: str = "", is_person: bo
     """An organisation with its ``person``, or a person, known by an e-mail address only; ``key`` is below zero."""
     told = split_full_name(name if is_person else person)
     return Reader(
-        party_id=key, number="", name=name, sort_key=sort_name(name), is_organisation=not is_person,
-        civility=told.civility, first_name=told.first_name, last_name=told.last_name, function="",
-        representative=person, channel=Channel.EMAIL, email=email, address=PostalAddress(), address_lines=(),
+        party_id=key,
+        number="",
+        name=name,
+        sort_key=sort_name(name),
+        is_organisation=not is_person,
+        civility=told.civility,
+        first_name=told.first_name,
+        last_name=told.last_name,
+        function="",
+        representative=person,
+        channel=Channel.EMAIL,
+        email=email,
+        address=PostalAddress(),
+        address_lines=(),
         address_problem=(N_("has no e-mail address"), {}),
-    )  # fmt: skip
+    )
 
 
 def addressee(

@@ -171,8 +171,9 @@ class NewsletterLetters(WrittenLetters):
 
 def _tender(tender: TenderRow, own: tuple[str, ...], *, by_email: bool) -> NewsItem:
     until = _("Answer before {date}", date=formats.full_day_month(tender.answer_by)) if tender.answer_by else ""
-    concerned = ngettext("for your domain {domains}", "for your domains {domains}", len(own),
-                         domains=formats.enumeration(own))  # fmt: skip
+    concerned = ngettext(
+        "for your domain {domains}", "for your domains {domains}", len(own), domains=formats.enumeration(own)
+    )
     said = " · ".join(filter(None, (until, concerned)))
     page = "" if by_email else re.sub(r"^https?://(www\.)?|/$", "", tender.link)
     return NewsItem(text=tender.title, address=tender.link, detail="\n".join(filter(None, (said, page))))

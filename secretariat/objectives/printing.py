@@ -38,21 +38,31 @@ def assembly_page(paper: Stationery, plan: Plan) -> Summary:
         " · ".join((_("As of {date}", date=date_text(plan.today)), phrases.tally_text(shown))),
     )
     return Summary(
-        letterhead=letterhead(paper.association, paper.logo), title=page_title(), notes=tuple(filter(None, notes)),
+        letterhead=letterhead(paper.association, paper.logo),
+        title=page_title(),
+        notes=tuple(filter(None, notes)),
         parts=tuple(parts),
-    )  # fmt: skip
+    )
 
 
 def _part(title: str, leads: Sequence[str], actions: Sequence[ActionRow]) -> Part:
     columns = (
         Column(title=pgettext("objective", "Action"), width=39),
-        Column(title=pgettext("decision", "Horizon"), width=23), Column(title=_("In charge"), width=27),
-        Column(title=pgettext("decision", "Due"), width=21), Column(title=_("State"), width=22),
+        Column(title=pgettext("decision", "Horizon"), width=23),
+        Column(title=_("In charge"), width=27),
+        Column(title=pgettext("decision", "Due"), width=21),
+        Column(title=_("State"), width=22),
         Column(title=_("Where it stands"), width=38),
-    )  # fmt: skip
+    )
     rows = [
-        (each.name, _(each.horizon.label), each.responsible or "—", short_date(each.due_on) if each.due_on else "—",
-         phrases.state_text(each), each.standing)
+        (
+            each.name,
+            _(each.horizon.label),
+            each.responsible or "—",
+            short_date(each.due_on) if each.due_on else "—",
+            phrases.state_text(each),
+            each.standing,
+        )
         for each in actions
-    ]  # fmt: skip
+    ]
     return Part(title=title, leads=tuple(filter(None, leads)), columns=columns, rows=rows)

@@ -27,10 +27,15 @@ def actions(session: Session, on: date) -> tuple[ActionRow, ...]:
         .outerjoin(Party, Party.id == Action.person_id)
     )
     rows = [
-        made_from(ActionRow, action, objective=objective or "", responsible=person or action.responsible,
-                  is_late=is_late(action.state, action.due_on, on))
+        made_from(
+            ActionRow,
+            action,
+            objective=objective or "",
+            responsible=person or action.responsible,
+            is_late=is_late(action.state, action.due_on, on),
+        )
         for action, objective, person in session.execute(query.order_by(Action.id))
-    ]  # fmt: skip
+    ]
     terms = list(Horizon)
     return tuple(sorted(rows, key=lambda row: (terms.index(row.horizon), order_key(row.state, row.due_on, "", on))))
 
@@ -47,13 +52,21 @@ def votes(session: Session, on: date) -> tuple[VoteChoice, ...]:
     ).all()
     found = []
     for meeting in session.scalars(assemblies.order_by(Meeting.held_on.desc(), Meeting.id.desc())):
-        whole = VoteChoice(meeting_id=meeting.id, meeting=meeting.title, held_on=meeting.held_on,
-                           is_yearly=meeting.kind is not MeetingKind.EXTRAORDINARY,
-                           is_held=meeting.state is MeetingState.CLOSED or meeting.held_on < on)  # fmt: skip
-        found += [whole, *(
-            made_from(VoteChoice, whole, resolution_id=resolution_id, number=number, title=title)
-            for meeting_id, resolution_id, number, title in adopted if meeting_id == meeting.id
-        )]  # fmt: skip
+        whole = VoteChoice(
+            meeting_id=meeting.id,
+            meeting=meeting.title,
+            held_on=meeting.held_on,
+            is_yearly=meeting.kind is not MeetingKind.EXTRAORDINARY,
+            is_held=meeting.state is MeetingState.CLOSED or meeting.held_on < on,
+        )
+        found += [
+            whole,
+            *(
+                made_from(VoteChoice, whole, resolution_id=resolution_id, number=number, title=title)
+                for meeting_id, resolution_id, number, title in adopted
+                if meeting_id == meeting.id
+            ),
+        ]
     return tuple(found)
 
 
@@ -61,12 +74,19 @@ def plan(session: Session, on: date) -> Plan:
     """All that the page of the actions shows."""
     every, choices = actions(session, on), votes(session, on)
     known = {(each.meeting_id, each.resolution_id): each for each in choices}
-    second = {first_id: id_ for id_, first_id in session.execute(select(Meeting.id, Meeting.first_meeting_id))
-              if first_id and (id_, None) in known}  # fmt: skip
+    second = {
+        first_id: id_
+        for id_, first_id in session.execute(select(Meeting.id, Meeting.first_meeting_id))
+        if first_id and (id_, None) in known
+    }
     objectives = tuple(
-        made_from(ObjectiveRow, each, meeting_id=(meeting_id := second.get(each.meeting_id or 0, each.meeting_id)),
-                  vote=known.get((meeting_id or 0, each.resolution_id)),
-                  actions=tuple(action for action in every if action.objective_id == each.id))
+        made_from(
+            ObjectiveRow,
+            each,
+            meeting_id=(meeting_id := second.get(each.meeting_id or 0, each.meeting_id)),
+            vote=known.get((meeting_id or 0, each.resolution_id)),
+            actions=tuple(action for action in every if action.objective_id == each.id),
+        )
         for each in session.scalars(select(Objective).order_by(Objective.id))
-    )  # fmt: skip
+    )
     return Plan(today=on, objectives=objectives, actions=every, votes=choices)

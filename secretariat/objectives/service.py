@@ -79,10 +79,13 @@ class ObjectivesService(Actions):
             is_same = known is not None and (known.state, known.standing) == (command.state, command.standing.strip())
             closed_on = command.closed_on or (known.closed_on if known and known.state is command.state else None)
             return unit.save(
-                Action, command.action_id, command, responsible="" if command.person_id else command.responsible,
+                Action,
+                command.action_id,
+                command,
+                responsible="" if command.person_id else command.responsible,
                 closed_on=None if command.state in OPEN_STATES else closed_on or today,
                 noted_on=known.noted_on if known and is_same else today,
-            ).id  # fmt: skip
+            ).id
 
     def remove_action(self, action_id: int, version: int | None = None) -> None:
         """Remove an action that was typed by mistake; raises :class:`ObjectiveInUse`."""
@@ -111,6 +114,9 @@ class ObjectivesService(Actions):
         with self._store.read() as unit:
             known = [each.id for each in document_records(unit.session, coming.meeting_id) if each.title == title]
         return SaveDocument(
-            meeting_id=coming.meeting_id, title=title, content=pages.getvalue(), file_name=f"{title}.pdf",
+            meeting_id=coming.meeting_id,
+            title=title,
+            content=pages.getvalue(),
+            file_name=f"{title}.pdf",
             document_id=next(iter(known), None),
-        )  # fmt: skip
+        )

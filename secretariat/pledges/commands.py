@@ -73,8 +73,9 @@ class SaveSignature:
         if self.party_id is None:
             check.require("name", N_("Type the name of the organisation or the person who signs."))
         if self.is_signer_public and not self.is_public:
-            check.refuse("is_signer_public",
-                         N_("A signer is only published beside the organisation: allow both, or none."))
+            check.refuse(
+                "is_signer_public", N_("A signer is only published beside the organisation: allow both, or none.")
+            )
         check.read("email", check_email)
         check.require("signed_on", N_("Type the day of the signature."))
         check.word("means", Means)

@@ -17,21 +17,27 @@ _OF_TEXT = {
     "pledge_date": MergeField(label=N_("Date of the version")),
     "is_manifesto": MergeField(if_so=N_("the text is a manifesto"), if_not=N_("the text is a charter")),
     "signed_on": MergeField(
-        label=N_("Day of the signature"), is_personal=True,
-        if_so=N_("a version was signed"), if_not=N_("no version was signed"),
+        label=N_("Day of the signature"),
+        is_personal=True,
+        if_so=N_("a version was signed"),
+        if_not=N_("no version was signed"),
     ),
     "signed_version": MergeField(label=N_("Version that was signed"), is_personal=True),
     "signed_by": MergeField(
-        label=N_("Who signed, and as what"), is_personal=True,
-        if_so=N_("it is known who signed"), if_not=N_("it is not known who signed"),
+        label=N_("Who signed, and as what"),
+        is_personal=True,
+        if_so=N_("it is known who signed"),
+        if_not=N_("it is not known who signed"),
     ),
-}  # fmt: skip
+}
 _FIELDS = with_common(_OF_TEXT, Origin.PLEDGE)
 REQUEST = WordingKind(name=ASKING, label=N_("Request to sign"), fields=_FIELDS, must_say=(("pledge",),))
 CERTIFICATE = WordingKind(
-    name="pledge_certificate", label=N_("Certificate of signature"), fields=_FIELDS,
+    name="pledge_certificate",
+    label=N_("Certificate of signature"),
+    fields=_FIELDS,
     must_say=(("member",), ("pledge",), ("pledge_version",), ("signed_on",)),
-)  # fmt: skip
+)
 WORDINGS = (REQUEST, CERTIFICATE)
 
 
@@ -44,10 +50,19 @@ def tally(sheet: PledgeSheet) -> str:
     """« 121 signataires sur 184 (65,8 %) » of the members (TV-NET-09); all signatories where others signed too."""
     signed, members, everybody = sheet.members((Commitment.SIGNED,)), sheet.members(), len(sheet.signatories)
     if everybody > signed or not members:
-        return ngettext("{count} signatory, members: {members}", "{count} signatories, members: {members}", everybody,
-                        members=signed)  # fmt: skip
-    return ngettext("{count} signatory of {members} ({share})", "{count} signatories of {members} ({share})", signed,
-                    members=members, share=percent(Fraction(signed, members)))  # fmt: skip
+        return ngettext(
+            "{count} signatory, members: {members}",
+            "{count} signatories, members: {members}",
+            everybody,
+            members=signed,
+        )
+    return ngettext(
+        "{count} signatory of {members} ({share})",
+        "{count} signatories of {members} ({share})",
+        signed,
+        members=members,
+        share=percent(Fraction(signed, members)),
+    )
 
 
 def count_words(sheet: PledgeSheet) -> str:
@@ -75,10 +90,15 @@ def public_signer(line: SignatoryLine) -> str:
 
 def lobbying_words(found: Lobbying) -> tuple[str, str]:
     """Who is nearest to the threshold, and what follows from it."""
-    said = ngettext("{name}: {count} approach to officials in 12 months",
-                    "{name}: {count} approaches to officials in 12 months", found.count, name=found.person)  # fmt: skip
+    said = ngettext(
+        "{name}: {count} approach to officials in 12 months",
+        "{name}: {count} approaches to officials in 12 months",
+        found.count,
+        name=found.person,
+    )
     rule = _(
         "Above {limit} by one person, the association registers with the HATVP and declares each year, next by {date}.",
-        limit=found.limit, date=date_text(found.declare_by),
-    )  # fmt: skip
+        limit=found.limit,
+        date=date_text(found.declare_by),
+    )
     return said if found.count else _("No approach to officials in 12 months"), rule

@@ -34,30 +34,42 @@ def signing_sheet(pledge: PledgeRow, line: SignatoryLine | None) -> SigningSheet
     if line is not None and line.representative and not is_person:
         person = ", ".join(filter(None, (line.representative, line.function)))
         name = _("{name}, represented by {person},", name=name, person=person)
-    said = (_("{name} supports this manifesto, version {number} of {date}.") if is_manifesto
-            else _("{name} undertakes to keep this charter, version {number} of {date}."))  # fmt: skip
+    said = (
+        _("{name} supports this manifesto, version {number} of {date}.")
+        if is_manifesto
+        else _("{name} undertakes to keep this charter, version {number} of {date}.")
+    )
     choices = [] if is_person else [_("I agree that the name of my organisation is published.")]
     choices.append(_("I agree that my own name and capacity are published."))
     if is_manifesto and (is_person or line is None):
         choices.append(_("I sign in my own name, and expressly agree that the association keeps this support on file."))
     blanks = [] if line else [_("Organisation or person"), _("E-mail")]
     if not is_person:
-        blanks.append(_("Name and capacity, if another person signs") if line and line.representative
-                      else _("Name and capacity of who signs"))  # fmt: skip
+        blanks.append(
+            _("Name and capacity, if another person signs")
+            if line and line.representative
+            else _("Name and capacity of who signs")
+        )
     return SigningSheet(
-        title=pledge.title, subtitle=_subtitle(pledge), text=edition.text, choices=tuple(choices),
+        title=pledge.title,
+        subtitle=_subtitle(pledge),
+        text=edition.text,
+        choices=tuple(choices),
         undertaking=said.format(name=name, number=edition.number, date=date_text(edition.dated_on)),
         blanks=(*blanks, _("Place and date")),
-    )  # fmt: skip
+    )
 
 
 def wall(sheet: PledgeSheet) -> Wall:
     """Those who gave their leave, each once with the day of the signature; the others are only counted (NET-43)."""
     names = [(each.name, short_date(each.signatures[0].signed_on), public_signer(each)) for each in sheet.published]
     return Wall(
-        title=sheet.pledge.title, subtitle=_subtitle(sheet.pledge), names=names,
-        count=count_words(sheet), note=unnamed_words(sheet),
-    )  # fmt: skip
+        title=sheet.pledge.title,
+        subtitle=_subtitle(sheet.pledge),
+        names=names,
+        count=count_words(sheet),
+        note=unnamed_words(sheet),
+    )
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -92,5 +104,7 @@ class PledgeLetters(WrittenLetters):
             return files
         pledge, page = self.sheet.pledge, io.BytesIO()
         write_signing_sheets(page, self.head, [signing_sheet(pledge, self._lines[addressee.party_id])])
-        return (*files,
-                File(name=f"{safe_file_name(f'{pledge.title} - {addressee.name}')}.pdf", content=page.getvalue()))
+        return (
+            *files,
+            File(name=f"{safe_file_name(f'{pledge.title} - {addressee.name}')}.pdf", content=page.getvalue()),
+        )

@@ -78,22 +78,37 @@ def sheet(session: Session, pledge_id: int, on: date, only: int | None = None) -
             continue
         if party is None:
             told: dict[str, Any] = {
-                "name": given[0].name, "sort_key": sort_name(given[0].name), "is_person": given[0].is_person,
-                "representative": given[0].signer, "function": given[0].capacity,
-            }  # fmt: skip
+                "name": given[0].name,
+                "sort_key": sort_name(given[0].name),
+                "is_person": given[0].is_person,
+                "representative": given[0].signer,
+                "function": given[0].capacity,
+            }
         else:
             person = of_role(people.get(key, ()), Role.REPRESENTATIVE, Role.ALTERNATE)
             told = {
-                "name": party.name, "sort_key": party.sort_key, "is_person": party.kind is PartyKind.PERSON,
-                "city": party.city, "website": party.website, "number": party.number if key in members else "",
-                "representative": person.name if person else "", "function": person.function if person else "",
-            }  # fmt: skip
+                "name": party.name,
+                "sort_key": party.sort_key,
+                "is_person": party.kind is PartyKind.PERSON,
+                "city": party.city,
+                "website": party.website,
+                "number": party.number if key in members else "",
+                "representative": person.name if person else "",
+                "function": person.function if person else "",
+            }
         reader = given[0].email.casefold() if party is None else key
-        lines.append(SignatoryLine(
-            id=key, signatures=given, commitment=commitment(given[0] if given else None, text.edition.number, on),
-            is_member=key in members, is_counted=key in members or text.is_open, asked_on=asked.get(reader),
-            leaving_in=leaving.get(reader), **told,
-        ))  # fmt: skip
+        lines.append(
+            SignatoryLine(
+                id=key,
+                signatures=given,
+                commitment=commitment(given[0] if given else None, text.edition.number, on),
+                is_member=key in members,
+                is_counted=key in members or text.is_open,
+                asked_on=asked.get(reader),
+                leaving_in=leaving.get(reader),
+                **told,
+            )
+        )
     return PledgeSheet(pledge=text, on=on, lines=tuple(sorted(lines, key=lambda each: (each.sort_key, each.id))))
 
 
@@ -112,8 +127,12 @@ def _signatures(
         query = query.where((Signature.party_id == only) | Signature.party_id.is_(None))
     rows = [SignatureRow(**_but(row, "edition_id")) for row in session.execute(query.order_by(Signature.id)).mappings()]
     barred = leaves_taken_back(session)
-    rows = [replace(row, is_public=False, is_signer_public=False)
-            if row.signed_on <= barred.get(row.party_id or 0, date.min) else row for row in rows]  # fmt: skip
+    rows = [
+        replace(row, is_public=False, is_signer_public=False)
+        if row.signed_on <= barred.get(row.party_id or 0, date.min)
+        else row
+        for row in rows
+    ]
     keys: dict[tuple[str, str | None], int] = {}
     if any(row.party_id is None for row in rows):
         keys = {(name_key(each.name), None): id_ for id_, each in members.items() if each.kind is not PartyKind.PERSON}
@@ -146,14 +165,17 @@ def _asked(session: Session, edition_id: int) -> tuple[dict[int | str, date], di
     query = select(Message.party_id, Message.address, Message.state, Message.sent_on, Message.mailing_id)
     query = query.join(Mailing).where(*about)
     found = [(row.party_id or row.address.casefold(), row) for row in session.execute(query.order_by(Message.sent_on))]
-    return ({who: row.sent_on for who, row in found if row.state in REACHED and row.sent_on},
-            {who: row.mailing_id for who, row in found if row.state in ON_THE_WAY | STILL_HERE})  # fmt: skip
+    return (
+        {who: row.sent_on for who, row in found if row.state in REACHED and row.sent_on},
+        {who: row.mailing_id for who, row in found if row.state in ON_THE_WAY | STILL_HERE},
+    )
 
 
 def of_party(session: Session, party_id: int, on: date) -> tuple[tuple[PledgeRow, SignatoryLine], ...]:
     """Where a party stands with each text that it signed or may be asked to."""
-    sheets = (sheet(session, each, on, party_id)
-              for each in session.scalars(select(Pledge.id).order_by(Pledge.id)).all())
+    sheets = (
+        sheet(session, each, on, party_id) for each in session.scalars(select(Pledge.id).order_by(Pledge.id)).all()
+    )
     return tuple((each.pledge, line) for each in sheets for line in each.lines)
 
 
@@ -166,8 +188,14 @@ def _signed(session: Session, on: date) -> Iterator[SignedRow]:
     for text in pledges(session):
         for line in sheet(session, text.id, on).signatories:
             if not line.is_person:
-                yield SignedRow(pledge_id=text.id, title=text.title, kind=text.kind, name=line.name,
-                                party_id=line.id if line.id > 0 else None, signed_on=line.signatures[0].signed_on)
+                yield SignedRow(
+                    pledge_id=text.id,
+                    title=text.title,
+                    kind=text.kind,
+                    name=line.name,
+                    party_id=line.id if line.id > 0 else None,
+                    signed_on=line.signatures[0].signed_on,
+                )
 
 
 def lobbying(session: Session, on: date) -> Lobbying:
@@ -206,6 +234,8 @@ def _written_to(it: Leaving) -> list[SignatoryLine]:
         return []
     on = it.at.astimezone(ZoneInfo(time_zone(it.session))).date()
     return [
-        line for party_id in it.party_ids for line in sheet(it.session, edition.pledge_id, on, party_id or None).lines
+        line
+        for party_id in it.party_ids
+        for line in sheet(it.session, edition.pledge_id, on, party_id or None).lines
         if party_id or (line.id < 0 and (not it.address or line.signatures[0].email == it.address))
-    ]  # fmt: skip
+    ]

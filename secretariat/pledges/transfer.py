@@ -33,14 +33,16 @@ _PAGE = """<!DOCTYPE html>
 def published(sheet: PledgeSheet) -> dict[str, Any]:
     """What may be shown to all, with stable English keys."""
     return {
-        "title": sheet.pledge.title, "version": sheet.pledge.edition.number,
-        "dated_on": sheet.pledge.edition.dated_on.isoformat(), "on": sheet.on.isoformat(),
+        "title": sheet.pledge.title,
+        "version": sheet.pledge.edition.number,
+        "dated_on": sheet.pledge.edition.dated_on.isoformat(),
+        "on": sheet.on.isoformat(),
         "count": len(sheet.signatories),
         "signatories": [
             {"name": each.name, "signed_on": each.signatures[0].signed_on.isoformat(), "signer": public_signer(each)}
             for each in sheet.published
         ],
-    }  # fmt: skip
+    }
 
 
 def write_for_site(target: Path, sheet: PledgeSheet) -> int:
@@ -64,11 +66,17 @@ def _page(sheet: PledgeSheet) -> str:
     items = []
     for each in sheet.published:
         day, signer = each.signatures[0].signed_on, public_signer(each)
-        said = (f"<strong>{escape(each.name)}</strong>", escape(signer),
-                f'<time datetime="{day}">{date_text(day)}</time>')
+        said = (
+            f"<strong>{escape(each.name)}</strong>",
+            escape(signer),
+            f'<time datetime="{day}">{date_text(day)}</time>',
+        )
         items.append(f"<li>{' · '.join(filter(None, said))}</li>")
     counted, note = count_words(sheet), unnamed_words(sheet)
     return _PAGE.format(
-        language=language(), title=escape(sheet.pledge.title), items="\n".join(items),
-        subtitle=escape(f"{edition_words(sheet.pledge.edition)} · {counted}"), note=note and f"<p>{escape(note)}</p>\n",
-    )  # fmt: skip
+        language=language(),
+        title=escape(sheet.pledge.title),
+        items="\n".join(items),
+        subtitle=escape(f"{edition_words(sheet.pledge.edition)} · {counted}"),
+        note=note and f"<p>{escape(note)}</p>\n",
+    )

@@ -68,8 +68,9 @@ class SaveRelease:
         if self.quote.strip():
             check.require("quoted", N_("Type who said it, and as what."))
         for field in fields(self):
-            if len(str(getattr(self, field.name))) > (most := LONGEST_NOTE if field.name == "title"
-                                                      else LONGEST_RELEASE):
+            if len(str(getattr(self, field.name))) > (
+                most := LONGEST_NOTE if field.name == "title" else LONGEST_RELEASE
+            ):
                 check.refuse(field.name, N_("This is longer than {most} letters: shorten it."), most=most)
         check.years()
         check.finish()

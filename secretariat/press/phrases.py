@@ -14,11 +14,15 @@ from secretariat.mailing.phrases.wordings import MergeField, Origin, Place, Word
 from secretariat.press.rows import CoverageRow, Figures, ReleaseRow
 
 TEXT = Place(mark="[communiqué]", label=N_("The press release"), origin=N_("Taken from the press release"))
-_FIELDS = with_common({
-    "release": MergeField(label=N_("Title of the release")),
-    "embargo": MergeField(label=N_("End of the embargo"), if_so=N_("there is an embargo"),
-                          if_not=N_("there is no embargo")),
-}, Origin.PRESS)  # fmt: skip
+_FIELDS = with_common(
+    {
+        "release": MergeField(label=N_("Title of the release")),
+        "embargo": MergeField(
+            label=N_("End of the embargo"), if_so=N_("there is an embargo"), if_not=N_("there is no embargo")
+        ),
+    },
+    Origin.PRESS,
+)
 RELEASE = WordingKind(name="press_release", label=N_("Press release"), fields=_FIELDS, places=(TEXT,))
 WORDINGS = (RELEASE,)
 _PARIS, _NOUMEA = "Europe/Paris", "Pacific/Noumea"
@@ -51,17 +55,24 @@ def coverage_words(rows: Collection[CoverageRow]) -> str:
 def figures_words(name: str, figures: Figures, *, is_caledonian: bool, is_past: bool = False) -> str:
     """The association on a day in one sentence or two, which always name that day (NET-3); nothing of what is 0."""
     members = ngettext("{number} member", "{number} members", figures.members, number=number(figures.members))
-    areas = (ngettext("in {count} province", "in {count} provinces", figures.areas) if is_caledonian
-             else ngettext("in {count} département", "in {count} départements", figures.areas))  # fmt: skip
+    areas = (
+        ngettext("in {count} province", "in {count} provinces", figures.areas)
+        if is_caledonian
+        else ngettext("in {count} département", "in {count} départements", figures.areas)
+    )
     jobs = ngettext("{number} job", "{number} jobs", figures.jobs, number=number(figures.jobs))
     gathered = " ".join(
         filter(None, (enumeration([members, *[jobs] * bool(figures.jobs)]), areas * bool(figures.areas)))
     )
-    said = (_("On {date}, the association {name} stood for {what}.") if is_past
-            else _("On {date}, the association {name} stands for {what}."))  # fmt: skip
+    said = (
+        _("On {date}, the association {name} stood for {what}.")
+        if is_past
+        else _("On {date}, the association {name} stands for {what}.")
+    )
     said = said.format(date=date_text(figures.on), name=name, what=gathered)
-    events = ngettext("It held {count} event in {year}.", "It held {count} events in {year}.", figures.events,
-                      year=figures.year)  # fmt: skip
+    events = ngettext(
+        "It held {count} event in {year}.", "It held {count} events in {year}.", figures.events, year=figures.year
+    )
     return said_once(f"{said} {events}" if figures.events else said)
 
 

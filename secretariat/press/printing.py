@@ -36,11 +36,14 @@ def release_paper(release: ReleaseRow, association: AssociationSheet) -> Release
     notes = ((_("About the association"), release.about), (_("Press contact"), release.contact))
     return ReleasePaper(
         dateline=_("{city}, {date}", city=association.city, date=date_text(release.dated_on)),
-        embargo=_("Under embargo until {moment}", moment=embargo_words(at)) if at
-        else "", title=unbroken(release.title),
-        lead=_paragraphs(release.lead), paragraphs=_paragraphs(release.text), quoted=release.quoted,
-        quote=quote and _("“{text}”", text=quote), notes=tuple(each for each in notes if each[1]),
-    )  # fmt: skip
+        embargo=_("Under embargo until {moment}", moment=embargo_words(at)) if at else "",
+        title=unbroken(release.title),
+        lead=_paragraphs(release.lead),
+        paragraphs=_paragraphs(release.text),
+        quoted=release.quoted,
+        quote=quote and _("“{text}”", text=quote),
+        notes=tuple(each for each in notes if each[1]),
+    )
 
 
 def _plain(text: str) -> str:

@@ -36,8 +36,10 @@ def last_exchanges(session: Session) -> dict[int, date]:
 def contacts(session: Session, on: date) -> tuple[PressContactRow, ...]:
     """Everybody, by medium and name."""
     last = last_exchanges(session)
-    rows = (made_from(PressContactRow, each, last_on=last[each.id], is_stale=is_stale(last[each.id], on))
-            for each in session.scalars(select(PressContact)))  # fmt: skip
+    rows = (
+        made_from(PressContactRow, each, last_on=last[each.id], is_stale=is_stale(last[each.id], on))
+        for each in session.scalars(select(PressContact))
+    )
     return tuple(sorted(rows, key=lambda each: (fold(each.medium), fold(each.name), each.id)))
 
 
@@ -53,13 +55,17 @@ def releases(session: Session, now: datetime) -> tuple[ReleaseRow, ...]:
             waiting[row.about_id].add(row.address.casefold())
     return tuple(
         made_from(
-            ReleaseRow, each, embargo_at=each.embargo_at and each.embargo_at.astimezone(zone),
-            is_embargoed=each.embargo_at is not None and each.embargo_at > now, sent=len(reached[each.id]),
-            waiting=len(waiting[each.id]), sent_on=min(reached[each.id].values(), default=None),
+            ReleaseRow,
+            each,
+            embargo_at=each.embargo_at and each.embargo_at.astimezone(zone),
+            is_embargoed=each.embargo_at is not None and each.embargo_at > now,
+            sent=len(reached[each.id]),
+            waiting=len(waiting[each.id]),
+            sent_on=min(reached[each.id].values(), default=None),
             coverage=followed[each.id],
         )
         for each in session.scalars(select(Release).order_by(Release.dated_on.desc(), Release.id.desc()))
-    )  # fmt: skip
+    )
 
 
 def coverage(session: Session, first_on: date = date.min, last_on: date = date.max) -> tuple[CoverageRow, ...]:

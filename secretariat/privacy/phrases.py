@@ -49,8 +49,11 @@ def _erased(plan: ErasurePlan) -> Iterator[str]:
     if counted:
         yield _("They are taken out of: {list}.", list=counted)
     if plan.mention_count:
-        yield ngettext("The name is also taken out of {count} other text.",
-                       "The name is also taken out of {count} other texts.", plan.mention_count)  # fmt: skip
+        yield ngettext(
+            "The name is also taken out of {count} other text.",
+            "The name is also taken out of {count} other texts.",
+            plan.mention_count,
+        )
     yield _("The history is cleaned too: what was done to these records can no longer be undone.")
 
 
@@ -60,8 +63,10 @@ def _outside(backups: Sequence[date] | None) -> Iterator[str]:
     elif backups:
         yield ngettext(
             "{count} backup, of {date}, still holds these data.",
-            "{count} backups, the oldest of {date}, still hold these data.", len(backups), date=date_text(min(backups)),
-        )  # fmt: skip
+            "{count} backups, the oldest of {date}, still hold these data.",
+            len(backups),
+            date=date_text(min(backups)),
+        )
         yield _(
             "Those that the program made go by themselves in about a year; those made by hand stay. After restoring "
             "one, erase again."

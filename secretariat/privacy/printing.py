@@ -32,9 +32,11 @@ def paper_of(dossier: Dossier, stationery: Stationery) -> File:
     notes = (" · ".join(filter(None, (made, stationery.actor and _("Handled by {name}", name=stationery.actor)))),)
     ending = summary.Part(title=_("Why, for how long, and your rights"), texts=tuple(_rights(dossier, stationery)))
     paper = summary.Summary(
-        letterhead=letterhead(stationery.association, stationery.logo), title=title_of(dossier), notes=notes,
+        letterhead=letterhead(stationery.association, stationery.logo),
+        title=title_of(dossier),
+        notes=notes,
         parts=(*map(_table, dossier.parts), ending),
-    )  # fmt: skip
+    )
     pages = io.BytesIO()
     summary.write_summary(pages, paper)
     return File(name=f"{safe_file_name(title_of(dossier))}.pdf", content=pages.getvalue())

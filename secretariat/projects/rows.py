@@ -97,8 +97,10 @@ class OpinionRow:
     def is_awaited(self) -> bool:
         """Whether its meeting may still give an opinion: this one, or another in the place of one that it rejected."""
         return self.meeting_state not in ENDINGS and self.state in (
-            ResolutionState.PENDING, ResolutionState.OPEN, ResolutionState.REJECTED
-        )  # fmt: skip
+            ResolutionState.PENDING,
+            ResolutionState.OPEN,
+            ResolutionState.REJECTED,
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -228,9 +230,12 @@ class ProjectRow:
         if stage is Stage.SCHEDULED and current is not None:
             return current.given_on if self.note is not None else self.days.review_on
         return {
-            Stage.RECEIVED: self.days.file_on, Stage.REVIEW: self.days.review_on, Stage.READY: self.days.committee_on,
-            Stage.TO_NOTIFY: self.closes_on, Stage.FOLLOWED: self.follow_up_on,
-        }.get(stage)  # fmt: skip
+            Stage.RECEIVED: self.days.file_on,
+            Stage.REVIEW: self.days.review_on,
+            Stage.READY: self.days.committee_on,
+            Stage.TO_NOTIFY: self.closes_on,
+            Stage.FOLLOWED: self.follow_up_on,
+        }.get(stage)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

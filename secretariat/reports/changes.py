@@ -45,9 +45,11 @@ def texts(unit: WriteUnit, version: ReportVersion) -> dict[Card, ReportText]:
 
 def next_version(unit: WriteUnit, last: ReportVersion) -> ReportVersion:
     """A draft behind a frozen version, with its options and the sentences that were typed."""
-    version = unit.add(ReportVersion(
-        year=last.year, number=last.number + 1, names_firms=last.names_firms, counts_managers=last.counts_managers
-    ))  # fmt: skip
+    version = unit.add(
+        ReportVersion(
+            year=last.year, number=last.number + 1, names_firms=last.names_firms, counts_managers=last.counts_managers
+        )
+    )
     for each in texts(unit, last).values():
         if each.is_typed:
             unit.add(ReportText(report_id=version.id, card=each.card, text=each.text))
@@ -64,10 +66,13 @@ def is_outrun(unit: WriteUnit, version: ReportVersion) -> bool:
 def freeze(unit: WriteUnit, version: ReportVersion, compared_year: int | None = None) -> None:
     """Keep the figures and the sentences of a draft as they are now."""
     report, _lines = versions.counted_report(unit.session, unit.now, version.year, compared_year, version)
-    unit.insert_rows(ReportFigure, [
-        {**asdict(figure), "report_id": version.id, "name": "" if figure.key in report.persons else figure.name}
-        for figure in report.figures
-    ])  # fmt: skip
+    unit.insert_rows(
+        ReportFigure,
+        [
+            {**asdict(figure), "report_id": version.id, "name": "" if figure.key in report.persons else figure.name}
+            for figure in report.figures
+        ],
+    )
     unit.session.add_all(
         ReportText(report_id=version.id, card=card, text=sentence.text, is_typed=False)
         for card, sentence in report.sentences.items()

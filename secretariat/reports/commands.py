@@ -22,6 +22,9 @@ class SaveSentence:
         check = FieldCheck(self)
         check.squeeze_all()
         if len(self.text) > LONGEST_SENTENCE:
-            check.refuse("text", N_("Under a figure there is room for {most} letters: shorten this sentence."),
-                         most=LONGEST_SENTENCE)  # fmt: skip
+            check.refuse(
+                "text",
+                N_("Under a figure there is room for {most} letters: shorten this sentence."),
+                most=LONGEST_SENTENCE,
+            )
         check.finish()

@@ -15,13 +15,26 @@ from secretariat.reports.rules import SHARED_OUT, Card, Unit, change, shares
 
 def sheets(report: Report, came: Sequence[Participation], members: Mapping[int | None, tuple[str, str]]) -> list[Sheet]:
     """One for each card, then the participations; ``members`` gives the name and the place of each ``member_id``."""
-    headers = (_("Day"), _("Event"), _("Kind"), _("Person"), _("Organisation"), _("Member"),
-               _("Province") if report.has_provinces else _("Département"))  # fmt: skip
+    headers = (
+        _("Day"),
+        _("Event"),
+        _("Kind"),
+        _("Person"),
+        _("Organisation"),
+        _("Member"),
+        _("Province") if report.has_provinces else _("Département"),
+    )
     rows = [
-        (each.event.held_on, each.event.title, each.event.kind_name, each.name, each.organisation_name,
-         *members[each.member_id])
+        (
+            each.event.held_on,
+            each.event.title,
+            each.event.kind_name,
+            each.name,
+            each.organisation_name,
+            *members[each.member_id],
+        )
         for each in came
-    ]  # fmt: skip
+    ]
     cards = [_sheet(report, card) for card in Card if report.of(card)]
     return [*cards, Sheet(_("Raw data"), headers, rows), _about(report)]
 
@@ -37,8 +50,10 @@ def _sheet(report: Report, card: Card) -> Sheet:
     if card in SHARED_OUT:
         aside, small = f"{aside} (%)", [Decimal(each) / 10 for each in shares([figure.value for figure in figures])]
     headers = ["", report.label, report.compared_label, _("Change (%)"), _("Unit"), aside, _("Definition")]
-    rows = [[*_cells(report, figure), each, _(figure.indicator.definition)]
-            for figure, each in zip(figures, small, strict=True)]  # fmt: skip
+    rows = [
+        [*_cells(report, figure), each, _(figure.indicator.definition)]
+        for figure, each in zip(figures, small, strict=True)
+    ]
     headers[0] = phrases.card_title(report, card)
     used = [at for at in range(len(headers)) if headers[at] and any(row[at] not in (None, "") for row in rows)]
     return Sheet(headers[0], [headers[at] for at in used], [[row[at] for at in used] for row in rows])

@@ -179,10 +179,18 @@ def _copy_meeting(unit: WriteUnit, model: Occasion, copy: Copy, wanted: Occasion
     unit.lend_numbers(series, number, number)
     rules = association_reads.statutes_on(unit.session, source.kind, copy.day)
     meeting = Meeting(
-        reference=reference_of(source.kind, year, number), body_id=source.body_id, kind=source.kind, title=copy.title,
-        held_on=copy.day, starts=copy.hour, ends=wanted.ends.time() if source.ends else None,
-        time_zone=source.time_zone, room=wanted.place, city=source.city,
-        street=room.address if room else source.street, postcode=room.postcode if room else source.postcode,
+        reference=reference_of(source.kind, year, number),
+        body_id=source.body_id,
+        kind=source.kind,
+        title=copy.title,
+        held_on=copy.day,
+        starts=copy.hour,
+        ends=wanted.ends.time() if source.ends else None,
+        time_zone=source.time_zone,
+        room=wanted.place,
+        city=source.city,
+        street=room.address if room else source.street,
+        postcode=room.postcode if room else source.postcode,
         convened_by=convener(unit.session, rules, copy.day),
-    )  # fmt: skip
+    )
     return unit.add(meeting)

@@ -127,9 +127,7 @@ def check_file(file: Path) -> None:
             )
         raise WrongFile(N_("“{name}” is not a Secrétariat file. Choose a file ending in .secretariat."), name=file.name)
     if mark != APPLICATION_ID:
-        raise WrongFile(
-            N_("“{name}” belongs to another program. Choose the file of an association."), name=file.name
-        )
+        raise WrongFile(N_("“{name}” belongs to another program. Choose the file of an association."), name=file.name)
     _take_back(file)
 
 

@@ -61,9 +61,7 @@ class Packer:
             self._first[like] = digest, zlib.compressobj(_QUICKLY, zdict=bytes(own[-_WINDOW:]))
         return [digest, *pieces], fresh
 
-    def _take(
-        self, piece: bytes, fresh: dict[str, tuple[int, bytes]], first: tuple[str, Any] | None = None
-    ) -> str:
+    def _take(self, piece: bytes, fresh: dict[str, tuple[int, bytes]], first: tuple[str, Any] | None = None) -> str:
         last, digest = self._last.get(len(piece), (None, ""))
         if piece == last:
             return digest

@@ -294,9 +294,7 @@ def _can_read(old: sqlite3.Connection, table: str, first: int) -> bool:
     return True
 
 
-def _between(
-    copy: sqlite3.Connection, table: str, columns: list[str], first: int, last: int
-) -> list[Row]:
+def _between(copy: sqlite3.Connection, table: str, columns: list[str], first: int, last: int) -> list[Row]:
     names = ", ".join(f'"{each}"' for each in columns)
     try:
         return copy.execute(

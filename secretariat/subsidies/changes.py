@@ -25,10 +25,18 @@ from secretariat.subsidies.rules import StepKind
 Named = TypeVar("Named", Funder, Action)
 _SAME_DAYS = 15  # between a payment that was typed and its line
 _DOUBT_DAYS = 120  # the line may be that payment, typed with the day of its notice, or the next one: she says which
-_BODIES = tuple(re.compile(rf"\b(?:{each})\b") for each in (
-    "region(?:ale?)?", "departement(?:ale?)?|dept|conseil general", "ville|mairie|commune",
-    "agglo(?:meration)?|metropole|communaute", "etat|prefecture|ministere", "fondation", "caf",
-))  # fmt: skip
+_BODIES = tuple(
+    re.compile(rf"\b(?:{each})\b")
+    for each in (
+        "region(?:ale?)?",
+        "departement(?:ale?)?|dept|conseil general",
+        "ville|mairie|commune",
+        "agglo(?:meration)?|metropole|communaute",
+        "etat|prefecture|ministere",
+        "fondation",
+        "caf",
+    )
+)
 
 
 def named(unit: WriteUnit, kind: type[Named], name: str) -> Named:
@@ -60,8 +68,9 @@ def carry_key(unit: WriteUnit, subsidy: Subsidy, year_before: int) -> int:
         else:
             shares = [each for each in shares if each.action_id == subsidy.action_id]
         for each in shares:
-            unit.add(ExpenseShare(expense_id=new.id, action_id=each.action_id, percent=each.percent,
-                                  planned=each.planned))  # fmt: skip
+            unit.add(
+                ExpenseShare(expense_id=new.id, action_id=each.action_id, percent=each.percent, planned=each.planned)
+            )
         count += 1
     return count
 
@@ -74,8 +83,12 @@ def refuse_same(row: SubsidyRow, new: StepRow) -> None:
     for each, on in came:
         days = _DOUBT_DAYS if new.line_id else _SAME_DAYS
         if not (each.line_id and new.line_id) and abs((on - new.done_on).days) <= days:
-            raise SamePayment(N_("{amount} from {name} are noted already, received on {date}."),
-                              amount=money(new.amount, row.currency), name=row.funder, date=short_date(on))  # fmt: skip
+            raise SamePayment(
+                N_("{amount} from {name} are noted already, received on {date}."),
+                amount=money(new.amount, row.currency),
+                name=row.funder,
+                date=short_date(on),
+            )
 
 
 def tie_grants(unit: WriteUnit, line_ids: Collection[int], today: date) -> list[tuple[GrantLine, SubsidyRow]]:
@@ -109,7 +122,9 @@ def _paid_by(row: SubsidyRow, line: GrantLine) -> StepRow | None:
     typed = [each for each in same if each.done_on and abs((each.done_on - line.on).days) <= _SAME_DAYS]
     if not typed and any(each.done_on and abs((each.done_on - line.on).days) <= _DOUBT_DAYS for each in same):
         return None
-    awaited = sorted((each for each in same if not each.done_on and row.awaited),
-                     key=lambda each: (each.kind is StepKind.BALANCE, each.due_on or date.max))
+    awaited = sorted(
+        (each for each in same if not each.done_on and row.awaited),
+        key=lambda each: (each.kind is StepKind.BALANCE, each.due_on or date.max),
+    )
     rest = [row.step(StepKind.BALANCE)] if row.awaited == line.amount else []
     return next(iter((*typed, *awaited, *rest)), None)

@@ -17,8 +17,9 @@ from secretariat.store.units import WriteUnit
 
 def follow_grants(unit: WriteUnit) -> None:
     """Let the grants that a unit classed pay the instalments that wait for them."""
-    made = [each for each in unit.images if each.table == BankMatch.__tablename__
-            and each.operation in ("insert", "block")]
+    made = [
+        each for each in unit.images if each.table == BankMatch.__tablename__ and each.operation in ("insert", "block")
+    ]
     if not made or unit.kind != "do":
         return
     theirs = BankMatch.id.between(min(each.first_id for each in made), max(each.last_id for each in made))
@@ -35,5 +36,7 @@ def grants_entailed(unit: WriteUnit) -> Iterator[str]:
         yield _("{amount} received for “{title}”.", amount=money(line.amount, row.currency), title=row.title)
     given_up, currency = unit.session.info.get("given_up", (0, ""))
     if given_up > 0:
-        yield _("{amount} that were granted are no longer awaited. If they are to come, note this one as an advance.",
-                amount=money(given_up, currency))  # fmt: skip
+        yield _(
+            "{amount} that were granted are no longer awaited. If they are to come, note this one as an advance.",
+            amount=money(given_up, currency),
+        )

@@ -23,16 +23,21 @@ _PAID = frozenset(words("payé payée payées réalisé réalisée réalisées r
 _AMOUNT = frozenset(words("montant solde amount"))
 _UNPAID = frozenset(words("reste restant payer impayé unpaid"))
 # All else that the header of an amount may say: any other word may turn its meaning round.
-_PLAIN = _AMOUNT | frozenset(words(
-    "total ht ttc net réel déjà voté initial annuel débit débiteur dépense dépenses charges année exercice "
-    "en de des la l au eur euro euros f francs cfp fcfp xpf"
-))  # fmt: skip
+_PLAIN = _AMOUNT | frozenset(
+    words(
+        "total ht ttc net réel déjà voté initial annuel débit débiteur dépense dépenses charges année exercice "
+        "en de des la l au eur euro euros f francs cfp fcfp xpf"
+    )
+)
 # The first that fits a header wins: « Montant prévu » is a budget, « Libellé du compte » a label.
 _HEADERS = {
-    words("date"): "day", _PLANNED: "planned", _PAID | _AMOUNT | _UNPAID: "paid",
-    words("libellé intitulé dépense poste label expense"): "label", words("compte account"): "account",
+    words("date"): "day",
+    _PLANNED: "planned",
+    _PAID | _AMOUNT | _UNPAID: "paid",
+    words("libellé intitulé dépense poste label expense"): "label",
+    words("compte account"): "account",
     words("année exercice year"): "year",
-}  # fmt: skip
+}
 _WHEN = re.compile(r"(?P<day>\d\d?[/.]\d\d?[/.]\d{2,4})|\b(?P<first>20\d\d)(?: ?[-/–] ?(?:20)?(?P<last>\d\d))?\b")
 _MOST_LINES, _LONGEST_LABEL = 1000, 200
 _NO_CHARGES = frozenset("12345789")  # classes of accounts
@@ -79,8 +84,10 @@ def listed_expenses(
         if may_sum and _is_sum(paid, planned, list(found.values())):
             continue
         if is_likely_total(label) and not has_account:
-            said = N_("“{label}” is not the sum of the lines above it. If it is a total, remove its line; if it is an "
-                      "expense, begin its label with another word.")
+            said = N_(
+                "“{label}” is not the sum of the lines above it. If it is a total, remove its line; if it is an "
+                "expense, begin its label with another word."
+            )
             raise Refusal(said, label=label)
         before = account
         year = _year(label, [*_own_year(label, line, subsidy), *dated] or titled, subsidy)
@@ -104,8 +111,13 @@ def _keys(headers: Sequence[str]) -> list[str]:
         elif tells_paid and said & _UNPAID:
             key = ""
         elif key in ("paid", "planned") and said - _PLAIN - (_PAID if key == "paid" else _PLANNED):
-            raise Refusal(N_("The column “{header}” is not understood: name it “Paid” or “Planned” if that is what it "
-                             "holds, or else remove it."), header=header)  # fmt: skip
+            raise Refusal(
+                N_(
+                    "The column “{header}” is not understood: name it “Paid” or “Planned” if that is what it "
+                    "holds, or else remove it."
+                ),
+                header=header,
+            )
         keys.append("" if key == "day" and key in keys else key)
     told = [key for key in keys if key]
     if "label" not in told or not {"paid", "planned"} & set(told) or len(set(told)) < len(told):

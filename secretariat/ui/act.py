@@ -54,7 +54,11 @@ class _Action:
 
     def start(self) -> Job:
         job = self._context.runner.submit(
-            self._run, lane=self._lane, title=self._title, on_done=self._done, on_failed=self._failed,
+            self._run,
+            lane=self._lane,
+            title=self._title,
+            on_done=self._done,
+            on_failed=self._failed,
         )
         if self._lane == "database":
             hold(job)

@@ -224,8 +224,10 @@ def draw_sparkline(painter: QPainter, rect: QRectF, values: Sequence[float]) -> 
     reach = (high - low) or 1.0
     inner = rect.adjusted(1, 5, -5, -3)
     step = inner.width() / (len(values) - 1)
-    points = [QPointF(inner.left() + i * step, inner.bottom() - inner.height() * (v - low) / reach)
-              for i, v in enumerate(values)]
+    points = [
+        QPointF(inner.left() + i * step, inner.bottom() - inner.height() * (v - low) / reach)
+        for i, v in enumerate(values)
+    ]
     area = [*points, QPointF(inner.right(), rect.bottom()), QPointF(inner.left(), rect.bottom())]
     painter.setPen(Qt.PenStyle.NoPen)
     painter.setBrush(look.color("accent_soft"))
@@ -255,8 +257,11 @@ def draw_mini_bars(painter: QPainter, rect: QRectF, values: Sequence[float], lab
         painter.drawRoundedRect(column, 2, 2)
         if at < len(labels):
             painter.setPen(look.color("text2"))
-            painter.drawText(QRectF(column.left() - 4, rect.bottom() - 14, column.width() + 8, 14),
-                             int(Qt.AlignmentFlag.AlignCenter), labels[at])
+            painter.drawText(
+                QRectF(column.left() - 4, rect.bottom() - 14, column.width() + 8, 14),
+                int(Qt.AlignmentFlag.AlignCenter),
+                labels[at],
+            )
 
 
 def _blank(size: QSize, ratio: float) -> QPixmap:

@@ -68,15 +68,18 @@ def write_message(context: UiContext, addresses: Sequence[str], subject: str = "
     def refused() -> None:
         context.notify(
             _("No mail program answers on this computer. Copy, then paste where you write your messages."),
-            kind="warning", action=copy_text, on_action=lambda: copy_addresses(context, addresses),
-        )  # fmt: skip
+            kind="warning",
+            action=copy_text,
+            on_action=lambda: copy_addresses(context, addresses),
+        )
 
     is_taken = hand_over(mail_url(addresses, subject), refused)
     if is_taken:
         context.notify(
             _("The mail program was asked for a message. If nothing opens:"),
-            action=copy_text, on_action=lambda: copy_addresses(context, addresses),
-        )  # fmt: skip
+            action=copy_text,
+            on_action=lambda: copy_addresses(context, addresses),
+        )
     return is_taken
 
 
@@ -86,8 +89,9 @@ def copy_addresses(context: UiContext, addresses: Sequence[str]) -> None:
     if len(addresses) == 1:
         context.notify(_("Address copied: paste it where you write your message."))
         return
-    said = ngettext("{count} address copied: paste it in “Bcc”", "{count} addresses copied: paste them in “Bcc”",
-                    len(addresses))
+    said = ngettext(
+        "{count} address copied: paste it in “Bcc”", "{count} addresses copied: paste them in “Bcc”", len(addresses)
+    )
     context.notify(said)
 
 

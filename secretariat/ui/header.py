@@ -67,8 +67,9 @@ class Header(QFrame):
         self._name = ElidedLabel("", role="strong")
         self._year = label("", "caption")
         self._chevron = icon_mark("down")
-        self.association.setLayout(row(column(None, self._name, self._year, None, spacing=0), self._chevron, spacing=6,
-                                       margins=(2, 0, 2, 0)))
+        self.association.setLayout(
+            row(column(None, self._name, self._year, None, spacing=0), self._chevron, spacing=6, margins=(2, 0, 2, 0))
+        )
         fill(layout, self.association, 8)
         self._demonstration = Pill("", "warn")
         self._demonstration.hide()

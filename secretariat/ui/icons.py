@@ -87,8 +87,10 @@ def _icon(
 
 @cache
 def _render(name: str, colour: str, size: int, ratio: float, gaps: tuple[int, int]) -> QPixmap:
-    drawing = svg(name).replace("#000000", colour).replace(
-        'stroke-width="1.5"', f'stroke-width="{_STROKES.get(size, "1.5")}"'
+    drawing = (
+        svg(name)
+        .replace("#000000", colour)
+        .replace('stroke-width="1.5"', f'stroke-width="{_STROKES.get(size, "1.5")}"')
     )
     renderer = QSvgRenderer(QByteArray(drawing.encode()))
     pixels = round(size * ratio)

@@ -121,9 +121,12 @@ class Live(QObject):
                 self._job, self._tables, self._is_old = None, frozenset(tables), True
 
         self._job = act(
-            self._context, work, owner=self, on_done=lambda found: answer(self._show, found),
+            self._context,
+            work,
+            owner=self,
+            on_done=lambda found: answer(self._show, found),
             on_refused=lambda refusal: answer(self._on_refused or self._say, refusal),
-        )  # fmt: skip
+        )
         self._job.ended.connect(fail)
 
     def come_last(self) -> None:

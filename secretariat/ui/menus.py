@@ -31,69 +31,122 @@ class Declared:
 
 # Each menu with its actions, and the words for what is made when it opens.
 MENUS: tuple[tuple[str, tuple[Declared | str, ...]], ...] = (
-    (N_("&File"), (
-        Declared(name="create_association", text=N_("&New association…"), keys=("Ctrl+Shift+N",),
-                 needs_association=False),
-        Declared(name="choose_file", text=N_("&Open…"), keys=("Ctrl+O",), needs_association=False,
-                 sought=N_("file another")),
-        "recent",
-        SEPARATOR,
-        Declared(name="import_members", text=N_("&Import members…"), keys=("Ctrl+I",),
-                 sought=N_("excel spreadsheet csv file list take over bring in")),
-        Declared(name="export_list", text=N_("&Export the list shown…"), keys=("Ctrl+E",),
-                 sought=N_("excel spreadsheet csv file save as")),
-        Declared(name="export_records", text=N_("Export whole &records…"), keys=("Ctrl+Shift+E",),
-                 sought=N_("mail merge addresses contacts word excel")),
-        Declared(name="print_list", text=N_("&Print the list shown…"), keys=("Ctrl+P",), sought=N_("paper pdf")),
-        SEPARATOR,
-        Declared(name="show_backups", text=N_("&Backups…"), sought=N_("copy save restore stick safety file")),
-        Declared(name="close_association", text=N_("&Close the association"), keys=("Ctrl+W",)),
-        SEPARATOR,
-        Declared(name="close", text=N_("&Quit"), keys=("Ctrl+Q",), needs_association=False),
-    )),
-    (N_("&Edit"), (
-        Declared(name="undo", text=N_("&Undo"), keys=("Ctrl+Z",), shown_by="show_history"),
-        Declared(name="redo", text=N_("&Redo"), keys=("Ctrl+Y", "Ctrl+Shift+Z"), shown_by="show_history"),
-        SEPARATOR,
-        Declared(name="new_record", text=N_("&New"), keys=("Ctrl+N",)),
-        Declared(name="edit_record", text=N_("&Edit the record"), keys=("F2",)),
-        Declared(name="repeat_record", text=N_("&Do events again…"), keys=("Ctrl+D",),
-                 sought=N_("copy duplicate repeat series season programme year")),
-        Declared(name="note_call", text=N_("Note a &call"), keys=("Ctrl+J",), sought=N_("telephone note call back")),
-        SEPARATOR,
-        Declared(name="find_here", text=N_("&Find in this screen"), keys=("Ctrl+F", "F3")),
-        Declared(name="find_everywhere", text=N_("Find &everywhere"), keys=("Ctrl+K",)),
-    )),
-    (N_("&View"), (
-        "tabs",
-        Declared(name="next_part", text=N_("&Next part of the tab"), keys=("Ctrl+Tab", "Ctrl+PgDown")),
-        Declared(name="previous_part", text=N_("&Previous part of the tab"), keys=("Ctrl+Shift+Tab", "Ctrl+PgUp")),
-        SEPARATOR,
-        Declared(name="refresh", text=N_("Re&fresh"), keys=("F5",)),
-        Declared(name="next_area", text=N_("Next &area"), keys=("F6",)),
-        Declared(name="previous_area", text=N_("Pre&vious area"), keys=("Shift+F6",)),
-        SEPARATOR,
-        "theme",
-        "text_size",
-        "language",
-    )),
-    (N_("&Association"), (
-        Declared(name="show_association", text=N_("&Association…"),
-                 sought=N_("name address seat logo IBAN delays")),
-        Declared(name="show_statutes", text=N_("&Statutes…"), sought=N_("your our rules quorum votes")),
-        Declared(name="show_personal_data", text=N_("&Personal data…"),
-                 sought=N_("GDPR privacy erase forget anonymise consent request access keeping")),
-        SEPARATOR,
-        Declared(name="show_history", text=N_("&History…"), keys=("Ctrl+H",), sought=N_("journal changes who")),
-        Declared(name="show_settings", text=N_("Se&ttings…"), keys=("Ctrl+,",), needs_association=False,
-                 sought=N_("options preferences letters colours")),
-    )),
-    (N_("&Help"), (
-        Declared(name="show_help", text=N_("&Help on this screen"), keys=("F1",), needs_association=False,
-                 sought=N_("manual how question")),
-        Declared(name="show_about", text=N_("A&bout Secrétariat"), needs_association=False),
-    )),
-)  # fmt: skip
+    (
+        N_("&File"),
+        (
+            Declared(
+                name="create_association", text=N_("&New association…"), keys=("Ctrl+Shift+N",), needs_association=False
+            ),
+            Declared(
+                name="choose_file",
+                text=N_("&Open…"),
+                keys=("Ctrl+O",),
+                needs_association=False,
+                sought=N_("file another"),
+            ),
+            "recent",
+            SEPARATOR,
+            Declared(
+                name="import_members",
+                text=N_("&Import members…"),
+                keys=("Ctrl+I",),
+                sought=N_("excel spreadsheet csv file list take over bring in"),
+            ),
+            Declared(
+                name="export_list",
+                text=N_("&Export the list shown…"),
+                keys=("Ctrl+E",),
+                sought=N_("excel spreadsheet csv file save as"),
+            ),
+            Declared(
+                name="export_records",
+                text=N_("Export whole &records…"),
+                keys=("Ctrl+Shift+E",),
+                sought=N_("mail merge addresses contacts word excel"),
+            ),
+            Declared(name="print_list", text=N_("&Print the list shown…"), keys=("Ctrl+P",), sought=N_("paper pdf")),
+            SEPARATOR,
+            Declared(name="show_backups", text=N_("&Backups…"), sought=N_("copy save restore stick safety file")),
+            Declared(name="close_association", text=N_("&Close the association"), keys=("Ctrl+W",)),
+            SEPARATOR,
+            Declared(name="close", text=N_("&Quit"), keys=("Ctrl+Q",), needs_association=False),
+        ),
+    ),
+    (
+        N_("&Edit"),
+        (
+            Declared(name="undo", text=N_("&Undo"), keys=("Ctrl+Z",), shown_by="show_history"),
+            Declared(name="redo", text=N_("&Redo"), keys=("Ctrl+Y", "Ctrl+Shift+Z"), shown_by="show_history"),
+            SEPARATOR,
+            Declared(name="new_record", text=N_("&New"), keys=("Ctrl+N",)),
+            Declared(name="edit_record", text=N_("&Edit the record"), keys=("F2",)),
+            Declared(
+                name="repeat_record",
+                text=N_("&Do events again…"),
+                keys=("Ctrl+D",),
+                sought=N_("copy duplicate repeat series season programme year"),
+            ),
+            Declared(
+                name="note_call", text=N_("Note a &call"), keys=("Ctrl+J",), sought=N_("telephone note call back")
+            ),
+            SEPARATOR,
+            Declared(name="find_here", text=N_("&Find in this screen"), keys=("Ctrl+F", "F3")),
+            Declared(name="find_everywhere", text=N_("Find &everywhere"), keys=("Ctrl+K",)),
+        ),
+    ),
+    (
+        N_("&View"),
+        (
+            "tabs",
+            Declared(name="next_part", text=N_("&Next part of the tab"), keys=("Ctrl+Tab", "Ctrl+PgDown")),
+            Declared(name="previous_part", text=N_("&Previous part of the tab"), keys=("Ctrl+Shift+Tab", "Ctrl+PgUp")),
+            SEPARATOR,
+            Declared(name="refresh", text=N_("Re&fresh"), keys=("F5",)),
+            Declared(name="next_area", text=N_("Next &area"), keys=("F6",)),
+            Declared(name="previous_area", text=N_("Pre&vious area"), keys=("Shift+F6",)),
+            SEPARATOR,
+            "theme",
+            "text_size",
+            "language",
+        ),
+    ),
+    (
+        N_("&Association"),
+        (
+            Declared(
+                name="show_association", text=N_("&Association…"), sought=N_("name address seat logo IBAN delays")
+            ),
+            Declared(name="show_statutes", text=N_("&Statutes…"), sought=N_("your our rules quorum votes")),
+            Declared(
+                name="show_personal_data",
+                text=N_("&Personal data…"),
+                sought=N_("GDPR privacy erase forget anonymise consent request access keeping"),
+            ),
+            SEPARATOR,
+            Declared(name="show_history", text=N_("&History…"), keys=("Ctrl+H",), sought=N_("journal changes who")),
+            Declared(
+                name="show_settings",
+                text=N_("Se&ttings…"),
+                keys=("Ctrl+,",),
+                needs_association=False,
+                sought=N_("options preferences letters colours"),
+            ),
+        ),
+    ),
+    (
+        N_("&Help"),
+        (
+            Declared(
+                name="show_help",
+                text=N_("&Help on this screen"),
+                keys=("F1",),
+                needs_association=False,
+                sought=N_("manual how question"),
+            ),
+            Declared(name="show_about", text=N_("A&bout Secrétariat"), needs_association=False),
+        ),
+    ),
+)
 ACTIONS = tuple(each for _title, entries in MENUS for each in entries if isinstance(each, Declared))
 _SCHEMES = (("system", N_("As the &system")), ("light", N_("&Light")), ("dark", N_("&Dark")))
 _SIZES = ((100, N_("&Normal")), (112, N_("&Large (112 %)")), (125, N_("&Very large (125 %)")))

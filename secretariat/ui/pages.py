@@ -61,21 +61,45 @@ TABS = (
     Tab(key="members", place=Members, label=N_("Members"), icon="people", page="members.page:MembersPage"),
     Tab(key="dues", place=Dues, label=N_("Dues"), icon="euro", page="dues.page:DuesPage"),
     Tab(key="events", place=Events, label=N_("Events"), icon="calendar", page="events.page:EventsPage"),
-    Tab(key="meetings", place=Meetings, label=N_("Meetings and minutes"), icon="meeting",
-        page="meetings.page:MeetingsPage"),
+    Tab(
+        key="meetings",
+        place=Meetings,
+        label=N_("Meetings and minutes"),
+        icon="meeting",
+        page="meetings.page:MeetingsPage",
+    ),
     Tab(key="mail", place=Mail, label=N_("Mail"), icon="mail", page="mailing.page:MailPage"),
 )
 FRAMED = (
-    Tab(key="projects", place=Projects, label=N_("Labelled projects"), icon="tag", page="projects.page:ProjectsPage",
-        under="meetings"),
-    Tab(key="objectives", place=Objectives, label=N_("Objectives and actions"), icon="compass",
-        page="objectives.page:ObjectivesPage", under="meetings"),
+    Tab(
+        key="projects",
+        place=Projects,
+        label=N_("Labelled projects"),
+        icon="tag",
+        page="projects.page:ProjectsPage",
+        under="meetings",
+    ),
+    Tab(
+        key="objectives",
+        place=Objectives,
+        label=N_("Objectives and actions"),
+        icon="compass",
+        page="objectives.page:ObjectivesPage",
+        under="meetings",
+    ),
     Tab(key="sitting", place=Sitting, label=N_("Sitting"), icon="vote", page="sitting.page:SittingPage"),
     Tab(key="writing", place=Writing, label=N_("Write"), icon="mail", page="mailing.desk:WritingPage"),
-    Tab(key="pledges", place=Pledges, label=N_("Pledges"), icon="sign", page="pledges.page:PledgesPage",
-        under="members"),
-    Tab(key="report", place=YearReport, label=N_("Year’s report"), icon="table", page="reports.page:ReportPage",
-        under="home"),
+    Tab(
+        key="pledges", place=Pledges, label=N_("Pledges"), icon="sign", page="pledges.page:PledgesPage", under="members"
+    ),
+    Tab(
+        key="report",
+        place=YearReport,
+        label=N_("Year’s report"),
+        icon="table",
+        page="reports.page:ReportPage",
+        under="home",
+    ),
 )
 """Pages with a frame of their own, that no tab leads to."""
 
@@ -93,8 +117,13 @@ def load_ahead(window: QWidget, context: UiContext, app: Application) -> None:
     """
     from secretariat.ui.act import act
 
-    act(context, lambda _progress: _load_behind_pages(app), lane="files", owner=window,
-        on_done=lambda _nothing: _load_pages(window, (*TABS, *FRAMED))).stay_aside()
+    act(
+        context,
+        lambda _progress: _load_behind_pages(app),
+        lane="files",
+        owner=window,
+        on_done=lambda _nothing: _load_pages(window, (*TABS, *FRAMED)),
+    ).stay_aside()
 
 
 def _load_pages(window: QWidget, tabs: Sequence[Tab]) -> None:

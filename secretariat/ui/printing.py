@@ -45,8 +45,9 @@ class PrintPreview(SheetDialog):
         self.footer.insertWidget(0, self.progress, 1)
         self.close_button = self.add_button(_("Close"), on=self.reject)
         self.save_button = self.add_button(_("Save as…"), icon="download", on=self.save_as)
-        self.print_button = self.add_button(_("Print…"), "primary", icon="printer", on=self.print_pages,
-                                            is_default=True)
+        self.print_button = self.add_button(
+            _("Print…"), "primary", icon="printer", on=self.print_pages, is_default=True
+        )
         self.preview.page_changed.connect(lambda _page, count: self._say_count(count))
 
     def _say_count(self, count: int) -> None:
@@ -68,9 +69,12 @@ def save_pdf(context: UiContext, parent: QWidget, file_name: str, content: bytes
     target = context.ask_save(parent, _("Save as"), file_name, [(_("PDF document"), "*.pdf")])
     if target is not None:
         act(
-            context, lambda _progress: _keep(content, target), lane="files", owner=parent,
+            context,
+            lambda _progress: _keep(content, target),
+            lane="files",
+            owner=parent,
             on_done=lambda _done: context.notify(_("“{name}” saved", name=target.name), written=target),
-        )  # fmt: skip
+        )
 
 
 def preview_print(
@@ -86,17 +90,24 @@ def preview_print(
             return target.read_bytes()
 
     act(
-        context, write, lane="files", title=waiting or _("Writing the list"), owner=owner,
+        context,
+        write,
+        lane="files",
+        title=waiting or _("Writing the list"),
+        owner=owner,
         on_done=lambda content: show_pdf(context, window, title, file_name, content),
-    )  # fmt: skip
+    )
 
 
 def open_pdf(context: UiContext, window: QWidget, path: Path) -> None:
     """Show a PDF that was written, in the program."""
     act(
-        context, lambda _progress: _read(path), lane="files", owner=window,
+        context,
+        lambda _progress: _read(path),
+        lane="files",
+        owner=window,
         on_done=lambda content: show_pdf(context, window, path.stem, path.name, content),
-    )  # fmt: skip
+    )
 
 
 def show_pdf(

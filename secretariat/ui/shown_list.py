@@ -68,10 +68,13 @@ def export_shown(context: UiContext, owner: QWidget, shown: ShownList, *others: 
         target = target.with_suffix(".xlsx")
     other = next((each for each in others if target.match(each.pattern)), None)
     write_file(
-        context, target, lambda progress: other.write(target) if other else write_table_of(target, shown, progress),
-        title=_("Exporting the list"), owner=owner,
+        context,
+        target,
+        lambda progress: other.write(target) if other else write_table_of(target, shown, progress),
+        title=_("Exporting the list"),
+        owner=owner,
         said=lambda count: ngettext("{count} line exported", "{count} lines exported", count),
-    )  # fmt: skip
+    )
 
 
 def print_shown(context: UiContext, owner: QWidget, shown: ShownList) -> None:
@@ -81,9 +84,12 @@ def print_shown(context: UiContext, owner: QWidget, shown: ShownList) -> None:
     app = context.app
     if app is not None:
         preview_print(
-            context, owner, lambda target, progress: write_list_of(app, target, shown, progress),
-            title=_("Print the list"), file_name=shown.file_name(context, ".pdf"),
-        )  # fmt: skip
+            context,
+            owner,
+            lambda target, progress: write_list_of(app, target, shown, progress),
+            title=_("Print the list"),
+            file_name=shown.file_name(context, ".pdf"),
+        )
 
 
 def write_table_of(target: Path, shown: ShownList, progress: Progress) -> int:

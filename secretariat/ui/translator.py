@@ -17,8 +17,11 @@ def install_translator() -> None:
     for old in _installed:
         QCoreApplication.removeTranslator(old)
     _installed.clear()
-    QLocale.setDefault(QLocale(QLocale.Language.French, QLocale.Country.France) if language() == "fr"
-                       else QLocale(QLocale.Language.English))
+    QLocale.setDefault(
+        QLocale(QLocale.Language.French, QLocale.Country.France)
+        if language() == "fr"
+        else QLocale(QLocale.Language.English)
+    )
     translator = QTranslator()
     folder = QLibraryInfo.path(QLibraryInfo.LibraryPath.TranslationsPath)
     if translator.load(f"qtbase_{language()}", folder):

@@ -110,5 +110,8 @@ def test_every_plural_of_the_french_catalogue_is_said_in_french() -> None:
         prefix = f"{entry.context}\x04" if entry.context else ""
         one, many = entry.id
         assert [loaded.ngettext(prefix + one, many, count) for count in (0, 1, 2, 1_000_000)] == [
-            entry.string[0], entry.string[0], entry.string[1], entry.string[1],
-        ]  # fmt: skip
+            entry.string[0],
+            entry.string[0],
+            entry.string[1],
+            entry.string[1],
+        ]

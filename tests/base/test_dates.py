@@ -36,11 +36,28 @@ days = st.dates(min_value=date(1900, 1, 1), max_value=date(2199, 12, 31))
 @pytest.mark.parametrize(
     "typed",
     [
-        "5/11/26", "05/11/2026", "05112026", "051126", "0511", "5/11", "5-11-2026", "5.11.26", "5 11 2026",
-        "2026-11-05", "2026/11/5", "5 nov 26", "5 nov. 2026", "5 Novembre", "jeudi 5 novembre 2026", "5nov",
-        "05/11/2026 14:32", "2026-11-05T10:00:00", "5 November 2026", "  5/11/26 ",
+        "5/11/26",
+        "05/11/2026",
+        "05112026",
+        "051126",
+        "0511",
+        "5/11",
+        "5-11-2026",
+        "5.11.26",
+        "5 11 2026",
+        "2026-11-05",
+        "2026/11/5",
+        "5 nov 26",
+        "5 nov. 2026",
+        "5 Novembre",
+        "jeudi 5 novembre 2026",
+        "5nov",
+        "05/11/2026 14:32",
+        "2026-11-05T10:00:00",
+        "5 November 2026",
+        "  5/11/26 ",
     ],
-)  # fmt: skip
+)
 def test_a_date_is_read_however_it_is_typed(typed: str) -> None:
     assert parse_date(typed, Tense.EITHER, TODAY) == date(2026, 11, 5)
 
@@ -64,9 +81,16 @@ def test_the_first_and_the_named_days_are_read() -> None:
 
 @pytest.mark.parametrize(
     "written",
-    ["05-nov-26", "05-nov.-26", "5/novembre/2026", "05/11/2026 à 10:20", "05/11/2026 à 10h20", "jeu. 5 nov. 2026",
-     "2026-11-05 00:00:00+01:00"],
-)  # fmt: skip
+    [
+        "05-nov-26",
+        "05-nov.-26",
+        "5/novembre/2026",
+        "05/11/2026 à 10:20",
+        "05/11/2026 à 10h20",
+        "jeu. 5 nov. 2026",
+        "2026-11-05 00:00:00+01:00",
+    ],
+)
 def test_a_date_is_read_however_spreadsheets_write_it(written: str) -> None:
     assert parse_date(written, Tense.EITHER, TODAY, is_whole=True) == date(2026, 11, 5)
 
@@ -200,8 +224,13 @@ def test_an_hour_is_read_however_it_is_typed(typed: str) -> None:
 
 def test_round_and_early_hours_are_read() -> None:
     assert [parse_time(typed) for typed in ("18 h", "9", "930", "0905", "midi", "8 heures")] == [
-        time(18), time(9), time(9, 30), time(9, 5), time(12), time(8),
-    ]  # fmt: skip
+        time(18),
+        time(9),
+        time(9, 30),
+        time(9, 5),
+        time(12),
+        time(8),
+    ]
 
 
 @pytest.mark.parametrize("typed", ["", "24h", "18h60", "bientôt", "18h3", "123456"])
@@ -269,8 +298,15 @@ def test_a_day_off_gives_way_to_its_neighbours(day: date, territory: Territory, 
 
 @pytest.mark.parametrize(
     ("typed", "tense", "day"),
-    [("lundi", Tense.COMING, 28), ("lundi", Tense.PAST, 21), ("Lundi", Tense.EITHER, 28), ("vendredi", Tense.PAST, 25),
-     ("samedi prochain", Tense.COMING, 26), ("vendredi dernier", Tense.PAST, 18), ("ce jeudi", Tense.COMING, 31)],
-)  # fmt: skip
+    [
+        ("lundi", Tense.COMING, 28),
+        ("lundi", Tense.PAST, 21),
+        ("Lundi", Tense.EITHER, 28),
+        ("vendredi", Tense.PAST, 25),
+        ("samedi prochain", Tense.COMING, 26),
+        ("vendredi dernier", Tense.PAST, 18),
+        ("ce jeudi", Tense.COMING, 31),
+    ],
+)
 def test_a_day_of_the_week_is_the_nearest_on_the_side_of_its_field(typed: str, tense: Tense, day: int) -> None:
     assert parse_date(typed, tense, date(2026, 12, 25)) == date(2026, 12, day)

@@ -24,12 +24,31 @@ from tests.helpers.effort import times_as_long
 @pytest.mark.parametrize(
     ("postcode", "code"),
     [
-        ("79000", "79"), ("16000", "16"), ("17000", "17"), ("86360", "86"), ("20000", "2A"), ("20190", "2A"),
-        ("20200", "2B"), ("20620", "2B"), ("97110", "971"), ("97400", "974"), ("97133", "977"), ("97150", "978"),
-        ("97500", "975"), ("98800", "988"), ("98713", "987"), ("98600", "986"), ("98799", "989"), ("98000", None),
-        ("94390", "91"), ("1000", "01"), ("2A004", None), ("", None), ("99123", None),
+        ("79000", "79"),
+        ("16000", "16"),
+        ("17000", "17"),
+        ("86360", "86"),
+        ("20000", "2A"),
+        ("20190", "2A"),
+        ("20200", "2B"),
+        ("20620", "2B"),
+        ("97110", "971"),
+        ("97400", "974"),
+        ("97133", "977"),
+        ("97150", "978"),
+        ("97500", "975"),
+        ("98800", "988"),
+        ("98713", "987"),
+        ("98600", "986"),
+        ("98799", "989"),
+        ("98000", None),
+        ("94390", "91"),
+        ("1000", "01"),
+        ("2A004", None),
+        ("", None),
+        ("99123", None),
     ],
-)  # fmt: skip
+)
 def test_a_postcode_gives_its_departement(postcode: str, code: str | None) -> None:
     assert departement(postcode) == code
 
@@ -69,8 +88,11 @@ def test_departements_have_names() -> None:
     assert departement_label("43") == "Haute-Loire (43)"
     assert departement_name("2A") == "Corse-du-Sud"
     assert [departement_name(code) for code in ("16", "17", "79", "86")] == [
-        "Charente", "Charente-Maritime", "Deux-Sèvres", "Vienne",
-    ]  # fmt: skip
+        "Charente",
+        "Charente-Maritime",
+        "Deux-Sèvres",
+        "Vienne",
+    ]
     assert departement_label("?") == departement_name("?") == "?"
     assert len(departements()) == 109
 

@@ -7,9 +7,16 @@ import pytest
 from secretariat.base.near import near_names
 
 NAMES = (
-    "Abeille IA", "Alizé Studio", "Verrerie Gaillard & Fils", "Marie Gaillard", "Yann Le Goff", "L’Œuvre d’Été",
-    "Martin", "Marin", "Atelier Brume",
-)  # fmt: skip
+    "Abeille IA",
+    "Alizé Studio",
+    "Verrerie Gaillard & Fils",
+    "Marie Gaillard",
+    "Yann Le Goff",
+    "L’Œuvre d’Été",
+    "Martin",
+    "Marin",
+    "Atelier Brume",
+)
 
 
 @pytest.mark.parametrize(

@@ -16,11 +16,38 @@ RESERVED = re.compile(r"(con|prn|aux|nul|clock\$|conin\$|conout\$|com[0-9¹²³]
 NAMES = st.one_of(
     st.text(max_size=400),
     st.lists(
-        st.sampled_from(["con", "NUL", "aux", "Com1", "lpt³", ".", "..", " ", "  ", ":", "?", "/", "\\", "é", "AG 2027",
-                         ".pdf", ".secretariat", "\u202e", "\x07", "\ud800", "𝔸", "x" * 200, "CON.", "-", "\u00a0"]),
+        st.sampled_from(
+            [
+                "con",
+                "NUL",
+                "aux",
+                "Com1",
+                "lpt³",
+                ".",
+                "..",
+                " ",
+                "  ",
+                ":",
+                "?",
+                "/",
+                "\\",
+                "é",
+                "AG 2027",
+                ".pdf",
+                ".secretariat",
+                "\u202e",
+                "\x07",
+                "\ud800",
+                "𝔸",
+                "x" * 200,
+                "CON.",
+                "-",
+                "\u00a0",
+            ]
+        ),
         max_size=6,
     ).map("".join),
-)  # fmt: skip
+)
 
 
 @pytest.mark.parametrize(

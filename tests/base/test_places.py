@@ -20,17 +20,33 @@ tmpfs /mnt/asso\040bis tmpfs rw 0 0
 """
 
 
-@pytest.mark.parametrize("folder", [
-    r"C:\Users\Léa\OneDrive", r"C:\Users\Léa\OneDrive - Amis du marais\Documents", r"D:\Dropbox (Perso)",
-    r"G:\Mon Drive", r"G:\My Drive\asso", r"C:\Users\Léa\iCloudDrive", r"C:\Users\Léa\MEGA", r"C:\kDrive",
-])  # fmt: skip
+@pytest.mark.parametrize(
+    "folder",
+    [
+        r"C:\Users\Léa\OneDrive",
+        r"C:\Users\Léa\OneDrive - Amis du marais\Documents",
+        r"D:\Dropbox (Perso)",
+        r"G:\Mon Drive",
+        r"G:\My Drive\asso",
+        r"C:\Users\Léa\iCloudDrive",
+        r"C:\Users\Léa\MEGA",
+        r"C:\kDrive",
+    ],
+)
 def test_synchronised_folders_are_known_by_their_names(folder: str) -> None:
     assert is_synchronised(PureWindowsPath(folder, "amis.secretariat"), {})
 
 
-@pytest.mark.parametrize("folder", [
-    r"C:\Users\Léa\Documents", r"C:\Asso\Mégaphone", r"C:\Asso\Megaphone", r"C:\Asso\Dropboxes", r"C:\Boxe",
-])  # fmt: skip
+@pytest.mark.parametrize(
+    "folder",
+    [
+        r"C:\Users\Léa\Documents",
+        r"C:\Asso\Mégaphone",
+        r"C:\Asso\Megaphone",
+        r"C:\Asso\Dropboxes",
+        r"C:\Boxe",
+    ],
+)
 def test_other_folders_are_not(folder: str) -> None:
     assert not is_synchronised(PureWindowsPath(folder, "onedrive.secretariat"), {})
 

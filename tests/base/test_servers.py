@@ -41,13 +41,17 @@ def kept(monkeypatch: pytest.MonkeyPatch) -> Kept:
     ("typed", "shown"),
     [
         ("postgresql://camille:secret@base.exemple/asso", "postgresql://camille@base.exemple/asso"),
-        ("postgres://camille:se%40cret@base.exemple:5433/asso?sslmode=require",
-         "postgres://camille@base.exemple:5433/asso?sslmode=require"),
-        ("postgresql://camille@base.exemple/asso?password=secret&sslmode=require",
-         "postgresql://camille@base.exemple/asso?sslmode=require"),
+        (
+            "postgres://camille:se%40cret@base.exemple:5433/asso?sslmode=require",
+            "postgres://camille@base.exemple:5433/asso?sslmode=require",
+        ),
+        (
+            "postgresql://camille@base.exemple/asso?password=secret&sslmode=require",
+            "postgresql://camille@base.exemple/asso?sslmode=require",
+        ),
         ("/home/camille/asso:2@027.secretariat", "/home/camille/asso:2@027.secretariat"),
     ],
-)  # fmt: skip
+)
 def test_an_address_is_kept_and_shown_without_its_password(typed: str, shown: str, kept: Kept) -> None:
     assert servers.without_passwords(typed) == shown
     if typed != shown:

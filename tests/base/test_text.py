@@ -145,12 +145,19 @@ def test_french_sentences_elide_before_a_name(name: str, expected: str) -> None:
 @pytest.mark.parametrize(
     ("name", "typed"),
     [
-        ("Fatou N’Diaye", "ndiaye"), ("Fatou NDIAYE", "n'diaye"), ("Yann Le Goff", "legoff"),
+        ("Fatou N’Diaye", "ndiaye"),
+        ("Fatou NDIAYE", "n'diaye"),
+        ("Yann Le Goff", "legoff"),
         ("Yann Legoff", "le goff"),
-        ("Pierre De La Tour", "delatour"), ("Belle-Rive", "bellerive"), ("Bellerive", "belle-rive"),
-        ("Belle Rive", "belle rive"), ("Sinéad O’Brien", "obrien"), ("Cœur de Ville", "coeur"), ("A.D.M.R.", "admr"),
+        ("Pierre De La Tour", "delatour"),
+        ("Belle-Rive", "bellerive"),
+        ("Bellerive", "belle-rive"),
+        ("Belle Rive", "belle rive"),
+        ("Sinéad O’Brien", "obrien"),
+        ("Cœur de Ville", "coeur"),
+        ("A.D.M.R.", "admr"),
     ],
-)  # fmt: skip
+)
 def test_a_name_is_found_however_people_write_it(name: str, typed: str) -> None:
     """MEMBERS-01"""
     assert is_found(typed, search_key("0047", name, "Lyon"))

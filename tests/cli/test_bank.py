@@ -32,10 +32,15 @@ def test_lines_are_accepted_matched_classed_and_ignored(run: Run, demo: Path, tm
     first, second = json.loads(run("--db", demo, "debts", "--json").out)[:2]
     amounts = [each["balance"].replace(".", ",") for each in (first, second)]
     file = tmp_path / "mai.csv"
-    file.write_bytes(statement(
-        f"20/05/2027;VIR {first['name']} {first['reference']};;{amounts[0]}", f"21/05/2027;VIR XY;;{amounts[1]}",
-        "22/05/2027;FRAIS DE TENUE DE COMPTE;12,90;", "23/05/2027;PRLV SCI;820,00;", "24/05/2027;ESSAI;0,01;",
-    ))  # fmt: skip
+    file.write_bytes(
+        statement(
+            f"20/05/2027;VIR {first['name']} {first['reference']};;{amounts[0]}",
+            f"21/05/2027;VIR XY;;{amounts[1]}",
+            "22/05/2027;FRAIS DE TENUE DE COMPTE;12,90;",
+            "23/05/2027;PRLV SCI;820,00;",
+            "24/05/2027;ESSAI;0,01;",
+        )
+    )
 
     def bank(*words: object) -> Any:
         return json.loads(run("--db", demo, "bank", *words, "--json").out)

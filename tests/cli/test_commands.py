@@ -441,10 +441,13 @@ def test_the_dues_of_a_chosen_year_follow_its_own_scale_and_say_whom_they_leave_
         counted_on = None if headcount is None else date(2026, 1, 1)
         app.members.add_member(
             AddMember(
-                name=name, category_id=category, joined_on=date(2020, 1, 1), headcount=headcount,
+                name=name,
+                category_id=category,
+                joined_on=date(2020, 1, 1),
+                headcount=headcount,
                 headcount_on=counted_on,
             )
-        )  # fmt: skip
+        )
     year = app.clock.today(str(app.zone)).year + 2
     for first, amount in ((year - 2, 300), (year, 500)):
         lines = tuple(

@@ -64,8 +64,9 @@ def test_mail_is_sent_followed_and_sent_again_from_the_command_line(
     with mail_server(Behaviour(refuses=refuses)) as server, mailbox_server(box) as mailbox:
         monkeypatch.setattr(imap, "PORT", mailbox.port)
         found = account(server)
-        monkeypatch.setattr(accounts, "provider_of", lambda _address: Provider(
-            name="Amis", server=found.server, port=found.port))  # fmt: skip
+        monkeypatch.setattr(
+            accounts, "provider_of", lambda _address: Provider(name="Amis", server=found.server, port=found.port)
+        )
         monkeypatch.setattr("sys.stdin", io.StringIO(f"{PASSWORD}\n"))
         assert run("mail", "account", USER, "--name", "Amis", "--refusals").code == 0
         assert load_settings().accounts[0]["address"] == USER

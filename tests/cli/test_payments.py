@@ -15,8 +15,10 @@ def test_debts_and_payments_are_listed_moved_and_cancelled(run: Run, demo: Path)
         return ran.out
 
     debts = json.loads(said("debts", "--json"))
-    first, second = (next(row for row in debts if row["number"] == number)
-                     for number in list(dict.fromkeys(row["number"] for row in debts))[:2])  # fmt: skip
+    first, second = (
+        next(row for row in debts if row["number"] == number)
+        for number in list(dict.fromkeys(row["number"] for row in debts))[:2]
+    )
     assert first["reference"] in said("debts")
     assert len(json.loads(said("debts", "--json", "--on", "31/12/2020"))) == 0
     said("dues", "pay", first["number"], "10", "--for", second["number"], "--operation", "HA-1")

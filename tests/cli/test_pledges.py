@@ -20,8 +20,9 @@ def test_the_charter_of_the_demonstration_is_counted_asked_and_published(run: Ru
     assert json.loads(pledges("withdraw", "charte", to_ask[0], "--json").out)["withdrawn"] == 1
     assert "pas de signature" in pledges("withdraw", "charte", to_ask[0]).err
     assert "--dry-run" in pledges("ask", "charte").err
-    assert [each["number"]
-            for each in json.loads(pledges("ask", "charte", tmp_path / "a.pdf", "--json").out)] == to_ask[3:]
+    assert [
+        each["number"] for each in json.loads(pledges("ask", "charte", tmp_path / "a.pdf", "--json").out)
+    ] == to_ask[3:]
     assert json.loads(pledges("ask", "charte", "--dry-run", "--json").out) == []
     for paper, *numbers in (("wall",), ("sheet", to_ask[5]), ("certificate", to_ask[1])):
         assert pledges(paper, "charte", tmp_path / f"{paper}.pdf", *numbers).code == 0

@@ -20,8 +20,13 @@ def test_a_former_contact_asks_gets_a_copy_and_is_erased_only_when_that_is_confi
     assert isinstance(people, list)
     gone = next(each for each in people if each["tie"] == "contact")
     assert privacy("years", "--contact", 2) == {
-        "member": 3, "contact": 2, "prospect": 3, "guest": 3, "outsider": 3, "deleted": 1,
-    }  # fmt: skip
+        "member": 3,
+        "contact": 2,
+        "prospect": 3,
+        "guest": 3,
+        "outsider": 3,
+        "deleted": 1,
+    }
     assert gone["name"] in run("--db", demo, "privacy", "due", "--year", int(gone["until"][:4]) + 1).out
     assert "Réponse due le" in run("--db", demo, "privacy", "request", gone["email"], "access").out
     privacy("export", f"#{gone['id']}", tmp_path / "copie.json")

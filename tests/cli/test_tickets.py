@@ -14,8 +14,10 @@ def test_tickets_are_tried_imported_once_and_refused_as_members(run: Run, demo: 
     file = written(tmp_path, HELLOASSO, ticket(1, "Xiu Zwingli", "xiu@courriel.example"))
     tried, made, again = (told(run, demo, "events", "import", event, file, *more) for more in (["--dry-run"], [], []))
     assert [(each["lines"][0]["is_done"], each["lines"][0]["paid"]) for each in (tried, made, again)] == [
-        (True, "45.00"), (True, "45.00"), (False, "45.00")
-    ]  # fmt: skip
+        (True, "45.00"),
+        (True, "45.00"),
+        (False, "45.00"),
+    ]
     assert "Rien de nouveau" in run("--db", demo, "events", "import", event, "--text", "Xiu Zwingli").out
     nameless = written(tmp_path, "1;2", "3;4", name="a.csv")
     for words, said in (

@@ -77,17 +77,52 @@ def test_a_letter_reads_in_order() -> None:
     for text, words in (
         (
             first,
-            ["Arvenne Numérique", "Clairvent, le 1er juin", "Convocation à l’", "Sur première", "0003", "ABEILLE DATA",
-             "CEDEX", "Madame, cher", "Vous êtes", "Ordre du jour", "1. Point numéro 1", "7. Point numéro 7",
-             "Quorum.", "Pouvoir.", "salutations", "La présidente", "Hélène Fournier", "Page 1 sur 2"],
+            [
+                "Arvenne Numérique",
+                "Clairvent, le 1er juin",
+                "Convocation à l’",
+                "Sur première",
+                "0003",
+                "ABEILLE DATA",
+                "CEDEX",
+                "Madame, cher",
+                "Vous êtes",
+                "Ordre du jour",
+                "1. Point numéro 1",
+                "7. Point numéro 7",
+                "Quorum.",
+                "Pouvoir.",
+                "salutations",
+                "La présidente",
+                "Hélène Fournier",
+                "Page 1 sur 2",
+            ],
         ),
         (
             second,
-            ["Comment participer", "En salle", "À distance", "4F7K 2Q9D", "Candidatures", "à découper", "Ma réponse",
-             "je serai présent(e)", "Pouvoir", "N° 0003", "Je soussignée", "ABEILLE DATA 3", "Nom et prénom",
-             "pour me représenter", "Fait à", "Bon pour pouvoir", "Signature", "Retour par courrier", "Page 2 sur 2"],
+            [
+                "Comment participer",
+                "En salle",
+                "À distance",
+                "4F7K 2Q9D",
+                "Candidatures",
+                "à découper",
+                "Ma réponse",
+                "je serai présent(e)",
+                "Pouvoir",
+                "N° 0003",
+                "Je soussignée",
+                "ABEILLE DATA 3",
+                "Nom et prénom",
+                "pour me représenter",
+                "Fait à",
+                "Bon pour pouvoir",
+                "Signature",
+                "Retour par courrier",
+                "Page 2 sur 2",
+            ],
         ),
-    ):  # fmt: skip
+    ):
         at = 0
         for word in words:
             assert word in text
@@ -260,11 +295,17 @@ def test_two_papers_can_be_written_at_once() -> None:
 def test_an_online_vote_and_two_elections_leave_the_pouvoir_on_the_second_page() -> None:
     room = replace(PARTICIPATION.ways[0], lines=("Amphi Cassin", "2, allée des Tilleuls, Niort", "À 18 h 30"))
     full = replace(
-        PARTICIPATION, ways=(room, *PARTICIPATION.ways[1:]), video_link="https://visio.example/ag",
-        advance_title="Vote avant la séance", advance_text=("Les statuts vous permettent de voter en ligne. " * 4,),
-        candidacy_text=("Les candidatures sont reçues au siège. " * 5, "Élection au conseil : 5 sièges à pourvoir.",
-                        "Élection du vérificateur aux comptes : 1 siège à pourvoir."),
-    )  # fmt: skip
+        PARTICIPATION,
+        ways=(room, *PARTICIPATION.ways[1:]),
+        video_link="https://visio.example/ag",
+        advance_title="Vote avant la séance",
+        advance_text=("Les statuts vous permettent de voter en ligne. " * 4,),
+        candidacy_text=(
+            "Les candidatures sont reçues au siège. " * 5,
+            "Élection au conseil : 5 sièges à pourvoir.",
+            "Élection du vérificateur aux comptes : 1 siège à pourvoir.",
+        ),
+    )
     data = _pdf(given=convocation(participation=full))
     _letter, returned = texts(data)
     assert "vérificateur" in returned

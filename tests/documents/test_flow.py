@@ -8,10 +8,18 @@ from secretariat.documents.flow import Fitted, fit_line, fit_lines
 from secretariat.documents.fonts import Face
 
 TYPED = (
-    "", " ", "\n", "\n\n\n", "a\nb\nc", "Paul Martin, Atelier du Marais\nJulie Petit, Quai Libre\nMarc Fontanel",
-    "Un nom\u00a0qui\u00a0ne\u00a0se\u00a0coupe\u00a0pas" * 20, "W" * 3_000, "mot " * 3_000, "mot\n" * 500,
+    "",
+    " ",
+    "\n",
+    "\n\n\n",
+    "a\nb\nc",
+    "Paul Martin, Atelier du Marais\nJulie Petit, Quai Libre\nMarc Fontanel",
+    "Un nom\u00a0qui\u00a0ne\u00a0se\u00a0coupe\u00a0pas" * 20,
+    "W" * 3_000,
+    "mot " * 3_000,
+    "mot\n" * 500,
     "👩‍👩‍👧\n👍\n👍",
-)  # fmt: skip
+)
 
 
 def _said(fitted: Fitted) -> str:

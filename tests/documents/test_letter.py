@@ -37,7 +37,9 @@ def letter(name: str = "Horizon & Fils", amount: str = "300,00\u00a0€") -> Let
             Words(paragraphs=("Monsieur, cher adhérent,", f"Il reste <b>{amount}</b> à {name}. {LONG}")),
             Points(title="Ordre du jour", points=(AgendaItem(title="Rapport"), AgendaItem(title="Comptes"))),
             Table(
-                titles=("Cotisation", "Reste dû"), rows=(("2026", amount), ("2027", "—")), total=("Total", amount),
+                titles=("Cotisation", "Reste dû"),
+                rows=(("2026", amount), ("2027", "—")),
+                total=("Total", amount),
                 figures=frozenset({1}),
             ),
             Words(paragraphs=("<b>Votent</b> ceux qui sont à jour.",), is_boxed=True),
@@ -46,7 +48,7 @@ def letter(name: str = "Horizon & Fils", amount: str = "300,00\u00a0€") -> Let
             Words(paragraphs=("Nous vous prions d’agréer nos salutations.",)),
             Coupon(title="Effectif", labels=("Nombre de salariés", "Date"), return_text="À retourner au siège."),
         ),
-    )  # fmt: skip
+    )
 
 
 def printed(*letters: Letter) -> bytes:
@@ -63,9 +65,22 @@ def in_order(text: str, words: tuple[str, ...]) -> None:
         at = found
 
 
-SAID = ("Monsieur, cher", "Il reste", "Ordre du jour", "Rapport", "Reste dû", "Total", "Votent",
-        "Pour régler", "FR76 9999", "visioconférence", "https://visio.example/salon", "salutations", "Effectif",
-        "au siège")  # fmt: skip
+SAID = (
+    "Monsieur, cher",
+    "Il reste",
+    "Ordre du jour",
+    "Rapport",
+    "Reste dû",
+    "Total",
+    "Votent",
+    "Pour régler",
+    "FR76 9999",
+    "visioconférence",
+    "https://visio.example/salon",
+    "salutations",
+    "Effectif",
+    "au siège",
+)
 
 
 def test_a_letter_says_all_its_parts_in_order_aloud_too() -> None:

@@ -162,10 +162,31 @@ def _minutes(body: str = BODY, **changes) -> bytes:  # type: ignore[no-untyped-d
 
 def test_minutes_read_in_order() -> None:
     text = flat(" ".join(texts(_minutes())))
-    words = ["Procès-verbal", "Projet", "Lieu", "Amphi Cassin", "Ordre du jour", "Présents (3)", "Personne 0",
-             "À distance (3)", "Représentés (3)", "Excusés (3)", "Absents (3)", "Débats", "valablement", "à bon droit",
-             "1. premier point", "2. deuxième point", "• sous-point", "Résolution Pour Contre", "Rapport moral 57 40",
-             "<script>brut</script> & fin", "La présidente", "Le secrétaire", "Empreinte"]  # fmt: skip
+    words = [
+        "Procès-verbal",
+        "Projet",
+        "Lieu",
+        "Amphi Cassin",
+        "Ordre du jour",
+        "Présents (3)",
+        "Personne 0",
+        "À distance (3)",
+        "Représentés (3)",
+        "Excusés (3)",
+        "Absents (3)",
+        "Débats",
+        "valablement",
+        "à bon droit",
+        "1. premier point",
+        "2. deuxième point",
+        "• sous-point",
+        "Résolution Pour Contre",
+        "Rapport moral 57 40",
+        "<script>brut</script> & fin",
+        "La présidente",
+        "Le secrétaire",
+        "Empreinte",
+    ]
     at = 0
     for word in words:
         found = text.find(word, at)

@@ -15,10 +15,20 @@ from typing import Any
 import run
 
 _FLAGS = (
-    "--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-    "--disable-component-update", "--disable-sync", "--disable-extensions", "--disable-dev-shm-usage",
-    "--disable-breakpad", "--no-proxy-server", "--password-store=basic", "--remote-debugging-pipe",
-)  # fmt: skip
+    "--headless",
+    "--disable-gpu",
+    "--disable-quic",
+    "--no-first-run",
+    "--disable-background-networking",
+    "--disable-component-update",
+    "--disable-sync",
+    "--disable-extensions",
+    "--disable-dev-shm-usage",
+    "--disable-breakpad",
+    "--no-proxy-server",
+    "--password-store=basic",
+    "--remote-debugging-pipe",
+)
 # It reads on descriptor 3 and writes on 4.
 _PIPED = 'exec "$@" 3<&0 4>&1 </dev/null >/dev/null 2>&1'
 _UNTIL = """new Promise((resolve, reject) => {{
@@ -46,8 +56,11 @@ class Browser:
         flags = (*_FLAGS, f"--user-data-dir={profile}", *(("--no-sandbox",) if os.geteuid() == 0 else ()))
         self._process = subprocess.Popen(
             ("sh", "-c", _PIPED, "sh", found, *flags, "about:blank"),
-            stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0, start_new_session=True,
-        )  # fmt: skip
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            bufsize=0,
+            start_new_session=True,
+        )
         self._numbers, self._read, self._session = count(1), b"", ""
         self.complaints: list[str] = []
 

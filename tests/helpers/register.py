@@ -34,29 +34,45 @@ def seal_minutes(app: Application, meeting_id: int) -> SealRow:
 def seal_as_formerly(app: Application, meeting_id: int) -> None:
     """The first line of a register as an earlier version wrote it: the seal holds the facts, and its PDF bears it."""
     begun = app.meetings.minutes(meeting_id)
-    app.meetings.save_minutes(SaveMinutes(
-        meeting_id=meeting_id, version=begun.version if begun else None, body="Texte", chaired_by="A", secretary="B"
-    ))  # fmt: skip
+    app.meetings.save_minutes(
+        SaveMinutes(
+            meeting_id=meeting_id, version=begun.version if begun else None, body="Texte", chaired_by="A", secretary="B"
+        )
+    )
     draft, facts, today = app.meetings.minutes_draft(meeting_id), app.writing.facts(meeting_id), app.today
     with app.store.write("Sealed") as unit:
         meeting = unit.get(Meeting, meeting_id)
         minutes = unit.session.scalars(select(Minutes).where(Minutes.meeting_id == meeting_id)).one()
         minutes.submitted_on = minutes.approved_on = minutes.signed_on = today
         meeting.minutes_state = MinutesState.SEALED
-        content = canonical({
-            "format": 1, "number": unit.take_number("register"), "kind": "minutes", "meeting_id": meeting_id,
-            "reference": meeting.reference, "title": meeting.title, "association": draft.association.name,
-            "sealed_on": today.isoformat(), "previous_pdf": "", "facts": facts_of(unit.session, meeting),
-        })  # fmt: skip
+        content = canonical(
+            {
+                "format": 1,
+                "number": unit.take_number("register"),
+                "kind": "minutes",
+                "meeting_id": meeting_id,
+                "reference": meeting.reference,
+                "title": meeting.title,
+                "association": draft.association.name,
+                "sealed_on": today.isoformat(),
+                "previous_pdf": "",
+                "facts": facts_of(unit.session, meeting),
+            }
+        )
         fingerprint, pdf = fingerprint_of("", content), io.BytesIO()
         write_minutes(pdf, replace(minutes_paper(draft, facts), mark=f"Registre n° 1 · SHA-256 {fingerprint}"))
         digest = keep(unit.session, pdf.getvalue(), file_name="0001.pdf", media_type="application/pdf")
         unit.add(
             Seal(
-                number=1, meeting_id=meeting_id, title=meeting.title, content=content, fingerprint=fingerprint,
-                pdf_digest=digest, sealed_at=unit.now,
+                number=1,
+                meeting_id=meeting_id,
+                title=meeting.title,
+                content=content,
+                fingerprint=fingerprint,
+                pdf_digest=digest,
+                sealed_at=unit.now,
             )
-        )  # fmt: skip
+        )
 
 
 def send_minutes(app: Application, text: Correspondence, count: int | None = None) -> int:

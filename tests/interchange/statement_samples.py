@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 LINES = [
-    ("2026-03-02", 48000, "VIR SEPA ALIZE SAS"), ("2026-03-13", -1290, "FRAIS TENUE DE COMPTE"),
-    ("2026-03-13", -4788, "PRLV SEPA HEBERGEUR"), ("2026-03-16", 123456, "REMISE 3 CHEQUES"),
-]  # fmt: skip
+    ("2026-03-02", 48000, "VIR SEPA ALIZE SAS"),
+    ("2026-03-13", -1290, "FRAIS TENUE DE COMPTE"),
+    ("2026-03-13", -4788, "PRLV SEPA HEBERGEUR"),
+    ("2026-03-16", 123456, "REMISE 3 CHEQUES"),
+]
 
 _TWO = """02/03/2026;VIR SEPA ALIZE SAS;{0};480,00{1}
 13/03/2026;FRAIS TENUE DE COMPTE;{2}12,90;{1}
@@ -28,7 +30,8 @@ Solde au 16/03/2026 2 653,78 €
 Liste des opérations du compte entre le 01/03/2026 et le 16/03/2026;
 
 Date;Libellé;Débit euros;Crédit euros;
-""" + _TWO.format("", ";", ""),
+"""
+    + _TWO.format("", ";", ""),
     "Fortuneo": "Date opération;libellé;Débit;Crédit;\n" + _TWO.format("", ";", "-"),
     "Crédit mutuel": """Date;Date de valeur;Débit;Crédit;Libellé;Solde
 16/03/2026;17/03/2026;;1234,56;REMISE 3 CHEQUES;2653,78
@@ -55,8 +58,11 @@ Categorie;Sous categorie;Debit;Credit;Date operation;Date de valeur;Pointage ope
 13/03/2026;HEBERGEUR;PRLV SEPA HEBERGEUR;A3;;Prelevement;Charges;Web;-47,88;;13/03/2026;13/03/2026;0
 16/03/2026;REMISE;REMISE 3 CHEQUES;A4;;Remise;Revenus;Autres;;+1234,56;16/03/2026;17/03/2026;0
 """,
-    "BNP, sans en-têtes": "Compte courant;Asso;****1234;16/03/2026;;2 653,78\n" + _ONE.replace(";VIR", ";;VIR").replace(
-        ";FRAIS", ";;FRAIS").replace(";PRLV", ";;PRLV").replace(";REMISE", ";;REMISE"),
+    "BNP, sans en-têtes": "Compte courant;Asso;****1234;16/03/2026;;2 653,78\n"
+    + _ONE.replace(";VIR", ";;VIR")
+    .replace(";FRAIS", ";;FRAIS")
+    .replace(";PRLV", ";;PRLV")
+    .replace(";REMISE", ";;REMISE"),
     "BNP, avec en-têtes": "Date opération;Date valeur;Libellé;Montant\n" + _ONE,
     "Société générale": """="0000000012345678";01/03/2026;16/03/2026;4;16/03/2026;2653,78 EUR
 

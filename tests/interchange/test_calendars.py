@@ -50,8 +50,20 @@ def test_the_same_events_give_the_same_bytes() -> None:
 
 
 def test_a_cancelled_event_says_so_under_the_same_uid() -> None:
-    lines = _lines(calendar_bytes([CalendarEvent(uid="e-1", title="Visite", starts_at=date(2026, 7, 1), sequence=4,
-                                                 is_cancelled=True, changed_at=CHANGED_AT)]))  # fmt: skip
+    lines = _lines(
+        calendar_bytes(
+            [
+                CalendarEvent(
+                    uid="e-1",
+                    title="Visite",
+                    starts_at=date(2026, 7, 1),
+                    sequence=4,
+                    is_cancelled=True,
+                    changed_at=CHANGED_AT,
+                )
+            ]
+        )
+    )
     assert "STATUS:CANCELLED" in lines
     assert "UID:e-1" in lines
 
@@ -82,8 +94,22 @@ def test_the_hour_is_right_in_summer_and_winter_without_a_time_zone_to_understan
 
 def test_an_end_before_its_start_and_an_unknown_zone_are_refused() -> None:
     with pytest.raises(Refusal, match="finit avant"):
-        calendar_bytes([CalendarEvent(uid="e", title="CA", starts_at=datetime(2026, 7, 1, 9),
-                                      ends_at=datetime(2026, 7, 1, 8), changed_at=CHANGED_AT)])  # fmt: skip
+        calendar_bytes(
+            [
+                CalendarEvent(
+                    uid="e",
+                    title="CA",
+                    starts_at=datetime(2026, 7, 1, 9),
+                    ends_at=datetime(2026, 7, 1, 8),
+                    changed_at=CHANGED_AT,
+                )
+            ]
+        )
     with pytest.raises(Refusal, match="fuseau"):
-        calendar_bytes([CalendarEvent(uid="e", title="CA", starts_at=datetime(2026, 7, 1, 9), zone="Mars/Base",
-                                      changed_at=CHANGED_AT)])  # fmt: skip
+        calendar_bytes(
+            [
+                CalendarEvent(
+                    uid="e", title="CA", starts_at=datetime(2026, 7, 1, 9), zone="Mars/Base", changed_at=CHANGED_AT
+                )
+            ]
+        )

@@ -26,30 +26,68 @@ VIR SEPA RECU ACME NUMERIQUE→0,00→480,00→AA→20260901→20260930→→
 """
 NEW_YEAR, CALLED, PAID, NONE = date(2026, 1, 1), date(2026, 1, 5), date(2026, 9, 1), Decimal(0)
 OPENING = FecLine(
-    book="AN", book_name="A nouveaux", number=1, on=NEW_YEAR, account="512000", account_name="Banque", piece="AN2026",
-    piece_on=NEW_YEAR, label="A nouveau 2026", debit=Decimal(12500), credit=NONE, valid_on=date(2026, 1, 31),
-)  # fmt: skip
+    book="AN",
+    book_name="A nouveaux",
+    number=1,
+    on=NEW_YEAR,
+    account="512000",
+    account_name="Banque",
+    piece="AN2026",
+    piece_on=NEW_YEAR,
+    label="A nouveau 2026",
+    debit=Decimal(12500),
+    credit=NONE,
+    valid_on=date(2026, 1, 31),
+)
 
 
 def test_tv_fec_01_is_written_byte_for_byte() -> None:
     """TV-FEC-01."""
-    call = replace(OPENING, book="CO", book_name="Cotisations", number=2, on=CALLED, piece="COT-2026-0042",
-                   piece_on=CALLED, label="Cotisation 2026 ACME NUMERIQUE SAS", debit=Decimal(480))  # fmt: skip
-    paid = replace(call, book="BQ", book_name="Banque", number=3, on=PAID, piece="REL-2026-09", piece_on=PAID,
-                   label="VIR SEPA RECU ACME NUMERIQUE", valid_on=date(2026, 9, 30))  # fmt: skip
+    call = replace(
+        OPENING,
+        book="CO",
+        book_name="Cotisations",
+        number=2,
+        on=CALLED,
+        piece="COT-2026-0042",
+        piece_on=CALLED,
+        label="Cotisation 2026 ACME NUMERIQUE SAS",
+        debit=Decimal(480),
+    )
+    paid = replace(
+        call,
+        book="BQ",
+        book_name="Banque",
+        number=3,
+        on=PAID,
+        piece="REL-2026-09",
+        piece_on=PAID,
+        label="VIR SEPA RECU ACME NUMERIQUE",
+        valid_on=date(2026, 9, 30),
+    )
 
     def of_member(line: FecLine) -> FecLine:
-        return replace(line, account="411000", account_name="Adherents", party="M0042", letter="AA",
-                       party_name="ACME NUMERIQUE SAS", lettered_on=PAID)  # fmt: skip
+        return replace(
+            line,
+            account="411000",
+            account_name="Adherents",
+            party="M0042",
+            letter="AA",
+            party_name="ACME NUMERIQUE SAS",
+            lettered_on=PAID,
+        )
 
     def credited(line: FecLine) -> FecLine:
         return replace(line, debit=NONE, credit=line.debit)
 
     lines = (
-        OPENING, replace(credited(OPENING), account="110000", account_name="Report a nouveau"), of_member(call),
-        replace(credited(call), account="756100", account_name="Cotisations sans contrepartie"), paid,
+        OPENING,
+        replace(credited(OPENING), account="110000", account_name="Report a nouveau"),
+        of_member(call),
+        replace(credited(call), account="756100", account_name="Cotisations sans contrepartie"),
+        paid,
         of_member(credited(paid)),
-    )  # fmt: skip
+    )
     assert fec_bytes(lines) == VECTOR.replace("→", "\t").replace("\n", "\r\n").encode("ascii")
     assert len(VECTOR.splitlines()[0]) == 185
     assert sum(line.debit for line in lines) == sum(line.credit for line in lines) == 13460

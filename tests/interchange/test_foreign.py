@@ -61,11 +61,21 @@ READING = re.compile(
     r"|message_from_|BytesParser|HTMLParser"
 )
 APART = {
-    "interchange/emails.py", "documents/rendering.py",
-    "documents/pictures.py", "interchange/delimited.py", "interchange/sheet_marks.py", "interchange/statements/camt.py",
-    "interchange/spreadsheetml.py", "interchange/tables.py", "interchange/vcards.py", "interchange/workbooks.py",
-    "interchange/announcements.py", "interchange/reports.py", "interchange/votes.py", "interchange/paper_texts.py",
-}  # fmt: skip
+    "interchange/emails.py",
+    "documents/rendering.py",
+    "documents/pictures.py",
+    "interchange/delimited.py",
+    "interchange/sheet_marks.py",
+    "interchange/statements/camt.py",
+    "interchange/spreadsheetml.py",
+    "interchange/tables.py",
+    "interchange/vcards.py",
+    "interchange/workbooks.py",
+    "interchange/announcements.py",
+    "interchange/reports.py",
+    "interchange/votes.py",
+    "interchange/paper_texts.py",
+}
 OWN = {
     "base/spool.py": "values written here a moment ago, in a file without a name",
     "books/printing/__init__.py": "writes an archive, and reads none",

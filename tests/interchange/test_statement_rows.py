@@ -28,10 +28,16 @@ def amounts(text: str, **answers: str) -> list[int]:
     return [line[2] for line in read(text, **answers)[1]]
 
 
-@pytest.mark.parametrize(("text", "opening"), [
-    (FIRST + LCL + LAST, 100000), (LCL + LAST, None), (LAST + LCL, None), (LCL + LAST.replace("Z", "Z;;;;"), None),
-    ("".join(reversed((FIRST + LCL + LAST).splitlines(keepends=True))), 100000),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("text", "opening"),
+    [
+        (FIRST + LCL + LAST, 100000),
+        (LCL + LAST, None),
+        (LAST + LCL, None),
+        (LCL + LAST.replace("Z", "Z;;;;"), None),
+        ("".join(reversed((FIRST + LCL + LAST).splitlines(keepends=True))), 100000),
+    ],
+)
 def test_a_row_with_the_number_of_the_account_and_no_word_is_its_balance(text: str, opening: int | None) -> None:
     assert told(text, "number", "count", "opening", "closing") == ("00999123456Z", 3, opening, 140710)
 
@@ -83,13 +89,16 @@ def test_fees_that_the_balance_proves_are_lines_of_their_own(step: int) -> None:
     assert told(text, "opening", "closing", "pending") == (100000, 133880, 1)
 
 
-@pytest.mark.parametrize("text", [
-    "id,Amount,Fee,Net,Currency,Available On (UTC),Created (UTC),Description\n"
-    "t1,480.00,7.45,472.55,eur,2026-03-20 00:00,2026-03-13 09:00,ALIZE\n"
-    "t2,-60.00,-1.15,-58.85,eur,2026-03-21 00:00,2026-03-14 09:00,ORME\n",
-    "Date;Description;Avant commission;Commission;Net;Solde\n"
-    "13/03/2026;ALIZE;480,00;-7,45;472,55;472,55\n14/03/2026;ORME;-60,00;1,15;-58,85;413,70\n",
-])  # fmt: skip
+@pytest.mark.parametrize(
+    "text",
+    [
+        "id,Amount,Fee,Net,Currency,Available On (UTC),Created (UTC),Description\n"
+        "t1,480.00,7.45,472.55,eur,2026-03-20 00:00,2026-03-13 09:00,ALIZE\n"
+        "t2,-60.00,-1.15,-58.85,eur,2026-03-21 00:00,2026-03-14 09:00,ORME\n",
+        "Date;Description;Avant commission;Commission;Net;Solde\n"
+        "13/03/2026;ALIZE;480,00;-7,45;472,55;472,55\n14/03/2026;ORME;-60,00;1,15;-58,85;413,70\n",
+    ],
+)
 def test_a_member_paid_the_gross_amount_on_the_day_of_the_payment(text: str) -> None:
     text += text.splitlines(keepends=True)[1].replace(";472,55\n", ";886,25\n").replace("13", "15")
     assert amounts(text) == [48000, -745, -6000, 115, 48000, -745]

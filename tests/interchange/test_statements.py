@@ -40,12 +40,15 @@ def test_the_list_of_each_bank_gives_its_movements_without_a_question(bank: str)
 @pytest.mark.parametrize(
     ("bank", "number"),
     [
-        ("Crédit agricole", "04106119371"), ("Caisse d'épargne, ancien", "04123456789"),
+        ("Crédit agricole", "04106119371"),
+        ("Caisse d'épargne, ancien", "04123456789"),
         ("BNP, sans en-têtes", "****1234"),
-        ("Société générale", "0000000012345678"), ("La Banque postale", "5380245H033"), ("BoursoBank", "00040123456"),
+        ("Société générale", "0000000012345678"),
+        ("La Banque postale", "5380245H033"),
+        ("BoursoBank", "00040123456"),
         ("BNP, avec en-têtes", ""),
     ],
-)  # fmt: skip
+)
 def test_the_account_is_known_where_the_file_names_it(bank: str, number: str) -> None:
     (section,) = read(LISTS[bank])[0]["sections"]
     assert section["number"] == number
@@ -76,12 +79,22 @@ def test_a_cfonb_file_says_who_paid_and_why() -> None:
     assert (first[7], str(lines[1][8])) == ("COT-2026-0042", "2026-09-03")
 
 
-@pytest.mark.parametrize(("decimals", "written", "hundredths"), [
-    (2, "0000000004800{", 480_00), (2, "0000000000129}", -12_90), (2, "0000000000478Q", -47_88),
-    (2, "0000012345678I", 1_234_567_89), (2, "0000000000000J", -1), (2, "0000000001904}", -190_40),
-    (2, "0000000000322J", -32_21), (2, "0000000166956E", 16_695_65), (2, "0000000000227R", -22_79),
-    (2, "0000000166728F", 16_672_86), (0, "0000000166587J", -1_665_871_00),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("decimals", "written", "hundredths"),
+    [
+        (2, "0000000004800{", 480_00),
+        (2, "0000000000129}", -12_90),
+        (2, "0000000000478Q", -47_88),
+        (2, "0000012345678I", 1_234_567_89),
+        (2, "0000000000000J", -1),
+        (2, "0000000001904}", -190_40),
+        (2, "0000000000322J", -32_21),
+        (2, "0000000166956E", 16_695_65),
+        (2, "0000000000227R", -22_79),
+        (2, "0000000166728F", 16_672_86),
+        (0, "0000000166587J", -1_665_871_00),
+    ],
+)
 def test_the_last_sign_of_a_cfonb_amount_is_a_figure_and_a_sign(decimals: int, written: str, hundredths: int) -> None:
     """TV-CFB-01"""
     assert read(CFONB.replace("0000000004800{", written).replace("EUR2", f"EUR{decimals}"))[1][0][2] == hundredths
@@ -103,12 +116,27 @@ def test_a_cfonb_file_without_ends_of_lines_or_with_blank_ones_is_read_the_same(
 @pytest.mark.parametrize(
     ("text", "amount"),
     [
-        ("-123 456,78", -12345678), ("+30,00", 3000), ("-6,4", -640), (" 45", 4500), ("13561,25", 1356125),
-        ("1.234,56", 123456), ("1,234.56", 123456), ("1\ufffd620,00", 162000), ("(12.50)", -1250), ("12,50-", -1250),
-        ("12,50 €", 1250), ("EUR 12.50", 1250), ("-,109.59", -10959), ("-1,222.33", -122233), ("60 000 F", 6000000),
-        ("12.50 DR", -1250), ("not-a-number", None), ("", None), ("1,2,3.456", None),
+        ("-123 456,78", -12345678),
+        ("+30,00", 3000),
+        ("-6,4", -640),
+        (" 45", 4500),
+        ("13561,25", 1356125),
+        ("1.234,56", 123456),
+        ("1,234.56", 123456),
+        ("1\ufffd620,00", 162000),
+        ("(12.50)", -1250),
+        ("12,50-", -1250),
+        ("12,50 €", 1250),
+        ("EUR 12.50", 1250),
+        ("-,109.59", -10959),
+        ("-1,222.33", -122233),
+        ("60 000 F", 6000000),
+        ("12.50 DR", -1250),
+        ("not-a-number", None),
+        ("", None),
+        ("1,2,3.456", None),
     ],
-)  # fmt: skip
+)
 def test_amounts_are_read_as_banks_write_them(text: str, amount: int | None) -> None:
     """TV-CSV-01, TV-QIF-01"""
     assert amount_of(text.strip(), mark_of([text.strip()])) == amount
@@ -123,11 +151,18 @@ def test_thousands_are_told_from_decimals_by_the_whole_column() -> None:
 @pytest.mark.parametrize(
     ("text", "day"),
     [
-        ("2026-01-10 08:00:00", "2026-01-10"), ("15-03-2025 10:00:00", "2025-03-15"), ("20260316", "2026-03-16"),
-        ("16.03.26", "2026-03-16"), ("Mar 16, 2026", "2026-03-16"), ("16-Mar-2026", "2026-03-16"),
-        ("16 mars 2026", "2026-03-16"), ("31/02/2026", "None"), ("12,50", "None"), ("Solde", "None"),
+        ("2026-01-10 08:00:00", "2026-01-10"),
+        ("15-03-2025 10:00:00", "2025-03-15"),
+        ("20260316", "2026-03-16"),
+        ("16.03.26", "2026-03-16"),
+        ("Mar 16, 2026", "2026-03-16"),
+        ("16-Mar-2026", "2026-03-16"),
+        ("16 mars 2026", "2026-03-16"),
+        ("31/02/2026", "None"),
+        ("12,50", "None"),
+        ("Solde", "None"),
     ],
-)  # fmt: skip
+)
 def test_days_are_read_as_banks_write_them(text: str, day: str) -> None:
     assert str(day_of(text)) == day
 
@@ -153,8 +188,12 @@ def test_what_a_list_does_not_tell_is_asked_once_each() -> None:
     assert about["question"].about == "days"
     about, lines = read(text, column="4", sign="out", days="mdy")
     assert moves(lines) == [("2026-01-02", -2000, "chleb"), ("2026-02-02", -500, "mleko")]
-    told = parts(text.encode(), file_name="x", answers={}, remembered={
-        about["layout"]: {"column": "3", "sign": "in", "days": "dmy"}})  # fmt: skip
+    told = parts(
+        text.encode(),
+        file_name="x",
+        answers={},
+        remembered={about["layout"]: {"column": "3", "sign": "in", "days": "dmy"}},
+    )
     assert next(told)["sections"][0]["total"] == 2100
 
 
@@ -191,13 +230,16 @@ def test_an_unreadable_line_is_told_with_its_place() -> None:
 @pytest.mark.parametrize(
     ("data", "said"),
     [
-        (b"", "est vide"), (b"%PDF-1.7", "est un PDF"), (CFONB[:-130].encode(), "fin manque"),
-        (OFX[:-30].encode(), "fin manque"), (camt()[:-9].encode(), "fin manque"),
+        (b"", "est vide"),
+        (b"%PDF-1.7", "est un PDF"),
+        (CFONB[:-130].encode(), "fin manque"),
+        (OFX[:-30].encode(), "fin manque"),
+        (camt()[:-9].encode(), "fin manque"),
         ("Date;Libellé;Débit;Crédit\n".encode(), "il est vide"),
         (b"Nom,Email,Naissance,Numero\nA,a@b.fr,01/02/1980,12\nB,b@b.fr,01/02/1990,14\n", "Aucune ligne"),
         (b"JournalCode;EcritureNum;EcritureDate;CompteNum;Debit;Credit\nVE;1;20260101;411;12,00;0,00\n", "FEC"),
     ],
-)  # fmt: skip
+)
 def test_what_is_no_whole_statement_is_refused_in_one_sentence(data: bytes, said: str) -> None:
     with pytest.raises(UnreadableFile, match=said):
         read(data)

@@ -66,10 +66,20 @@ def test_a_stranger_gets_the_same_nothing_whatever_he_asks(web: WebServer) -> No
     asked = [
         f"{first} HTTP/1.1\r\nHost: {{host}}\r\n\r\n"
         for first in (
-            "GET /", "GET /favicon.ico", "GET {most}/", "GET {path}../../etc/passwd", "GET {path}x", "POST /",
-            "OPTIONS *", "TRACE /", "CONNECT example.org:443", "GET http://{host}{path}", "GET /é/", "\0\0",
+            "GET /",
+            "GET /favicon.ico",
+            "GET {most}/",
+            "GET {path}../../etc/passwd",
+            "GET {path}x",
+            "POST /",
+            "OPTIONS *",
+            "TRACE /",
+            "CONNECT example.org:443",
+            "GET http://{host}{path}",
+            "GET /é/",
+            "\0\0",
         )
-    ]  # fmt: skip
+    ]
     asked.append("GET {path} HTTP/1.1\r\nHost: rebound.example\r\n\r\n")
     asked.append("GET {path} HTTP/1.1\r\nHost: rebound.example\r\nHost: {host}\r\n\r\n")
     asked += ["GET {path}\r\n\r\n", "GET {path} HTTP/9.9\r\n\r\n", "\r\n\r\n"]

@@ -19,10 +19,23 @@ from secretariat.members.commands import AddMember, NewContact
 
 _DAY = date(2027, 6, 1)
 _NEEDED: dict[str, Any] = {
-    "name": "Arvenne", "version": 1, "territory": Territory.METROPOLE, "contact_id": 1, "category_id": 1,
-    "party_id": 1, "event_id": 1, "registration_id": 1, "person_id": 1, "organisation_id": 1, "since": _DAY,
-    "received_on": _DAY, "kind": "access", "medium": "L’Écho", "pledge_id": 1, "signed_on": _DAY,
-}  # fmt: skip
+    "name": "Arvenne",
+    "version": 1,
+    "territory": Territory.METROPOLE,
+    "contact_id": 1,
+    "category_id": 1,
+    "party_id": 1,
+    "event_id": 1,
+    "registration_id": 1,
+    "person_id": 1,
+    "organisation_id": 1,
+    "since": _DAY,
+    "received_on": _DAY,
+    "kind": "access",
+    "medium": "L’Écho",
+    "pledge_id": 1,
+    "signed_on": _DAY,
+}
 # Checked by what takes them; taken over as it stands.
 _ELSEWHERE = {"NewContact", "NewMember", "BulkRegistration"}
 

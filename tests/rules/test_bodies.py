@@ -111,8 +111,18 @@ def test_a_title_that_was_typed_wins_and_a_member_is_named_after_the_body() -> N
 
 @pytest.mark.parametrize(
     ("typed", "minutes"),
-    [("2 h 30", 150), ("2h", 120), ("2:05", 125), ("1,5", 90), ("0.25", 15), ("45 min", 45), ("3", 180), ("x", None),
-     ("2 h 75", None), ("", None)],
-)  # fmt: skip
+    [
+        ("2 h 30", 150),
+        ("2h", 120),
+        ("2:05", 125),
+        ("1,5", 90),
+        ("0.25", 15),
+        ("45 min", 45),
+        ("3", 180),
+        ("x", None),
+        ("2 h 75", None),
+        ("", None),
+    ],
+)
 def test_durations_are_read_as_people_type_them(typed: str, minutes: int | None) -> None:
     assert minutes_of(typed) == minutes

@@ -29,12 +29,23 @@ def test_instalments_add_up_can_be_paid_and_follow_each_other(units: int, count:
 def test_the_three_figures_add_up_to_all_that_is_owed_and_all_who_owe(debts: list[tuple[int, int, bool]]) -> None:
     rows = tuple(
         DebtRow(
-            id=at, number="", name="", sort_key="", search_key="", person="", email="", dues=(), since=DAY,
-            owed=Decimal(late + coming), late=Decimal(late), level=Level.FIRST, reminded=(),
+            id=at,
+            number="",
+            name="",
+            sort_key="",
+            search_key="",
+            person="",
+            email="",
+            dues=(),
+            since=DAY,
+            owed=Decimal(late + coming),
+            late=Decimal(late),
+            level=Level.FIRST,
+            reminded=(),
             held=Held(Hold.DISPUTED) if is_held else None,
         )
         for at, (late, coming, is_held) in enumerate(debts)
-    )  # fmt: skip
+    )
     figures = list(map(DebtsSheet(rows=rows, label="", currency="EUR", on=DAY).figure, Course))
     assert sum(each.amount for each in figures) == sum(row.owed for row in rows)
     assert sum(each.count for each in figures) == len(rows)

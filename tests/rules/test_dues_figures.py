@@ -15,7 +15,10 @@ def test_the_part_that_came_in_is_one_figure_and_whole_only_at_the_end(collected
     """DUES-19: the first page and the campaign say the same."""
     nothing = Figure(amount=Decimal(0), count=0)
     figures = CampaignFigures(
-        called=Figure(amount=Decimal(1000), count=9), collected=Figure(amount=Decimal(collected), count=1),
-        to_come=nothing, late=nothing, partly_count=0,
-    )  # fmt: skip
+        called=Figure(amount=Decimal(1000), count=9),
+        collected=Figure(amount=Decimal(collected), count=1),
+        to_come=nothing,
+        late=nothing,
+        partly_count=0,
+    )
     assert figures.share == Fraction(hundredths, 100)

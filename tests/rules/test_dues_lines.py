@@ -41,8 +41,12 @@ def parts(*amounts: int) -> tuple[Part, ...]:
 def test_each_instalment_is_expected_once_the_one_before_was_paid() -> None:
     agreed = parts(200, 200, 200)
     assert [next_term(agreed, Decimal(left), date(2027, 2, 28)) for left in (600, 500, 400, 200, 0)] == [
-        FIRST, FIRST, agreed[1].due_on, agreed[2].due_on, agreed[2].due_on,
-    ]  # fmt: skip
+        FIRST,
+        FIRST,
+        agreed[1].due_on,
+        agreed[2].due_on,
+        agreed[2].due_on,
+    ]
     assert next_term((), Decimal(600), date(2027, 2, 28)) == date(2027, 2, 28)
 
 

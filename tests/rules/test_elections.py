@@ -152,12 +152,18 @@ def test_figures_that_cannot_be_true_are_refused(wrong: RoundCount, why: str) ->
 days = st.one_of(st.none(), st.dates(min_value=date(1930, 1, 1), max_value=date(2005, 1, 1)))
 fields = st.lists(
     st.builds(
-        Contender, id=st.integers(1, 30), name=st.just("X"), born_on=days, joined_on=days,
-        list_name=st.sampled_from(("Nord", "Sud")), position=st.integers(1, 9), drawn_rank=st.none(),
+        Contender,
+        id=st.integers(1, 30),
+        name=st.just("X"),
+        born_on=days,
+        joined_on=days,
+        list_name=st.sampled_from(("Nord", "Sud")),
+        position=st.integers(1, 9),
+        drawn_rank=st.none(),
     ),
     unique_by=lambda each: each.id,
     max_size=9,
-)  # fmt: skip
+)
 
 
 @given(

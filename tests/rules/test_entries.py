@@ -31,14 +31,16 @@ def test_what_was_said_under_an_item_stays_there_when_a_fact_moves_or_goes() -> 
     assert after == body("item 1", "A", "B", "item 2", "C", "movement 1", "vote 1")
 
 
-@given(st.lists(st.sampled_from(["item 1", "item 2", "vote 1", "note 4", "annex 1", "A", "B"])),
-       st.permutations(["item 1", "item 2", "vote 1", "pause 1"]))  # fmt: skip
+@given(
+    st.lists(st.sampled_from(["item 1", "item 2", "vote 1", "note 4", "annex 1", "A", "B"])),
+    st.permutations(["item 1", "item 2", "vote 1", "pause 1"]),
+)
 def test_each_fact_stands_once_in_its_order_and_nothing_typed_is_lost(parts: list[str], keys: list[str]) -> None:
     text = woven(body(*parts), entries(*keys))
     assert [key for each in paragraphs(text) if (key := referred(each))] == keys
-    assert sorted(
-        each for each in paragraphs(text) if not referred(each)
-    ) == sorted(each for each in parts if each.isupper())
+    assert sorted(each for each in paragraphs(text) if not referred(each)) == sorted(
+        each for each in parts if each.isupper()
+    )
     assert woven(text, entries(*keys)) == text
     assert recognised(spelled_out(text, entries(*keys)), entries(*keys)) == text
 
@@ -60,8 +62,17 @@ def test_items_stand_as_they_were_dealt_with_and_one_taken_up_again_says_so() ->
         meeting(items=(item(1, 20), item(2), item(3, 10, 30, notes=(note,)), item(4)), pauses=(pause,))
     )
     assert [each.key for each in found][3:-2] == [
-        "item 3", "note 1", "vote 10", "item 1", "pause 1", "vote 20", "item 2", "item 3 2", "vote 30", "item 4",
-    ]  # fmt: skip
+        "item 3",
+        "note 1",
+        "vote 10",
+        "item 1",
+        "pause 1",
+        "vote 20",
+        "item 2",
+        "item 3 2",
+        "vote 30",
+        "item 4",
+    ]
     again, vote = found[-5:-3]
     assert (again.blocks, vote.at) == (("## 3. Point (suite)",), time(19, 30))
 

@@ -134,9 +134,7 @@ def test_a_bic_has_eight_or_eleven_characters() -> None:
 
 
 @given(st.text(max_size=40))
-@pytest.mark.parametrize(
-    "check", [check_siret, check_vat, check_ape, check_rna, check_ridet, check_iban, check_bic]
-)
+@pytest.mark.parametrize("check", [check_siret, check_vat, check_ape, check_rna, check_ridet, check_iban, check_bic])
 def test_any_text_is_either_kept_or_refused(check: Callable[[str], object], text: str) -> None:
     try:
         kept = check(text)

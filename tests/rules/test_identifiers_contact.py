@@ -69,19 +69,42 @@ def test_an_accent_before_the_at_sign_is_refused_with_the_address_that_is_meant(
 
 
 @pytest.mark.parametrize(
-    "address", ["", "jean", "jean@", "@orange.fr", "jean@orange", "jean dupont@orange.fr", "a..b@orange.fr", "a@b@c.fr",
-                "jean@-orange.fr", "jean@orange,fr", "a@x.test"]
-)  # fmt: skip
+    "address",
+    [
+        "",
+        "jean",
+        "jean@",
+        "@orange.fr",
+        "jean@orange",
+        "jean dupont@orange.fr",
+        "a..b@orange.fr",
+        "a@b@c.fr",
+        "jean@-orange.fr",
+        "jean@orange,fr",
+        "a@x.test",
+    ],
+)
 def test_what_is_not_an_address_is_refused(address: str) -> None:
     with pytest.raises(WrongIdentifier, match="adresse électronique"):
         check_email(address)
 
 
 @pytest.mark.parametrize(
-    "typed", ["05 49 00 00 00", "0549000000", "+33 5 49 00 00 00", "0033549000000", "+33 (0)5 49 00 00 00",
-              "05.49.00.00.00", "05-49-00-00-00", "05\u00a049\u202f00 00 00", "+33 05 49 00 00 00",
-              "(0) 5 49 00 00 00", "(0)549000000"]
-)  # fmt: skip
+    "typed",
+    [
+        "05 49 00 00 00",
+        "0549000000",
+        "+33 5 49 00 00 00",
+        "0033549000000",
+        "+33 (0)5 49 00 00 00",
+        "05.49.00.00.00",
+        "05-49-00-00-00",
+        "05\u00a049\u202f00 00 00",
+        "+33 05 49 00 00 00",
+        "(0) 5 49 00 00 00",
+        "(0)549000000",
+    ],
+)
 def test_a_french_number_is_kept_in_its_international_form(typed: str) -> None:
     assert check_phone(typed) == "+33549000000"
 

@@ -96,12 +96,20 @@ def test_a_meeting_convened_before_silence_was_told_apart_keeps_what_it_announce
 @pytest.mark.parametrize(
     ("text", "kind", "members", "expected", "with_proxies"),
     [
-        ("S-01", AGE, 13, 9, False), ("S-02", AGO, 101, 11, True), ("S-02", AGE, 101, 26, False),
-        ("S-03", AGO, 60, 10, True), ("S-03", AGO, 450, 45, True), ("S-03", AGO, 2000, 100, True),
-        ("S-03", AGO, 15, 8, True), ("S-03", AGE, 30, 15, True), ("S-03", AGE, 60, 20, True),
-        ("S-03", AGE, 2000, 200, True), ("S-04", AGE, 10, 7, True), ("S-11", AGE, 90, 30, False),
+        ("S-01", AGE, 13, 9, False),
+        ("S-02", AGO, 101, 11, True),
+        ("S-02", AGE, 101, 26, False),
+        ("S-03", AGO, 60, 10, True),
+        ("S-03", AGO, 450, 45, True),
+        ("S-03", AGO, 2000, 100, True),
+        ("S-03", AGO, 15, 8, True),
+        ("S-03", AGE, 30, 15, True),
+        ("S-03", AGE, 60, 20, True),
+        ("S-03", AGE, 2000, 200, True),
+        ("S-04", AGE, 10, 7, True),
+        ("S-11", AGE, 90, 30, False),
     ],
-)  # fmt: skip
+)
 def test_the_quorums_of_real_statutes(
     text: str, kind: MeetingKind, members: int, expected: int, with_proxies: bool
 ) -> None:
@@ -147,9 +155,12 @@ def test_months_are_those_of_the_calendar() -> None:
 def test_legal_persons_and_those_who_stayed_away_may_have_no_vote() -> None:
     first, second, third = voters(3)
     roll = electoral_roll(
-        (replace(first, is_organisation=True), second, third), reference_on=DAY, requires_up_to_date=False,
-        organisations_vote=False, attended={0, 1},
-    )  # fmt: skip
+        (replace(first, is_organisation=True), second, third),
+        reference_on=DAY,
+        requires_up_to_date=False,
+        organisations_vote=False,
+        attended={0, 1},
+    )
     assert [each.may_vote for each in roll] == [False, True, False]
     assert quorum_figures(roll, Statutes()).base == 1
 
@@ -187,18 +198,23 @@ def test_each_question_finds_its_passage_and_reads_it() -> None:
     quorum = found["quorum"]
     assert quorum.page == 2
     assert [quorum.text[start:end] for start, end in quorum.marks] == [
-        "le quart au moins", "à jour de leur cotisation", "présent ou représenté",
-    ]  # fmt: skip
+        "le quart au moins",
+        "à jour de leur cotisation",
+        "présent ou représenté",
+    ]
 
 
-@pytest.mark.parametrize(("key", "expected"), [
-    ("convener", "le conseil d’administration"),
-    ("notice", "15 jours ; sans autre précision"),
-    ("quorum", "le dixième au moins ; membres ; présents ou représentés"),
-    ("second", "dans les 15 jours ; quel que soit le nombre de présents"),
-    ("majority", "la majorité ; membres présents ou représentés"),
-    ("extraordinary_quorum", "le quart au moins ; membres ; présents en personne"),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("key", "expected"),
+    [
+        ("convener", "le conseil d’administration"),
+        ("notice", "15 jours ; sans autre précision"),
+        ("quorum", "le dixième au moins ; membres ; présents ou représentés"),
+        ("second", "dans les 15 jours ; quel que soit le nombre de présents"),
+        ("majority", "la majorité ; membres présents ou représentés"),
+        ("extraordinary_quorum", "le quart au moins ; membres ; présents en personne"),
+    ],
+)
 def test_statutes_in_plain_words_are_read_and_no_former_word_is_added_to_them(key: str, expected: str) -> None:
     text = (
         "Article 8 - Assemblée générale ordinaire\nLe conseil d’administration convoque l’assemblée. La convocation"
@@ -217,27 +233,34 @@ HANDS = "Les délibérations sont prises à main levée, excepté l’élection 
 YES, NO = "est admis", "n’est pas admis"
 
 
-@pytest.mark.parametrize(("key", "text", "expected"), [
-    ("notice", "La convocation part trois semaines avant.", {"delay": "21 jours"}),
-    ("second", "Une seconde assemblée se tient dans les deux semaines.", {"gap": "dans les 14 jours"}),
-    ("quorum", "Le quorum est du tiers des membres.", {"share": "le tiers au moins", "base": "membres"}),
-    ("quorum", "Le quorum se compte à partir des membres actifs à jour.", {"base": "membres à jour"}),
-    ("quorum", "Le quorum est du tiers des membres fondateurs.", {"share": "le tiers au moins"}),
-    ("advance", "Le vote par correspondance est interdit.", {"postal": NO}),
-    ("advance", "Il n’y a pas de vote par correspondance.", {"postal": NO}),
-    ("advance", "Nul ne peut voter en ligne.", {"online": NO}),
-    ("advance", "Le vote par correspondance est interdit, sauf pour les élections.", {}),
-    ("advance", "Les votes en ligne et par correspondance ne sont pas permis.", {"online": NO, "postal": NO}),
-    ("advance", "Le vote en ligne est admis, le vote par correspondance est exclu.", {"online": YES, "postal": NO}),
-    ("advance", "On peut voter en ligne. Le vote par correspondance est interdit.", {"online": YES, "postal": NO}),
-    ("holder", "Le vote par procuration est admis, le vote par correspondance est interdit.", {}),
-    ("holder", "Le vote par procuration n’est pas admis.", {"holder": "personne : pas de pouvoirs"}),
-    ("secret", HANDS, {"who": "de personne", "how": "au scrutin secret"}),
-    ("secret", f"{HANDS} Un membre peut demander le secret.", {"who": "d’un membre", "how": "au scrutin secret"}),
-    ("secret", f"{HANDS} Le président peut demander le secret.", {"how": "au scrutin secret"}),
-    ("secret", "On vote à main levée, excepté si le quart des présents s’y oppose.", {"who": "du quart des présents"}),
-    ("secret", "On vote à main levée, excepté pour exclure un membre.", {}),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("key", "text", "expected"),
+    [
+        ("notice", "La convocation part trois semaines avant.", {"delay": "21 jours"}),
+        ("second", "Une seconde assemblée se tient dans les deux semaines.", {"gap": "dans les 14 jours"}),
+        ("quorum", "Le quorum est du tiers des membres.", {"share": "le tiers au moins", "base": "membres"}),
+        ("quorum", "Le quorum se compte à partir des membres actifs à jour.", {"base": "membres à jour"}),
+        ("quorum", "Le quorum est du tiers des membres fondateurs.", {"share": "le tiers au moins"}),
+        ("advance", "Le vote par correspondance est interdit.", {"postal": NO}),
+        ("advance", "Il n’y a pas de vote par correspondance.", {"postal": NO}),
+        ("advance", "Nul ne peut voter en ligne.", {"online": NO}),
+        ("advance", "Le vote par correspondance est interdit, sauf pour les élections.", {}),
+        ("advance", "Les votes en ligne et par correspondance ne sont pas permis.", {"online": NO, "postal": NO}),
+        ("advance", "Le vote en ligne est admis, le vote par correspondance est exclu.", {"online": YES, "postal": NO}),
+        ("advance", "On peut voter en ligne. Le vote par correspondance est interdit.", {"online": YES, "postal": NO}),
+        ("holder", "Le vote par procuration est admis, le vote par correspondance est interdit.", {}),
+        ("holder", "Le vote par procuration n’est pas admis.", {"holder": "personne : pas de pouvoirs"}),
+        ("secret", HANDS, {"who": "de personne", "how": "au scrutin secret"}),
+        ("secret", f"{HANDS} Un membre peut demander le secret.", {"who": "d’un membre", "how": "au scrutin secret"}),
+        ("secret", f"{HANDS} Le président peut demander le secret.", {"how": "au scrutin secret"}),
+        (
+            "secret",
+            "On vote à main levée, excepté si le quart des présents s’y oppose.",
+            {"who": "du quart des présents"},
+        ),
+        ("secret", "On vote à main levée, excepté pour exclure un membre.", {}),
+    ],
+)
 def test_usual_turns_of_statutes_are_read_and_nothing_more(key: str, text: str, expected: dict[str, str]) -> None:
     question = QUESTION_OF[key]
     passage = passage_of(question, sentences_of([f"Article 8 - Votes\n{text}"]))

@@ -16,19 +16,27 @@ BEFORE = "# Séance\n\nUn.\n\nDeux.\n\nTrois.\n"
     [
         (BEFORE, "Tout autre.\n", "Tout autre.\n"),
         ("Tout autre.\n", BEFORE, "Tout autre.\n"),
-        (BEFORE.replace("Un.", "Un, corrigé."), BEFORE + "\nQuatre.\n",
-         "# Séance\n\nUn, corrigé.\n\nDeux.\n\nTrois.\n\nQuatre.\n"),
-        (BEFORE.replace("Deux.", "Deux, dit Paul."), BEFORE.replace("Deux.", "Deux, dit Claire."),
-         "# Séance\n\nUn.\n\nDeux, dit Claire.\n\nDeux, dit Paul.\n\nTrois.\n"),
-        (BEFORE.replace("Deux.\n\n", ""), BEFORE.replace("Trois.", "Trois voix."),
-         "# Séance\n\nUn.\n\nTrois voix.\n"),
-        (BEFORE.replace("Un.", "Un, dit Paul."), BEFORE.replace("Deux.", "Deux voix."),
-         "# Séance\n\nUn, dit Paul.\n\nDeux voix.\n\nTrois.\n"),
+        (
+            BEFORE.replace("Un.", "Un, corrigé."),
+            BEFORE + "\nQuatre.\n",
+            "# Séance\n\nUn, corrigé.\n\nDeux.\n\nTrois.\n\nQuatre.\n",
+        ),
+        (
+            BEFORE.replace("Deux.", "Deux, dit Paul."),
+            BEFORE.replace("Deux.", "Deux, dit Claire."),
+            "# Séance\n\nUn.\n\nDeux, dit Claire.\n\nDeux, dit Paul.\n\nTrois.\n",
+        ),
+        (BEFORE.replace("Deux.\n\n", ""), BEFORE.replace("Trois.", "Trois voix."), "# Séance\n\nUn.\n\nTrois voix.\n"),
+        (
+            BEFORE.replace("Un.", "Un, dit Paul."),
+            BEFORE.replace("Deux.", "Deux voix."),
+            "# Séance\n\nUn, dit Paul.\n\nDeux voix.\n\nTrois.\n",
+        ),
         (BEFORE.replace("Deux.\n\n", ""), BEFORE.replace("Deux.", "Deux voix."), BEFORE.replace("Deux.", "Deux voix.")),
         (BEFORE.replace("Un.", "Une\nfois."), BEFORE.replace("Un.", "Une fois."), BEFORE.replace("Un.", "Une\nfois.")),
         ("", "", ""),
     ],
-)  # fmt: skip
+)
 def test_what_only_one_changed_is_taken_and_where_both_wrote_both_stay(mine: str, theirs: str, both: str) -> None:
     assert joined(BEFORE if mine or theirs else "", mine, theirs).text == both
 

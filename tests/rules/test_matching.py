@@ -20,10 +20,14 @@ from secretariat.bank.rules.proposals import PROBABLE, Proof, Proposal, is_guess
 MAY, IBAN = date(2027, 5, 20), "FR7630001007941234567890185"
 MEMBERS = (
     Member(1, "Ardoise Cloud SAS", people=("Karim Khelifi",), marks=("karim@ardoise.example",)),
-    Member(2, "Orme"), Member(3, "Orme Conseil"), Member(4, "Société Nouvelle des Ateliers de Belle-Rive"),
-    Member(5, "Mistral Capteurs", parent_id=9), Member(6, "Horizon Libre", parent_id=9),
-    Member(7, "Dupont"), Member(8, "Dupont"),
-)  # fmt: skip
+    Member(2, "Orme"),
+    Member(3, "Orme Conseil"),
+    Member(4, "Société Nouvelle des Ateliers de Belle-Rive"),
+    Member(5, "Mistral Capteurs", parent_id=9),
+    Member(6, "Horizon Libre", parent_id=9),
+    Member(7, "Dupont"),
+    Member(8, "Dupont"),
+)
 DUES = tuple(
     Owed(10 + each.id, each.id, f"COT-2027-000{each.id}", 2027, date(2027, 1, 4), Decimal(600)) for each in MEMBERS
 )
@@ -66,9 +70,15 @@ def test_a_number_from_a_stranger_or_from_one_of_two_namesakes_is_only_probable(
 
 @pytest.mark.parametrize(
     ("text", "party_id"),
-    [("VIR ORME CONSEIL", 3), ("VIR ORME", 2), ("VIR SOCIETE NOUVELLE DES ATELIE ADHESION", 4), ("M KHELIFI KARIM", 1),
-     ("VIR SAS ARDOISECLOUD", 1), ("VIR ORME COTISATION HORIZON LIBRE", 6)],
-)  # fmt: skip
+    [
+        ("VIR ORME CONSEIL", 3),
+        ("VIR ORME", 2),
+        ("VIR SOCIETE NOUVELLE DES ATELIE ADHESION", 4),
+        ("M KHELIFI KARIM", 1),
+        ("VIR SAS ARDOISECLOUD", 1),
+        ("VIR ORME COTISATION HORIZON LIBRE", 6),
+    ],
+)
 def test_a_name_is_probable_whole_cut_short_or_that_of_a_contact(text: str, party_id: int) -> None:
     found = first(line(text))
     assert (found.shares[0].party_id, found.score >= PROBABLE, found.is_certain) == (party_id, True, False)

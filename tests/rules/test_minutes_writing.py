@@ -554,10 +554,15 @@ def test_the_fraction_of_a_quorum_takes_its_article(fraction: Fraction, is_stric
     assert quorum_rule(replace(quorum, counts_up_to_date=True)) == f"Le quorum est fixé {rule} des membres à jour."
 
 
-@pytest.mark.parametrize(("by_votes", "with_proxies", "said"), [
-    (False, False, "présent"), (False, True, "présent ou représenté"),
-    (True, False, "voix présente"), (True, True, "voix présente ou représentée"),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("by_votes", "with_proxies", "said"),
+    [
+        (False, False, "présent"),
+        (False, True, "présent ou représenté"),
+        (True, False, "voix présente"),
+        (True, True, "voix présente ou représentée"),
+    ],
+)
 def test_one_alone_in_the_room_is_in_the_singular(by_votes: bool, with_proxies: bool, said: str) -> None:
     alone = replace(LOST, counted=1, counts_votes=by_votes, counts_represented=with_proxies)
     assert quorum_numbers(alone).startswith(f"1 {said} sur 178")

@@ -29,12 +29,19 @@ EARLIER = OPENING - timedelta(hours=5)
 def roll(count: int, without_vote: int = 0, votes: int = 1) -> tuple[RollEntry, ...]:
     return tuple(
         RollEntry(
-            membership_id=rank, party_id=rank, number=f"{rank:04d}", name=f"Membre {rank}", sort_key=f"{rank:04d}",
-            representative="", college="", votes=votes if rank > without_vote else 0, may_vote=rank > without_vote,
+            membership_id=rank,
+            party_id=rank,
+            number=f"{rank:04d}",
+            name=f"Membre {rank}",
+            sort_key=f"{rank:04d}",
+            representative="",
+            college="",
+            votes=votes if rank > without_vote else 0,
+            may_vote=rank > without_vote,
             reasons=() if rank > without_vote else (("2027 dues unpaid", {}),),
         )
         for rank in range(1, count + 1)
-    )  # fmt: skip
+    )
 
 
 def moment(
@@ -46,15 +53,26 @@ def moment(
 ) -> Moment:
     electors = [
         Elector(
-            party_id=entry.party_id, number=entry.number, name=entry.name, sort_key=entry.sort_key,
-            representative="", college="", votes=entry.votes, may_vote=entry.may_vote,
+            party_id=entry.party_id,
+            number=entry.number,
+            name=entry.name,
+            sort_key=entry.sort_key,
+            representative="",
+            college="",
+            votes=entry.votes,
+            may_vote=entry.may_vote,
         )
         for entry in entries
-    ]  # fmt: skip
+    ]
     return moment_at(
-        at=at, electors=electors, steps=steps, pouvoirs=pouvoirs, statutes=statutes,
-        figures=quorum_figures(entries, statutes), opened_at=OPENING,
-    )  # fmt: skip
+        at=at,
+        electors=electors,
+        steps=steps,
+        pouvoirs=pouvoirs,
+        statutes=statutes,
+        figures=quorum_figures(entries, statutes),
+        opened_at=OPENING,
+    )
 
 
 def arrival(party_id: int, mode: Mode = Mode.ROOM, minutes: int = -10) -> Step:
@@ -85,9 +103,7 @@ def test_an_assembly_of_184_reaches_its_quorum_then_loses_it() -> None:
     now = moment(entries, statutes, steps, pouvoirs).quorum
     assert (now.base, now.threshold) == (178, 45)
     assert (now.room, now.remote, now.represented, now.counted, now.is_reached) == (31, 12, 9, 52, True)
-    present_only = usual(
-        quorum=Fraction(1, 4), quorum_base=QuorumBase.ROLL_UP_TO_DATE, quorum_counts_represented=False
-    )
+    present_only = usual(quorum=Fraction(1, 4), quorum_base=QuorumBase.ROLL_UP_TO_DATE, quorum_counts_represented=False)
     alone = moment(entries, present_only, steps, pouvoirs).quorum
     assert (alone.counted, alone.is_reached) == (43, False)
     leaving = [departure(party, 60) for party in range(10, 20)]
@@ -105,8 +121,7 @@ def test_those_at_a_distance_count_only_where_the_statutes_say_so() -> None:
 
 def test_a_quorum_exactly_reached_is_reached() -> None:
     assert (
-        moment(roll(10), usual(quorum=Fraction(1, 2)), [arrival(party) for party in range(1, 6)], []).quorum.margin
-        == 0
+        moment(roll(10), usual(quorum=Fraction(1, 2)), [arrival(party) for party in range(1, 6)], []).quorum.margin == 0
     )
 
 
@@ -187,14 +202,25 @@ def test_who_voted_in_advance_counts_once_and_only_where_the_statutes_say_so(
     statutes = replace(usual(quorum=Fraction(1, 2), proxies_allowed=True), **rules)
     electors = [
         Elector(
-            party_id=entry.party_id, number=entry.number, name=entry.name, sort_key=entry.sort_key,
-            representative="", college="", votes=entry.votes, may_vote=entry.may_vote,
+            party_id=entry.party_id,
+            number=entry.number,
+            name=entry.name,
+            sort_key=entry.sort_key,
+            representative="",
+            college="",
+            votes=entry.votes,
+            may_vote=entry.may_vote,
         )
         for entry in entries
-    ]  # fmt: skip
+    ]
     now = moment_at(
-        at=OPENING, electors=electors, steps=[arrival(1), arrival(2), arrival(3)],
-        pouvoirs=[given_to(1, giver=4, holder=1)], statutes=statutes, figures=quorum_figures(entries, statutes),
-        opened_at=OPENING, advance={3, 4, 5, 9},
-    )  # fmt: skip
+        at=OPENING,
+        electors=electors,
+        steps=[arrival(1), arrival(2), arrival(3)],
+        pouvoirs=[given_to(1, giver=4, holder=1)],
+        statutes=statutes,
+        figures=quorum_figures(entries, statutes),
+        opened_at=OPENING,
+        advance={3, 4, 5, 9},
+    )
     assert (now.quorum.counted, now.quorum.advance) == (counted, advance)

@@ -13,8 +13,22 @@ from secretariat.mailing.phrases.wordings import Wording, WordingKind, check_wor
 
 TEXTS = {kind.name: delivered_wording(kind.name) for kind in WORDINGS}
 kinds = pytest.mark.parametrize("kind", WORDINGS, ids=lambda kind: kind.name)
-_PIECES = ["a ", "**b** ", "\n\n", "\n", "{{ day }}", "{% if place %}", "{% elif e %}", "{% else %}", "{% endif %}",
-           "{# c #}", "{% set x = 1 %}", "[encadré]", "{#éteint d#}", "é’ "]  # fmt: skip
+_PIECES = [
+    "a ",
+    "**b** ",
+    "\n\n",
+    "\n",
+    "{{ day }}",
+    "{% if place %}",
+    "{% elif e %}",
+    "{% else %}",
+    "{% endif %}",
+    "{# c #}",
+    "{% set x = 1 %}",
+    "[encadré]",
+    "{#éteint d#}",
+    "é’ ",
+]
 
 
 @given(some.lists(some.sampled_from(_PIECES), max_size=14).map("".join))

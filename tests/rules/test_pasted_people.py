@@ -49,13 +49,17 @@ KNOWN = Directory(
         ("Samuel Joubert + 1", ["Samuel Joubert||", "Accompagnant de Samuel Joubert||"]),
         ("2. Julie Petit (+ conjoint), Canal+", ["Julie Petit|Canal+|", "Accompagnant de Julie Petit||"]),
         ("M. et Mme Durand", ["Durand||", "Accompagnant de Durand||"]),
-        ("- Paul Roy <p@corail.example>, végétarien\nLuc Roy, sans gluten, Dioptrix\nZoé Lenoir (excusée)",
-         ["Paul Roy||p@corail.example", "Luc Roy|Dioptrix|", "Zoé Lenoir||"]),
+        (
+            "- Paul Roy <p@corail.example>, végétarien\nLuc Roy, sans gluten, Dioptrix\nZoé Lenoir (excusée)",
+            ["Paul Roy||p@corail.example", "Luc Roy|Dioptrix|", "Zoé Lenoir||"],
+        ),
         ("Paul Roy <p@corail.example>, arrive tard", ["Paul Roy||p@corail.example"]),
         ("Luc Roy, Menuiserie Dubois", ["Luc Roy|Menuiserie Dubois|"]),
         ("Samuel Joubert + Zoé Lenoir", ["Samuel Joubert||", "Zoé Lenoir||"]),
-        ("Nous serons là avec Luc Roy <s@a.example> et Zoé Lenoir (z@b.example).",
-         ["Luc Roy||s@a.example", "Zoé Lenoir||z@b.example"]),
+        (
+            "Nous serons là avec Luc Roy <s@a.example> et Zoé Lenoir (z@b.example).",
+            ["Luc Roy||s@a.example", "Zoé Lenoir||z@b.example"],
+        ),
         ("Bonjour Yasmine Toumi,\nvoici les inscrits :\nnous serons ravis de venir\nMerci ! Cordialement", []),
         (
             "Objet : Atelier\n> Merci d'inscrire Paul Le Goff et yasmine toumi.\n\nCordialement,\n\nZoé Lenoir\n"
@@ -63,7 +67,7 @@ KNOWN = Directory(
             ["Paul Le Goff||", "Yasmine Toumi||", "Zoé Lenoir||zoe.lenoir@quai.example"],
         ),
     ],
-)  # fmt: skip
+)
 def test_a_text_names_these_people_and_nobody_else(text: str, people: list[str]) -> None:
     assert [f"{each.name}|{each.organisation}|{each.email}" for each in lines_of_text(text, KNOWN)] == people
 
@@ -148,11 +152,7 @@ def test_no_text_is_unreadable_and_none_gives_more_places_than_there_are(bits: l
 @given(st.lists(st.tuples(st.integers(1, 500), st.sampled_from(PaymentMethod), *[st.booleans()] * 2), max_size=6))
 def test_money_that_the_bank_shows_too_counts_once(paid: list[tuple[int, PaymentMethod, bool, bool]]) -> None:
     noted = [Money(Decimal(amount), TODAY, method, is_online, id=1) for amount, method, is_online, _is_seen in paid]
-    seen = [
-        each._replace(id=None)
-        for each, (*_said, is_seen) in zip(noted, paid, strict=True)
-        if is_seen
-    ]
+    seen = [each._replace(id=None) for each, (*_said, is_seen) in zip(noted, paid, strict=True) if is_seen]
     assert (paid_of([*noted, *seen]), paid_of(seen)) == tuple(sum(each.amount for each in one) for one in (noted, seen))
 
 

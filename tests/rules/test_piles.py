@@ -34,11 +34,16 @@ def test_where_nothing_is_late_the_next_instalment_is_expected() -> None:
 @pytest.mark.parametrize(
     ("total", "typing", "found"),
     [
-        (1400, None, Tally.RIGHT), (1700, 300, Tally.RIGHT_NEXT), (3000, None, Tally.UNDER_WAY),
-        (1100, None, Tally.TWICE), (1670, None, Tally.SWAPPED), (1130, None, Tally.SWAPPED), (1412, None, Tally.GAP),
+        (1400, None, Tally.RIGHT),
+        (1700, 300, Tally.RIGHT_NEXT),
+        (3000, None, Tally.UNDER_WAY),
+        (1100, None, Tally.TWICE),
+        (1670, None, Tally.SWAPPED),
+        (1130, None, Tally.SWAPPED),
+        (1412, None, Tally.GAP),
         (1412, 300, Tally.UNDER_WAY),
     ],
-)  # fmt: skip
+)
 def test_a_difference_with_the_adding_machine_is_explained(total: int, typing: int | None, found: Tally) -> None:
     assert tally(Decimal(total), [Decimal(300), Decimal(1100)], Decimal(typing) if typing else None) is found
 
@@ -47,15 +52,27 @@ def test_a_difference_with_the_adding_machine_is_explained(total: int, typing: i
     ("amount", "words"),
     [
         ("835.50", "huit cent trente-cinq euros et cinquante centimes"),  # TV-COT-05
-        ("1", "un euro"), ("0.01", "zéro euro et un centime"), ("17", "dix-sept euros"), ("21", "vingt et un euros"),
-        ("71", "soixante et onze euros"), ("77", "soixante-dix-sept euros"), ("80", "quatre-vingts euros"),
-        ("81", "quatre-vingt-un euros"), ("91", "quatre-vingt-onze euros"), ("100", "cent euros"),
-        ("200", "deux cents euros"), ("201", "deux cent un euros"), ("1000", "mille euros"),
-        ("3900", "trois mille neuf cents euros"), ("80000", "quatre-vingt mille euros"),
-        ("200000", "deux cent mille euros"), ("280080", "deux cent quatre-vingt mille quatre-vingts euros"),
-        ("1000000", "un million d’euros"), ("200000001", "deux cents millions un euros"),
+        ("1", "un euro"),
+        ("0.01", "zéro euro et un centime"),
+        ("17", "dix-sept euros"),
+        ("21", "vingt et un euros"),
+        ("71", "soixante et onze euros"),
+        ("77", "soixante-dix-sept euros"),
+        ("80", "quatre-vingts euros"),
+        ("81", "quatre-vingt-un euros"),
+        ("91", "quatre-vingt-onze euros"),
+        ("100", "cent euros"),
+        ("200", "deux cents euros"),
+        ("201", "deux cent un euros"),
+        ("1000", "mille euros"),
+        ("3900", "trois mille neuf cents euros"),
+        ("80000", "quatre-vingt mille euros"),
+        ("200000", "deux cent mille euros"),
+        ("280080", "deux cent quatre-vingt mille quatre-vingts euros"),
+        ("1000000", "un million d’euros"),
+        ("200000001", "deux cents millions un euros"),
     ],
-)  # fmt: skip
+)
 def test_an_amount_is_written_in_french_words(amount: str, words: str) -> None:
     assert money_in_words(Decimal(amount), EUR) == words
 

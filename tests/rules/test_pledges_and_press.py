@@ -55,10 +55,16 @@ def test_an_embargo_at_six_in_paris_ends_at_sixteen_in_noumea() -> None:
     assert plain(embargo_words(there.replace(hour=6))).endswith("(lundi 8 mars 2027 à 20 h à Paris)")
 
 
-@pytest.mark.parametrize(("typed", "is_same"), [
-    ("https://www.eco.example/a?id=3&utm_source=lettre", True), ("eco.example/a/?id=3#suite", True),
-    ("http://ECO.example/a?fbclid=x&id=3", True), ("https://eco.example/a?id=4", False), ("eco.example/b?id=3", False),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("typed", "is_same"),
+    [
+        ("https://www.eco.example/a?id=3&utm_source=lettre", True),
+        ("eco.example/a/?id=3#suite", True),
+        ("http://ECO.example/a?fbclid=x&id=3", True),
+        ("https://eco.example/a?id=4", False),
+        ("eco.example/b?id=3", False),
+    ],
+)
 def test_a_link_is_one_article_with_or_without_what_follows_its_readers(typed: str, is_same: bool) -> None:
     """TV-NET-12"""
     one, other = (article_key(clean_link(each), "", "", DAY) for each in ("https://eco.example/a?id=3", typed))

@@ -67,10 +67,15 @@ def test_each_day_of_an_ordinary_assembly_is_counted_from_its_date() -> None:
 def test_the_days_stand_in_their_order() -> None:
     found = retro_planning(
         Preparation(
-            kind=MeetingKind.ORDINARY, held_on=HELD_ON, statutes=usual(), territory=Territory.METROPOLE,
-            today=date(2027, 5, 1), has_election=True, agenda=(Subject.ACCOUNTS,),
+            kind=MeetingKind.ORDINARY,
+            held_on=HELD_ON,
+            statutes=usual(),
+            territory=Territory.METROPOLE,
+            today=date(2027, 5, 1),
+            has_election=True,
+            agenda=(Subject.ACCOUNTS,),
         )
-    )  # fmt: skip
+    )
     assert [each.on for each in found] == sorted(each.on for each in found)
     assert found[-1].step is Step.MEETING
 

@@ -28,10 +28,13 @@ def test_two_rapporteurs_at_3_55_and_3_65_propose_the_label() -> None:
     assert (USUAL.proposal(USUAL.mean(sheets)), disputed(sheets)) == (Opinion.LABELLED, ())
 
 
-@pytest.mark.parametrize(("closes_on", "days"), [
-    (date(2027, 6, 15), (date(2027, 6, 4), date(2027, 5, 28), date(2027, 5, 14))),
-    (date(2027, 3, 19), (date(2027, 3, 9), date(2027, 3, 2), date(2027, 2, 16))),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("closes_on", "days"),
+    [
+        (date(2027, 6, 15), (date(2027, 6, 4), date(2027, 5, 28), date(2027, 5, 14))),
+        (date(2027, 3, 19), (date(2027, 3, 9), date(2027, 3, 2), date(2027, 2, 16))),
+    ],
+)
 def test_the_committee_the_marks_and_the_file_are_counted_back(closes_on: date, days: tuple[date, ...]) -> None:
     """TV-NET-07"""
     assert counted_back(closes_on, Delays()) == Days(committee_on=days[0], review_on=days[1], file_on=days[2])
@@ -52,10 +55,17 @@ def test_no_day_is_later_than_its_delay_nor_on_a_day_off(closes_on: date) -> Non
     assert (days.committee_on - days.file_on).days >= 21
 
 
-@pytest.mark.parametrize(("note", "opinion"), [
-    ("3.5", Opinion.LABELLED), ("3.499", Opinion.RESERVES), ("3", Opinion.RESERVES), ("2.999", Opinion.ADJOURNED),
-    ("2", Opinion.ADJOURNED), ("1.999", Opinion.REFUSED),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("note", "opinion"),
+    [
+        ("3.5", Opinion.LABELLED),
+        ("3.499", Opinion.RESERVES),
+        ("3", Opinion.RESERVES),
+        ("2.999", Opinion.ADJOURNED),
+        ("2", Opinion.ADJOURNED),
+        ("1.999", Opinion.REFUSED),
+    ],
+)
 def test_a_floor_is_reached_exactly_and_the_note_that_is_shown_proposes_the_same(note: str, opinion: Opinion) -> None:
     assert USUAL.proposal(Fraction(note)) is USUAL.proposal(Fraction(hundredths(Fraction(note)))) is opinion
 

@@ -36,8 +36,16 @@ def tariff(year: int, starts: tuple[int, ...], amounts: tuple[int, ...], flat: i
 
 
 def member(headcount: int | None, circumstances: Circumstances = OLD, category_id: int = 1) -> Liable:
-    return Liable(id=0, number="", name="", sort_key="", category_id=category_id, headcount=headcount,
-                  category="Entreprises" if category_id == 1 else "Écoles", circumstances=circumstances)  # fmt: skip
+    return Liable(
+        id=0,
+        number="",
+        name="",
+        sort_key="",
+        category_id=category_id,
+        headcount=headcount,
+        category="Entreprises" if category_id == 1 else "Écoles",
+        circumstances=circumstances,
+    )
 
 
 BEFORE = tariff(2027, (0, 10, 26, 51), (300, 600, 900, 1200), 250)
@@ -77,14 +85,27 @@ def test_a_group_is_all_that_hangs_on_one_head_also_where_companies_own_each_oth
 def test_the_figures_of_the_design_come_out() -> None:
     """Picture 28: 176 members, 94 696,00 €."""
     young, second = replace(OLD, founded_on=date(2026, 5, 1)), replace(OLD, group_rank=2)
-    kinds = ((5, OLD, 68), (5, young, 6), (12, OLD, 56), (12, second, 4), (30, OLD, 15), (30, young, 1), (60, OLD, 9),
-             (140, OLD, 5))  # fmt: skip
+    kinds = (
+        (5, OLD, 68),
+        (5, young, 6),
+        (12, OLD, 56),
+        (12, second, 4),
+        (30, OLD, 15),
+        (30, young, 1),
+        (60, OLD, 9),
+        (140, OLD, 5),
+    )
     members = [member(count, facts) for count, facts, many in kinds for _each in range(many)]
     found = forecast([*members, *[member(None, category_id=2)] * 12], AFTER, BEFORE, EUR)
     assert (found.total.count, found.total.before, found.total.after) == (176, 92_400, 94_696)
     assert [(each.count, each.change) for each in found.lines] == [
-        (74, 0), (60, 1200), (16, 640), (9, 450), (5, 2000), (12, 120),
-    ]  # fmt: skip
+        (74, 0),
+        (60, 1200),
+        (16, 640),
+        (9, 450),
+        (5, 2000),
+        (12, 120),
+    ]
     assert [(each.count, each.after) for each in found.rules] == [(7, -1370), (4, -744)]
     assert found.shares == (97, 68, 11)
     assert sum(each.changes_bracket for each in found.rows) == 5
@@ -109,8 +130,10 @@ def test_what_a_small_association_will_receive_is_not_rounded_to_nothing() -> No
     unit=st.sampled_from([EUR, XPF]),
 )
 def test_the_total_is_that_of_the_lines_of_the_categories_and_of_the_members(people, amounts, percent, unit) -> None:  # type: ignore[no-untyped-def]
-    members = [member(count, Circumstances(group_rank=rank, founded_on=START if is_young else None))
-               for count, rank, is_young in people]  # fmt: skip
+    members = [
+        member(count, Circumstances(group_rank=rank, founded_on=START if is_young else None))
+        for count, rank, is_young in people
+    ]
     tried = tariff(2028, (0, 20, 70), amounts, 0, replace(YOUNG, percent=percent), GROUP)
     found = forecast(members, tried, BEFORE, unit)
     taken_off = sum(each.after for each in found.rules)

@@ -37,13 +37,16 @@ def test_too_few_or_other_signs_are_no_fingerprint(text: str) -> None:
         typed(text)
 
 
-@pytest.mark.parametrize(("text", "articles"), [
-    ("Modification de l’article 12 des statuts", ("12",)),
-    ("Les articles 9, 10 et 12 bis sont ainsi rédigés ; l’art. 9 entre en vigueur.", ("9", "10", "12 bis")),
-    ("Vu l’article 5 de la loi de 1901, l’article 1er et l’article 14.2 sont modifiés.", ("1", "14.2")),
-    ("L’article 3 du règlement intérieur", ()),
-    ("Une part 12 fois plus grande", ()),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("text", "articles"),
+    [
+        ("Modification de l’article 12 des statuts", ("12",)),
+        ("Les articles 9, 10 et 12 bis sont ainsi rédigés ; l’art. 9 entre en vigueur.", ("9", "10", "12 bis")),
+        ("Vu l’article 5 de la loi de 1901, l’article 1er et l’article 14.2 sont modifiés.", ("1", "14.2")),
+        ("L’article 3 du règlement intérieur", ()),
+        ("Une part 12 fois plus grande", ()),
+    ],
+)
 def test_a_resolution_names_the_articles_of_the_statutes_that_it_changes(text: str, articles: tuple[str, ...]) -> None:
     assert articles_in(text) == articles
 
@@ -57,10 +60,18 @@ def chain(count: int) -> tuple[Link, ...]:
         content = canonical({**stated, "previous_pdf": previous_pdf, "facts": facts})
         pdf = f"pdf{number}"
         link = Link(
-            number=number, kind=SealKind.MINUTES, meeting=f"Réunion {number}", content=content, previous=previous,
-            fingerprint=fingerprint_of(previous, content), pdf_digest=pdf, pdf_found=pdf, stated=stated, facts=facts,
+            number=number,
+            kind=SealKind.MINUTES,
+            meeting=f"Réunion {number}",
+            content=content,
+            previous=previous,
+            fingerprint=fingerprint_of(previous, content),
+            pdf_digest=pdf,
+            pdf_found=pdf,
+            stated=stated,
+            facts=facts,
             is_marked=True,
-        )  # fmt: skip
+        )
         links.append(link)
         previous, previous_pdf = link.fingerprint, pdf
     return tuple(links)

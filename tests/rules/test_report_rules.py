@@ -20,9 +20,18 @@ def test_no_share_is_a_tenth_away_from_its_value(values: list[int]) -> None:
     assert all(abs(share * whole - 1000 * value) < whole for share, value in zip(found, values, strict=True))
 
 
-@pytest.mark.parametrize(("value", "before", "said"), [
-    (1918, 1400, 37), (512, 566, -10), (201, 200, 1), (199, 200, -1), (0, 3, -100), (5, 0, None), (5, None, None),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("value", "before", "said"),
+    [
+        (1918, 1400, 37),
+        (512, 566, -10),
+        (201, 200, 1),
+        (199, 200, -1),
+        (0, 3, -100),
+        (5, 0, None),
+        (5, None, None),
+    ],
+)
 def test_a_change_is_rounded_away_from_zero(value: int, before: int | None, said: int | None) -> None:
     assert change(value, before) == said
 

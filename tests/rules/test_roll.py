@@ -122,9 +122,7 @@ def test_the_base_of_the_quorum_follows_the_statutes(paid: int, unpaid: int, vot
     voters = [voter(rank, votes=votes) for rank in range(paid)]
     voters += [voter(100 + rank, votes=votes, unpaid=UNPAID) for rank in range(unpaid)]
     entries = electoral_roll(voters, reference_on=DAY, requires_up_to_date=True)
-    bases = {
-        base: quorum_figures(entries, usual(quorum=Fraction(1, 3), quorum_base=base)).base for base in QuorumBase
-    }
+    bases = {base: quorum_figures(entries, usual(quorum=Fraction(1, 3), quorum_base=base)).base for base in QuorumBase}
     assert bases == {
         QuorumBase.ROLL: paid + unpaid,
         QuorumBase.ROLL_UP_TO_DATE: paid,
@@ -134,9 +132,12 @@ def test_the_base_of_the_quorum_follows_the_statutes(paid: int, unpaid: int, vot
 
 def test_members_without_a_right_to_vote_are_in_no_quorum() -> None:
     voters = [
-        voter(1), voter(2, unpaid=UNPAID), voter(3, is_voting_category=False), voter(4, is_suspended=True),
+        voter(1),
+        voter(2, unpaid=UNPAID),
+        voter(3, is_voting_category=False),
+        voter(4, is_suspended=True),
         voter(5, joined_on=date(2027, 6, 18)),
-    ]  # fmt: skip
+    ]
     entries = electoral_roll(voters, reference_on=DAY, requires_up_to_date=True)
     assert quorum_figures(entries, usual(quorum=Fraction(1, 2))).base == 2
     assert quorum_figures(entries, usual(quorum=Fraction(1, 2))).member_count == 5
@@ -144,9 +145,18 @@ def test_members_without_a_right_to_vote_are_in_no_quorum() -> None:
 
 def present(votes: int, presence: Presence = Presence.PRESENT) -> AttendanceRow:
     return AttendanceRow(
-        key="", attendance_id=None, party_id=None, number="", name="", organisation="", title="", sort_key="",
-        presence=presence, represented_by="", votes=votes,
-    )  # fmt: skip
+        key="",
+        attendance_id=None,
+        party_id=None,
+        number="",
+        name="",
+        organisation="",
+        title="",
+        sort_key="",
+        presence=presence,
+        represented_by="",
+        votes=votes,
+    )
 
 
 def test_a_quorum_of_votes_is_reached_with_votes() -> None:
@@ -199,8 +209,13 @@ def test_what_a_convocation_lacks_is_enumerated() -> None:
     }
     assert convocation_gaps(**complete) == ()  # type: ignore[arg-type]
     lacking = {
-        **complete, "association": "", "seat_city": "", "place": "", "agenda_count": 0, "signatory_count": 0,
-    }  # fmt: skip
+        **complete,
+        "association": "",
+        "seat_city": "",
+        "place": "",
+        "agenda_count": 0,
+        "signatory_count": 0,
+    }
     assert len(convocation_gaps(**lacking)) == 5  # type: ignore[arg-type]
     assert convocation_gaps(**{**complete, "place": "", "video_link": "https://v.example"}) == ()  # type: ignore[arg-type]
 

@@ -44,10 +44,18 @@ def test_a_number_is_the_same_however_it_is_dialled(typed: str) -> None:
     assert shown("Rappeler au 06 39 98 12 01", typed) == ["06 39 98"]
 
 
-@pytest.mark.parametrize(("typed", "day"), [
-    ("13/4", ("j0413",)), ("13/04/27", ("j0413", "2027")), ("1er juin", ("j0601",)), ("29 févr.", ("j0229",)),
-    ("13 avril 1998", ("j0413", "1998")), ("31/4", ()), ("12 voix", ()),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("typed", "day"),
+    [
+        ("13/4", ("j0413",)),
+        ("13/04/27", ("j0413", "2027")),
+        ("1er juin", ("j0601",)),
+        ("29 févr.", ("j0229",)),
+        ("13 avril 1998", ("j0413", "1998")),
+        ("31/4", ()),
+        ("12 voix", ()),
+    ],
+)
 def test_a_day_is_one_that_exists(typed: str, day: tuple[str, ...]) -> None:
     assert question_of(typed).day == day
 
@@ -65,18 +73,23 @@ def test_a_long_sentence_is_shown_from_a_little_before_the_word() -> None:
 
 def test_a_title_and_the_number_of_an_item_end_no_sentence() -> None:
     assert sentences("2. Budget\nM. Hamon parle (art. 14). Il propose.") == [
-        "2. Budget", "M. Hamon parle (art. 14).", "Il propose.",
-    ]  # fmt: skip
+        "2. Budget",
+        "M. Hamon parle (art. 14).",
+        "Il propose.",
+    ]
 
 
 def test_minutes_are_read_without_their_marks_and_hours() -> None:
     body = "Ouverture.\n\n[12 h 04]\n\n## 2. Budget\n\n- **Pour** : 3 \\* 2\n\n| a | b |\n|---|---|\n| c | d |"
     assert list(paragraphs(body)) == [
-        ("", "Ouverture."), ("2. Budget", "2. Budget"), ("2. Budget", "Pour : 3 * 2"), ("2. Budget", "a · b\n\nc · d"),
-    ]  # fmt: skip
+        ("", "Ouverture."),
+        ("2. Budget", "2. Budget"),
+        ("2. Budget", "Pour : 3 * 2"),
+        ("2. Budget", "a · b\n\nc · d"),
+    ]
 
 
-@given(st.text(), st.text("ab é1 20+,.\"/"))
+@given(st.text(), st.text('ab é1 20+,."/'))
 def test_marks_lie_in_their_text_in_order(text: str, typed: str) -> None:
     ends = [end for mark in line_of(f"{text} {typed}", question_of(typed)).marks for end in mark]
     assert ends == sorted(ends)

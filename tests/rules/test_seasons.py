@@ -82,8 +82,11 @@ def test_three_on_one_rank_are_a_series_and_two_are_not() -> None:
 
 
 def test_two_clubs_of_one_kind_keep_their_names_and_their_days() -> None:
-    clubs = [held(rank.in_month(month), name) for month in MONTHS
-             for rank, name in ((Rank(1, 1), "Club RH"), (Rank(3, 4), "Club Cyber"))]  # fmt: skip
+    clubs = [
+        held(rank.in_month(month), name)
+        for month in MONTHS
+        for rank, name in ((Rank(1, 1), "Club RH"), (Rank(3, 4), "Club Cyber"))
+    ]
     found = {(each.beginning, each.has_theme, each.rank) for each in habits(clubs).values()}
     assert found == {("Club RH", False, Rank(1, 1)), ("Club Cyber", False, Rank(3, 4))}
 
@@ -109,8 +112,10 @@ def test_the_season_to_plan_is_the_next_one_unless_this_one_has_hardly_begun() -
 
 
 def test_a_meeting_does_not_bear_the_date_of_last_year_in_its_title() -> None:
-    boards = [replace(each, key=f"meeting:{at}", title=f"CA du {each.day}", kind_name="Conseil", sort="board")
-              for at, each in enumerate(BREAKFASTS)]  # fmt: skip
+    boards = [
+        replace(each, key=f"meeting:{at}", title=f"CA du {each.day}", kind_name="Conseil", sort="board")
+        for at, each in enumerate(BREAKFASTS)
+    ]
     assert {wish.title for wish in plans.whole_season(ground(*boards), NEXT, boards)} == {"Conseil"}
 
 
@@ -174,8 +179,11 @@ def test_months_that_had_none_that_have_one_or_that_are_closed_are_not_ticked() 
     closing = ClosingRow(id=1, version=1, starts_on=date(2025, 12, 8), ends_on=date(2026, 1, 2))
     lines = series(ground(held(date(2027, 10, 21), "Petit déjeuner Paie"), closings=(closing,)))
     assert {month: troubles(line) for month, line in lines.items() if not line.is_ticked} == {
-        10: [Trouble.PLANNED], 12: [Trouble.CLOSED], 7: [Trouble.UNUSUAL_MONTH], 8: [Trouble.UNUSUAL_MONTH],
-    }  # fmt: skip
+        10: [Trouble.PLANNED],
+        12: [Trouble.CLOSED],
+        7: [Trouble.UNUSUAL_MONTH],
+        8: [Trouble.UNUSUAL_MONTH],
+    }
 
 
 def test_months_before_the_file_began_are_not_said_to_have_had_none() -> None:

@@ -17,36 +17,91 @@ from secretariat.notes.rules.signatures import signed_phones
 TODAY = date(2027, 6, 1)
 
 
-@pytest.mark.parametrize(("said", "day"), [
-    ("aujourd’hui", "06-01"), ("cet après-midi", "06-01"), ("demain", "06-02"), ("après-demain", "06-03"),
-    ("jeudi", "06-03"), ("Jeudi prochain", "06-03"), ("mardi", "06-08"), ("jeudi 10", "06-10"), ("le 12", "06-12"),
-    ("le 1er", "06-01"), ("le 31", "07-31"), ("le 3 juillet", "07-03"), ("avant le 15/06", "06-15"),
-    ("dans deux semaines", "06-15"), ("d’ici quinze jours", "06-15"), ("dans 3 mois", "09-01"),
-    ("la semaine prochaine", "06-07"), ("jeudi de la semaine prochaine", "06-10"), ("en fin de semaine", "06-04"),
-    ("fin juin", "06-30"), ("en septembre", "09-01"), ("mi-août", "08-16"), ("le mois prochain", "07-01"),
-    ("sous 10 jours", "06-11"), ("début novembre", "11-02"), ("fin juillet", "07-30"), ("le 14 juillet", "07-14"),
-    ("16.12", "12-16"), ("le 3.07", "07-03"), ("le 16.12.2027", "12-16"), ("16-12-27", "12-16"), ("le 2/7", "07-02"),
-    ("15/6", "06-15"), ("vendredi 2/7", "07-02"), ("dès le 2/7", "07-02"),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("said", "day"),
+    [
+        ("aujourd’hui", "06-01"),
+        ("cet après-midi", "06-01"),
+        ("demain", "06-02"),
+        ("après-demain", "06-03"),
+        ("jeudi", "06-03"),
+        ("Jeudi prochain", "06-03"),
+        ("mardi", "06-08"),
+        ("jeudi 10", "06-10"),
+        ("le 12", "06-12"),
+        ("le 1er", "06-01"),
+        ("le 31", "07-31"),
+        ("le 3 juillet", "07-03"),
+        ("avant le 15/06", "06-15"),
+        ("dans deux semaines", "06-15"),
+        ("d’ici quinze jours", "06-15"),
+        ("dans 3 mois", "09-01"),
+        ("la semaine prochaine", "06-07"),
+        ("jeudi de la semaine prochaine", "06-10"),
+        ("en fin de semaine", "06-04"),
+        ("fin juin", "06-30"),
+        ("en septembre", "09-01"),
+        ("mi-août", "08-16"),
+        ("le mois prochain", "07-01"),
+        ("sous 10 jours", "06-11"),
+        ("début novembre", "11-02"),
+        ("fin juillet", "07-30"),
+        ("le 14 juillet", "07-14"),
+        ("16.12", "12-16"),
+        ("le 3.07", "07-03"),
+        ("le 16.12.2027", "12-16"),
+        ("16-12-27", "12-16"),
+        ("le 2/7", "07-02"),
+        ("15/6", "06-15"),
+        ("vendredi 2/7", "07-02"),
+        ("dès le 2/7", "07-02"),
+    ],
+)
 def test_a_day_is_read_as_people_say_it(said: str, day: str) -> None:
     assert without_day(f"Rappeler {said}", TODAY) == ("Rappeler", date.fromisoformat(f"2027-{day}"))
 
 
-@pytest.mark.parametrize("said", [
-    "jeudi 4 juin", "le 31 juin", "le 25 mai", "jeudi dernier", "le 12 m²", "le plan du 25 juin", "le PV de jeudi",
-])  # fmt: skip
+@pytest.mark.parametrize(
+    "said",
+    [
+        "jeudi 4 juin",
+        "le 31 juin",
+        "le 25 mai",
+        "jeudi dernier",
+        "le 12 m²",
+        "le plan du 25 juin",
+        "le PV de jeudi",
+    ],
+)
 def test_what_is_no_day_to_come_or_the_day_of_something_else_is_not_guessed(said: str) -> None:
     assert without_day(f"Réserver {said}", TODAY) == (f"Réserver {said}", None)
 
 
-@pytest.mark.parametrize("text", [
-    "Rappeler le 06 12 34 56 78", "Rappeler le 06.12.34.56.78", "Rappeler 06/12/34/56/78", "Rappeler le 26 12 34",
-    "Relancer la facture envoyée le 3/11", "Encaisser le chèque reçu jeudi", "Voir le devis daté le 3 novembre",
-    "Vérifier le quorum des 2/3", "Voir la règle des 9/10", "Prévoir 1/2 journée", "Inviter le 1/3 des membres",
-    "Passer voir le 12 rue du Port", "Voir le 3, avenue Foch", "Relire l’article 12.10", "Envoyer 12.10 €",
-    "Rappeler à 10.10", "Voir la facture 2026/12/11", "Voir la pièce n° 12/11", "Préparer le 1er trimestre",
-    "Envoyer le reçu",
-])  # fmt: skip
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Rappeler le 06 12 34 56 78",
+        "Rappeler le 06.12.34.56.78",
+        "Rappeler 06/12/34/56/78",
+        "Rappeler le 26 12 34",
+        "Relancer la facture envoyée le 3/11",
+        "Encaisser le chèque reçu jeudi",
+        "Voir le devis daté le 3 novembre",
+        "Vérifier le quorum des 2/3",
+        "Voir la règle des 9/10",
+        "Prévoir 1/2 journée",
+        "Inviter le 1/3 des membres",
+        "Passer voir le 12 rue du Port",
+        "Voir le 3, avenue Foch",
+        "Relire l’article 12.10",
+        "Envoyer 12.10 €",
+        "Rappeler à 10.10",
+        "Voir la facture 2026/12/11",
+        "Voir la pièce n° 12/11",
+        "Préparer le 1er trimestre",
+        "Envoyer le reçu",
+    ],
+)
 def test_figures_that_are_not_the_day_of_a_task_stay_in_its_text(text: str) -> None:
     assert without_day(text, TODAY) == (text, None)
     for day in ("demain", "le 2", "avant le 2/6"):
@@ -58,35 +113,55 @@ def test_an_hour_or_a_place_may_follow_a_day() -> None:
         assert without_day(f"Rappeler {said}", TODAY)[1] == date(2027, 6, 2), said
 
 
-@pytest.mark.parametrize(("note", "tasks"), [
-    ("Veut un stand de 9 m². Rappeler jeudi avec le plan", [("Rappeler Julien avec le plan", 3)]),
-    ("veut un stand rappeler jeudi", [("Rappeler Julien", 3)]),
-    ("Absent, à rappeler demain matin", [("Rappeler Julien le matin", 2)]),
-    ("Jeudi, rappeler Céline", [("Rappeler Céline", 3)]),
-    ("Rappeler, jeudi", [("Rappeler Julien", 3)]),
-    ("Rappelle-moi vendredi", [("Rappeler Julien", 4)]),
-    ("je le rappelle vendredi, il est en congé", [("Rappeler Julien", 4)]),
-    ("Demande à être rappelé le 12", [("Rappeler Julien", 12)]),
-    ("Lui envoyer le plan du 25 juin avant vendredi", [("Envoyer le plan du 25 juin à Julien", 4)]),
-    ("envoyer demain", [("Envoyer à Julien", 2)]),
-    ("Devis à envoyer pour le 15/06", [("Devis à envoyer", 15)]),
-    ("Envoyer le plan et le tarif demain et relancer M. Roy le 12", [("Envoyer le plan et le tarif", 2),
-                                                                     ("Relancer M. Roy", 12)]),
-    ("rdv le 12/06 à 10h", [("Rendez-vous avec Julien à 10h", 12)]),
-    ("Rendez-vous pris jeudi avec Céline", [("Rendez-vous avec Céline", 3)]),
-    ("Ne pas oublier de réserver la salle", [("Réserver la salle", None)]),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("note", "tasks"),
+    [
+        ("Veut un stand de 9 m². Rappeler jeudi avec le plan", [("Rappeler Julien avec le plan", 3)]),
+        ("veut un stand rappeler jeudi", [("Rappeler Julien", 3)]),
+        ("Absent, à rappeler demain matin", [("Rappeler Julien le matin", 2)]),
+        ("Jeudi, rappeler Céline", [("Rappeler Céline", 3)]),
+        ("Rappeler, jeudi", [("Rappeler Julien", 3)]),
+        ("Rappelle-moi vendredi", [("Rappeler Julien", 4)]),
+        ("je le rappelle vendredi, il est en congé", [("Rappeler Julien", 4)]),
+        ("Demande à être rappelé le 12", [("Rappeler Julien", 12)]),
+        ("Lui envoyer le plan du 25 juin avant vendredi", [("Envoyer le plan du 25 juin à Julien", 4)]),
+        ("envoyer demain", [("Envoyer à Julien", 2)]),
+        ("Devis à envoyer pour le 15/06", [("Devis à envoyer", 15)]),
+        (
+            "Envoyer le plan et le tarif demain et relancer M. Roy le 12",
+            [("Envoyer le plan et le tarif", 2), ("Relancer M. Roy", 12)],
+        ),
+        ("rdv le 12/06 à 10h", [("Rendez-vous avec Julien à 10h", 12)]),
+        ("Rendez-vous pris jeudi avec Céline", [("Rendez-vous avec Céline", 3)]),
+        ("Ne pas oublier de réserver la salle", [("Réserver la salle", None)]),
+    ],
+)
 def test_a_verb_of_doing_makes_a_task(note: str, tasks: list[tuple[str, int | None]]) -> None:
     assert tasks_in(note, TODAY, "Julien") == tuple(SaidTask(text, day and date(2027, 6, day)) for text, day in tasks)
 
 
-@pytest.mark.parametrize("note", [
-    "Paiera jeudi", "Dans deux semaines", "Va envoyer son chèque demain", "Va signer et envoyer le bulletin demain",
-    "S’engage à envoyer le chèque lundi", "A promis d’envoyer le chèque", "Doit nous rappeler vendredi",
-    "Va sûrement rappeler demain", "Il rappelle jeudi", "Je rappelle que la cotisation est due", "Rien à faire",
-    "Ne pas rappeler avant septembre", "Inutile de relancer demain", "N’a rien à envoyer", "",
-    "Rdv jeudi annulé", "Rendez-vous très utile",
-])  # fmt: skip
+@pytest.mark.parametrize(
+    "note",
+    [
+        "Paiera jeudi",
+        "Dans deux semaines",
+        "Va envoyer son chèque demain",
+        "Va signer et envoyer le bulletin demain",
+        "S’engage à envoyer le chèque lundi",
+        "A promis d’envoyer le chèque",
+        "Doit nous rappeler vendredi",
+        "Va sûrement rappeler demain",
+        "Il rappelle jeudi",
+        "Je rappelle que la cotisation est due",
+        "Rien à faire",
+        "Ne pas rappeler avant septembre",
+        "Inutile de relancer demain",
+        "N’a rien à envoyer",
+        "",
+        "Rdv jeudi annulé",
+        "Rendez-vous très utile",
+    ],
+)
 def test_what_the_other_will_do_or_nobody_is_to_do_makes_none(note: str) -> None:
     assert tasks_in(note, TODAY, "Julien") == ()
 

@@ -15,10 +15,27 @@ def test_a_quarter_of_the_members_is_taken_of_all_of_them_and_not_of_those_who_v
     day = date(2027, 6, 17)
     rules = replace(resolve((), next(iter(MeetingKind)), day), request_share=Fraction(1, 4))
     roll = [
-        RollEntry(membership_id=at, party_id=at, number=str(at), name="", sort_key="", representative="", college="",
-                  votes=int(at < 12), may_vote=at < 12)
+        RollEntry(
+            membership_id=at,
+            party_id=at,
+            number=str(at),
+            name="",
+            sort_key="",
+            representative="",
+            college="",
+            votes=int(at < 12),
+            may_vote=at < 12,
+        )
         for at in range(20)
-    ]  # fmt: skip
-    case = Case(held_on=day, territory=Territory.METROPOLE, ordinary=rules, extraordinary=rules, board=rules, roll=roll,
-                extraordinary_roll=roll, board_count=0)  # fmt: skip
+    ]
+    case = Case(
+        held_on=day,
+        territory=Territory.METROPOLE,
+        ordinary=rules,
+        extraordinary=rules,
+        board=rules,
+        roll=roll,
+        extraordinary_roll=roll,
+        board_count=0,
+    )
     assert effects(case)["convener"].detail.split()[0] == "5"

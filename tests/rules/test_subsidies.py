@@ -13,10 +13,15 @@ from secretariat.base.money import EUR, XPF, Currency
 from secretariat.subsidies.rules import days_too_late, figures, payment_due, report_due
 
 
-@pytest.mark.parametrize(("closed_on", "due_on"), [
-    ("2026-12-31", "2027-06-30"), ("2026-08-31", "2027-02-28"), ("2027-08-31", "2028-02-29"),
-    ("2026-06-30", "2026-12-30"),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("closed_on", "due_on"),
+    [
+        ("2026-12-31", "2027-06-30"),
+        ("2026-08-31", "2027-02-28"),
+        ("2027-08-31", "2028-02-29"),
+        ("2026-06-30", "2026-12-30"),
+    ],
+)
 def test_the_account_is_due_six_months_after_the_year_tv_net_02_tv_sub_01(closed_on: str, due_on: str) -> None:
     assert report_due(date.fromisoformat(closed_on)).isoformat() == due_on
 
@@ -48,8 +53,10 @@ def test_shares_neither_make_nor_lose_a_cent(units: int, percents: list[int], cu
     least = Decimal(1).scaleb(-currency.decimals)
     paid = units * least
     parts = figures.shared(paid, percents, currency)
-    assert all(abs(part - paid * percent / 100) <= least and not part % least
-               for part, percent in zip(parts, percents, strict=True))  # fmt: skip
+    assert all(
+        abs(part - paid * percent / 100) <= least and not part % least
+        for part, percent in zip(parts, percents, strict=True)
+    )
     assert sum(percents) > 100 or not figures.over_shared(paid, percents, currency)
     if sum(percents) < 100:
         assert sum(figures.shared(paid, [*percents, 100 - sum(percents)], currency)) == paid

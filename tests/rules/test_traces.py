@@ -12,8 +12,12 @@ from secretariat.privacy.rules.traces import Traces, name_traces, place_traces, 
 
 def anne() -> Traces:
     made = Traces()
-    for traces in (name_traces("Anne-Lise Le Marc"), value_traces("+33639981234"), value_traces("al@brume.example"),
-                   place_traces("5 rue Haute", "63000", "Riom")):  # fmt: skip
+    for traces in (
+        name_traces("Anne-Lise Le Marc"),
+        value_traces("+33639981234"),
+        value_traces("al@brume.example"),
+        place_traces("5 rue Haute", "63000", "Riom"),
+    ):
         made.add(1, traces)
     made.spare(name_traces("Anne-Lise Le Marc Dupont", "Anne-Lise", "Le Marc Dupont"))
     return made
@@ -38,9 +42,16 @@ def test_a_person_is_found_however_she_is_spelt(text: str, left: str) -> None:
 
 @pytest.mark.parametrize(
     "text",
-    ["A Le Marc SARL", "Le Marc de café", "Anne-Lise, le marc est froid", "Anne-Lise Le Marc Dupont", "15 rue Haute",
-     "pascal@brume.example", "106399812345"],
-)  # fmt: skip
+    [
+        "A Le Marc SARL",
+        "Le Marc de café",
+        "Anne-Lise, le marc est froid",
+        "Anne-Lise Le Marc Dupont",
+        "15 rue Haute",
+        "pascal@brume.example",
+        "106399812345",
+    ],
+)
 def test_what_only_looks_like_her_stays(text: str) -> None:
     assert anne().replaced(text, {1: "X"}) == text
 

@@ -14,16 +14,17 @@ IBAN = "FR7699999000010001234567809"
 
 def code(**changes: Any) -> str:
     values: dict[str, Any] = {
-        "holder": "Réseau numérique du Poitou", "iban": IBAN, "amount": Decimal("480.00"), "text": "COT-2026-0042",
-    }  # fmt: skip
+        "holder": "Réseau numérique du Poitou",
+        "iban": IBAN,
+        "amount": Decimal("480.00"),
+        "text": "COT-2026-0042",
+    }
     return transfer_code(**(values | changes))
 
 
 def test_the_code_has_each_element_on_its_line() -> None:
     """TV-EPC-01."""
-    assert code() == (
-        f"BCD\n002\n1\nSCT\n\nRéseau numérique du Poitou\n{IBAN}\nEUR480.00\n\n\nCOT-2026-0042"
-    )
+    assert code() == (f"BCD\n002\n1\nSCT\n\nRéseau numérique du Poitou\n{IBAN}\nEUR480.00\n\n\nCOT-2026-0042")
     assert len(code().encode()) == 97
 
 

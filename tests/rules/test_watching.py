@@ -48,8 +48,10 @@ def test_a_proxy_of_somebody_without_a_vote_weighs_nothing() -> None:
 def test_members_awaiting_the_board_are_counted() -> None:
     roll = electoral_roll(
         [voter(1), voter(2, is_admission_decided=False)],
-        reference_on=DAY, requires_up_to_date=True, admissions_by_board=True,
-    )  # fmt: skip
+        reference_on=DAY,
+        requires_up_to_date=True,
+        admissions_by_board=True,
+    )
     assert [entry.may_vote for entry in roll] == [True, False]
     ((message, values),) = watch(roll, usual(), held_on=DAY, joined={}, proxies={})
     assert message.startswith("Members whom the board")

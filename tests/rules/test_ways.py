@@ -183,12 +183,19 @@ def test_the_first_by_yes_among_those_approved_take_the_seats() -> None:
     check_count(count, ElectionKind.APPROVAL, 4, 56)
     for seats, elected in ((4, (0, 1, 2, 3)), (7, (0, 1, 2, 3, 4))):
         outcome = round_outcome(
-            [Contender(id=each, name=str(each)) for each in yes], count, kind=ElectionKind.APPROVAL, seats=seats,
-            number=1, rounds=2, is_first_absolute=True, tie_break=TieBreak.LOT,
-        )  # fmt: skip
+            [Contender(id=each, name=str(each)) for each in yes],
+            count,
+            kind=ElectionKind.APPROVAL,
+            seats=seats,
+            number=1,
+            rounds=2,
+            is_first_absolute=True,
+            tie_break=TieBreak.LOT,
+        )
         assert (outcome.elected, outcome.needs_next) == (elected, seats == 7)
     with pytest.raises(CountsDisagree):
         check_count(count, ElectionKind.SEVERAL, 7)
     with pytest.raises(CountsDisagree):
-        check_count(RoundCount(ballot_count=56, blank_count=4, null_count=0, votes=yes, against=no),
-                    ElectionKind.APPROVAL, 4)  # fmt: skip
+        check_count(
+            RoundCount(ballot_count=56, blank_count=4, null_count=0, votes=yes, against=no), ElectionKind.APPROVAL, 4
+        )

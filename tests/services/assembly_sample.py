@@ -19,8 +19,26 @@ from tests.helpers.remembered import remembered
 from tests.helpers.statutes import record_usual
 
 MEMBERS, LATE = 180, 6
-_HEADS = ("Abeille", "Brume", "Cobalt", "Dune", "Écume", "Fanal", "Genêt", "Horizon", "Iris", "Jonquille", "Kiosque",
-          "Lagune", "Mistral", "Nacre", "Orée", "Pertuis", "Quai", "Rivage")  # fmt: skip
+_HEADS = (
+    "Abeille",
+    "Brume",
+    "Cobalt",
+    "Dune",
+    "Écume",
+    "Fanal",
+    "Genêt",
+    "Horizon",
+    "Iris",
+    "Jonquille",
+    "Kiosque",
+    "Lagune",
+    "Mistral",
+    "Nacre",
+    "Orée",
+    "Pertuis",
+    "Quai",
+    "Rivage",
+)
 _TAILS = ("Conseil", "Data", "Études", "Formation", "Ingénierie", "Logiciel", "Média", "Réseaux", "Santé", "Web")
 _FIRST = (("Madame", "Claire"), ("Monsieur", "Basile"), ("Madame", "Édith"), ("Monsieur", "Karim"), ("Madame", "Odile"))
 _LAST = ("Aubert", "Bonneau", "Cordier", "Delmas", "Évrard", "Fournier")

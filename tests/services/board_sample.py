@@ -20,10 +20,24 @@ from tests.helpers.statutes import record_usual
 
 PARIS = ZoneInfo("Europe/Paris")
 NAMES = (
-    "Alix Renard", "Basile Cordier", "Clémence Vasseur", "Damien Loisel", "Édith Marchand", "Fabrice Nollet",
-    "Gaëlle Perrin", "Hugo Delmas", "Inès Carlier", "Jules Baron", "Karim Khelifi", "Léa Guérin", "Maud Texier",
-    "Noé Prigent", "Odile Sabatier", "Paul Œuvrard", "Quentin Roy",
-)  # fmt: skip
+    "Alix Renard",
+    "Basile Cordier",
+    "Clémence Vasseur",
+    "Damien Loisel",
+    "Édith Marchand",
+    "Fabrice Nollet",
+    "Gaëlle Perrin",
+    "Hugo Delmas",
+    "Inès Carlier",
+    "Jules Baron",
+    "Karim Khelifi",
+    "Léa Guérin",
+    "Maud Texier",
+    "Noé Prigent",
+    "Odile Sabatier",
+    "Paul Œuvrard",
+    "Quentin Roy",
+)
 
 WOMEN = ("Alix", "Clémence", "Édith", "Gaëlle", "Inès", "Léa", "Maud", "Odile")
 
@@ -56,10 +70,15 @@ def prepare_board(app: Application) -> tuple[int, dict[str, int]]:
             key = f"{last} {first}".lower()
             party = unit.add(
                 Party(
-                    kind=PartyKind.PERSON, name=name, sort_key=key, folded_name=key, first_name=first, last_name=last,
+                    kind=PartyKind.PERSON,
+                    name=name,
+                    sort_key=key,
+                    folded_name=key,
+                    first_name=first,
+                    last_name=last,
                     civility="Madame" if first in WOMEN else "Monsieur",
                 )
-            )  # fmt: skip
+            )
             people[first] = party.id
     for rank, person_id in enumerate(people.values()):
         app.bodies.save_mandate(

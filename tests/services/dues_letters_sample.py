@@ -33,9 +33,14 @@ def owing(app: Application, *, currency: str = "EUR") -> dict[str, int]:
     """Dues of 2026 and 2027 called: 600 from companies, 60 from persons; ids by name. « Écume » joined in 2027."""
     prepare(app, currency=currency)
     settings = {
-        "street": "8 place des Ateliers", "postcode": "79000", "city": "Niort", "phone": "05 36 49 00 00",
-        "email": "secretariat@arvenne.example", "iban": IBAN, "account_holder": "ARVENNE NUM ASSOC",
-    }  # fmt: skip
+        "street": "8 place des Ateliers",
+        "postcode": "79000",
+        "city": "Niort",
+        "phone": "05 36 49 00 00",
+        "email": "secretariat@arvenne.example",
+        "iban": IBAN,
+        "account_holder": "ARVENNE NUM ASSOC",
+    }
     app.association.update_association(UpdateAssociation(version=1, territory=Territory.METROPOLE, **settings))
     app.association.save_signatory(SaveSignatory(name="Olivier Lucas", title="Le trésorier"))
     found = {
@@ -48,9 +53,7 @@ def owing(app: Application, *, currency: str = "EUR") -> dict[str, int]:
     flat_line = ScaleLineRow(
         category_id=SCHOOLS, category="Écoles", from_headcount=0, to_headcount=None, amount=Decimal(60)
     )
-    scale = app.dues.save_scale(
-        SaveScale(name="Barème", effective_on=date(2026, 1, 1), lines=(*brackets(), flat_line))
-    )
+    scale = app.dues.save_scale(SaveScale(name="Barème", effective_on=date(2026, 1, 1), lines=(*brackets(), flat_line)))
     app.dues.call_dues(terms(scale, year=2026, called_on=date(2026, 1, 5)))
     app.dues.call_dues(terms(scale))
     return found
@@ -72,10 +75,16 @@ def _company(app: Application, name: str, *contacts: NewContact, joined_on: date
 def _person(app: Application, civility: str, first_name: str) -> int:
     return app.members.add_member(
         AddMember(
-            kind=PartyKind.PERSON, civility=civility, first_name=first_name, last_name="Diallo", category_id=SCHOOLS,
-            joined_on=date(2020, 3, 1), email=f"{first_name.lower()}@exemple.fr", **_WHERE,
+            kind=PartyKind.PERSON,
+            civility=civility,
+            first_name=first_name,
+            last_name="Diallo",
+            category_id=SCHOOLS,
+            joined_on=date(2020, 3, 1),
+            email=f"{first_name.lower()}@exemple.fr",
+            **_WHERE,
         )
-    )  # fmt: skip
+    )
 
 
 def pay(app: Application, party_id: int, amount: str, **more: Any) -> None:

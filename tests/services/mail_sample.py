@@ -40,9 +40,15 @@ def company(app: Application, name: str, email: str) -> int:
 def to(party_id: int, name: str, address: str, *, files: Iterable[File] = ()) -> OutgoingMessage:
     """An e-mail with its text twice, as all of them have."""
     return OutgoingMessage(
-        party_id=party_id, name=name, channel=Channel.EMAIL, address=address, subject=f"Convocation de {name}",
-        text=f"Bonjour {name},\n.\nÀ bientôt\n", page=f"<p>Bonjour {name}</p>", files=tuple(files),
-    )  # fmt: skip
+        party_id=party_id,
+        name=name,
+        channel=Channel.EMAIL,
+        address=address,
+        subject=f"Convocation de {name}",
+        text=f"Bonjour {name},\n.\nÀ bientôt\n",
+        page=f"<p>Bonjour {name}</p>",
+        files=tuple(files),
+    )
 
 
 def take(app: Application, *messages: OutgoingMessage, held_s: int = 0, sender: str = USER) -> int:

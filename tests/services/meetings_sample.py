@@ -156,9 +156,8 @@ def add_assembly(app: Application) -> int:
         app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting_id, title=title))
     return meeting_id
 
-def note_left(
-    app: Application, meeting_id: int, on: date | None = None, ids: Collection[int] | None = None
-) -> int:
+
+def note_left(app: Application, meeting_id: int, on: date | None = None, ids: Collection[int] | None = None) -> int:
     """Say that the convocations that wait have left, or those of ``ids``; how many they were."""
     waiting = [row for row in app.meetings.register(meeting_id) if row.waits and (ids is None or row.id in ids)]
     mailings = sorted({row.mailing_id for row in waiting})

@@ -20,24 +20,36 @@ def members(app: Application) -> dict[str, int]:
     """A company of a woman and one of a man, one that is written to on paper, and a candidate."""
     app.association.create_association(
         CreateAssociation(
-            name="Arvenne Numérique", street="8, place des Ateliers", postcode="63000", city="Clairvent",
-            email="bonjour@arvenne.example", phone="04 73 00 00 00",
+            name="Arvenne Numérique",
+            street="8, place des Ateliers",
+            postcode="63000",
+            city="Clairvent",
+            email="bonjour@arvenne.example",
+            phone="04 73 00 00 00",
         )
-    )  # fmt: skip
+    )
     with app.store.write("Categories") as unit:
         unit.add(Category(id=1, name="Entreprises"))
     place = {"category_id": 1, "street": "5 rue Haute", "postcode": "63000", "city": "Clairvent"}
-    claire = NewContact(civility="Madame", first_name="Claire", last_name="Aubert", email="claire@abeille.example",
-                        roles=(Role.COMMUNICATION,))  # fmt: skip
-    hugo = NewContact(civility="Monsieur", first_name="Hugo", last_name="Odin", email="hugo@ecume.example",
-                      roles=(Role.CONVOCATIONS,))  # fmt: skip
+    claire = NewContact(
+        civility="Madame",
+        first_name="Claire",
+        last_name="Aubert",
+        email="claire@abeille.example",
+        roles=(Role.COMMUNICATION,),
+    )
+    hugo = NewContact(
+        civility="Monsieur", first_name="Hugo", last_name="Odin", email="hugo@ecume.example", roles=(Role.CONVOCATIONS,)
+    )
     since, recently = date(2020, 3, 1), app.today - timedelta(days=12)
     published = NewConsent(purpose=Purpose.PUBLICATION, given_on=recently)
     return {
-        WOMAN: app.members.add_member(AddMember(name=WOMAN, domains=(SAFETY, WEB), contacts=(claire,), joined_on=since,
-                                                **place)),
+        WOMAN: app.members.add_member(
+            AddMember(name=WOMAN, domains=(SAFETY, WEB), contacts=(claire,), joined_on=since, **place)
+        ),
         MAN: app.members.add_member(AddMember(name=MAN, domains=(WEB,), contacts=(hugo,), joined_on=since, **place)),
-        PAPER: app.members.add_member(AddMember(name=PAPER, channel=Channel.PAPER, joined_on=recently,
-                                                consents=(published,), **place)),
+        PAPER: app.members.add_member(
+            AddMember(name=PAPER, channel=Channel.PAPER, joined_on=recently, consents=(published,), **place)
+        ),
         CANDIDATE: app.members.add_member(AddMember(name=CANDIDATE, state=State.CANDIDATE, domains=(WEB,), **place)),
-    }  # fmt: skip
+    }

@@ -38,10 +38,23 @@ from tests.services.books_sample import registered, statement
 
 HER = "Ysolde Quillévéré"
 HER_VALUES = (
-    "Ysolde", "Quillévéré", "quillevere", "Trégarantec", "tregarantec", "yq@kermesse", "ancienne@kermesse", "639981234",
-    "39 98 12 34", "venelle des Korrigans", "FR7630006000011234567890189", "luthière", "1971-04-23", "divorce",
-    "contrebasse", "sans gluten",
-)  # fmt: skip
+    "Ysolde",
+    "Quillévéré",
+    "quillevere",
+    "Trégarantec",
+    "tregarantec",
+    "yq@kermesse",
+    "ancienne@kermesse",
+    "639981234",
+    "39 98 12 34",
+    "venelle des Korrigans",
+    "FR7630006000011234567890189",
+    "luthière",
+    "1971-04-23",
+    "divorce",
+    "contrebasse",
+    "sans gluten",
+)
 CONTACT, GUEST = "Aurèle Vasseneix", "Ombeline Dratzkow"
 
 
@@ -63,9 +76,15 @@ def an_event(app: Application, day: date, title: str = "Petit-déjeuner") -> int
 
 def a_person(app: Application, first_name: str, last_name: str, **facts: object) -> int:
     return app.members.add_member(
-        AddMember(kind=PartyKind.PERSON, first_name=first_name, last_name=last_name,
-                  category_id=dues_sample.SCHOOLS, joined_on=date(2015, 3, 1), **facts)  # type: ignore[arg-type]
-    )  # fmt: skip
+        AddMember(
+            kind=PartyKind.PERSON,
+            first_name=first_name,
+            last_name=last_name,
+            category_id=dues_sample.SCHOOLS,
+            joined_on=date(2015, 3, 1),
+            **facts,
+        )  # type: ignore[arg-type]
+    )
 
 
 def leave(app: Application, party_id: int, on: date = date(2027, 5, 20)) -> None:
@@ -96,16 +115,27 @@ def lived(app: Application) -> Sample:
     firm = dues_sample.prepare(app)["Brume"]
     registered(app)
     her = a_person(
-        app, "Ysolde", "Trégarantec", civility="Mme", email="ancienne@kermesse.example", mobile="06 39 98 12 34",
-        street="7 venelle des Korrigans", postcode="63000", city="Clermont-Ferrand", profession="luthière",
-        iban="FR76 3000 6000 0112 3456 7890 189", born_on=date(1971, 4, 23), notes="Joue de la contrebasse",
-    )  # fmt: skip
+        app,
+        "Ysolde",
+        "Trégarantec",
+        civility="Mme",
+        email="ancienne@kermesse.example",
+        mobile="06 39 98 12 34",
+        street="7 venelle des Korrigans",
+        postcode="63000",
+        city="Clermont-Ferrand",
+        profession="luthière",
+        iban="FR76 3000 6000 0112 3456 7890 189",
+        born_on=date(1971, 4, 23),
+        notes="Joue de la contrebasse",
+    )
     app.members.edit_member(EditMember(party_id=her, version=1, last_name="Quillévéré", email="yq@kermesse.example"))
     version = app.members.member(firm).version
     app.members.edit_member(EditMember(party_id=firm, version=version, email="a@brume.example"))
     app.members.add_consent(AddConsent(party_id=her, purpose=Purpose.IMAGE, given_on=date(2027, 1, 5), wording="Oui"))
-    flat = ScaleLineRow(category_id=dues_sample.SCHOOLS, category="Écoles", from_headcount=0, to_headcount=None,
-                        amount=Decimal(45))  # fmt: skip
+    flat = ScaleLineRow(
+        category_id=dues_sample.SCHOOLS, category="Écoles", from_headcount=0, to_headcount=None, amount=Decimal(45)
+    )
     lines = (*dues_sample.brackets(), flat)
     scale = app.dues.save_scale(SaveScale(name="Barème", effective_on=date(2027, 1, 1), lines=lines))
     app.dues.call_dues(dues_sample.terms(scale))

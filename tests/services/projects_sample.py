@@ -28,8 +28,22 @@ from tests.services.meetings_sample import add_company
 from tests.services.voting_sample import set_rule
 
 HELD_ON, CLOSES_ON = date(2027, 6, 4), date(2027, 6, 15)
-FIRMS = ("Alizé", "Borée", "Cierzo", "Duna", "Eurus", "Foehn", "Galerne", "Harmattan", "Inverna", "Joran", "Khamsin",
-         "Levante", "Mistral", "Noroît")  # fmt: skip
+FIRMS = (
+    "Alizé",
+    "Borée",
+    "Cierzo",
+    "Duna",
+    "Eurus",
+    "Foehn",
+    "Galerne",
+    "Harmattan",
+    "Inverna",
+    "Joran",
+    "Khamsin",
+    "Levante",
+    "Mistral",
+    "Noroît",
+)
 """The first nine have a seat."""
 GOOD = ((4, 3, 4, 3, 5, 2), (3, 3, 5, 4, 4, 3))
 
@@ -102,9 +116,14 @@ class Committee:
         self.clock.instant = datetime.combine(HELD_ON, time(10), PARIS)
         for firm in FIRMS[:count]:
             self.app.sitting.check_in(CheckIn(meeting_id=self.meeting, party_id=self.people[firm]))
-        self.app.sitting.open_sitting(OpenSitting(
-            meeting_id=self.meeting, chair_id=self.people["Alizé"], chaired_by=NAMES[0], secretary="Camille Morel",
-        ))  # fmt: skip
+        self.app.sitting.open_sitting(
+            OpenSitting(
+                meeting_id=self.meeting,
+                chair_id=self.people["Alizé"],
+                chaired_by=NAMES[0],
+                secretary="Camille Morel",
+            )
+        )
 
     def current(self, project: int) -> OpinionRow:
         found = self.app.projects.project(project).current

@@ -111,9 +111,7 @@ def test_the_host_of_an_address_is_found_by_its_domain_or_by_who_takes_its_mail(
     assert (found.name, found.username_of(address)) == (name, username)
 
 
-def test_the_password_is_kept_by_the_keyring_and_never_written(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_the_password_is_kept_by_the_keyring_and_never_written(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     kept: dict[tuple[str, str], str] = {}
     monkeypatch.setattr(keyring, "set_password", lambda place, user, password: kept.update({(place, user): password}))
     file = tmp_path / "settings.toml"

@@ -186,9 +186,13 @@ def test_the_pack_holds_what_was_signed_and_never_the_statutes_of_before(
     folder = app.register.write_pack(pack, tmp_path)
     files = {each.name: each.read_bytes() for each in sorted(folder.iterdir())}
     assert list(files) == [
-        "00 Que faire de ce dossier.pdf", "01 Procès-verbal 2027-AGO-01.pdf", "02 Rectificatif 1.pdf",
-        "03 Annexe 1-Budget 2028.csv", "04 Extrait certifié conforme.pdf", "05 Statuts.pdf",
-    ]  # fmt: skip
+        "00 Que faire de ce dossier.pdf",
+        "01 Procès-verbal 2027-AGO-01.pdf",
+        "02 Rectificatif 1.pdf",
+        "03 Annexe 1-Budget 2028.csv",
+        "04 Extrait certifié conforme.pdf",
+        "05 Statuts.pdf",
+    ]
     guide, minutes, _erratum, annex, extract, statutes = files.values()
     assert (minutes, annex, statutes) == (app.register.paper_pdf(signed), b"Poste;Montant", b"%PDF-2027-06-17")
     said = flat(" ".join(texts(guide)))

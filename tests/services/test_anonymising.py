@@ -130,8 +130,9 @@ def test_what_others_were_sent_is_still_read_and_their_documents_go_only_when_as
     a_file(app, sample.firm, "convention.txt", "Signée par Ysolde Quillévéré".encode())
     a_file(app, sample.firm, "message.eml", b"From: <yq@kermesse.example>\r\nSubject: Bonjour\r\n\r\nMerci\r\n")
     assert app.privacy.plan_erasure([sample.her]).documents == (
-        "convention.txt · Atelier Brume", "Pièces jointes de l’envoi «\u00a0Lettre libre\u00a0»",
-    )  # fmt: skip
+        "convention.txt · Atelier Brume",
+        "Pièces jointes de l’envoi «\u00a0Lettre libre\u00a0»",
+    )
     app.anonymise([sample.her])
     with app.store.read() as unit:
         assert list(unit.session.scalars(select(PartyFile.name))) == ["convention.txt"]

@@ -79,11 +79,17 @@ def test_each_line_tells_the_hours_of_who_came_or_went_and_the_fate_of_pouvoirs(
     assert said(found["Jules"]) == ("1", "", "", "")
     assert said(found["Paul"]) == ("—", "", "", "à distance, 15 h 05 – 15 h 10, 15 h 12 – 16 h (1 voix)")
     assert said(found["Hugo"]) == (
-        "—", "", "Représenté par Léa Guérin, 15 h – 15 h 20 ; en salle, 15 h 20 – 16 h (1 voix)", "",
-    )  # fmt: skip
+        "—",
+        "",
+        "Représenté par Léa Guérin, 15 h – 15 h 20 ; en salle, 15 h 20 – 16 h (1 voix)",
+        "",
+    )
     assert said(found["Basile"]) == (
-        "1", "", "En salle, 14 h – 15 h 30 ; représenté par Noé Prigent, 15 h 30 – 16 h", "",
-    )  # fmt: skip
+        "1",
+        "",
+        "En salle, 14 h – 15 h 30 ; représenté par Noé Prigent, 15 h 30 – 16 h",
+        "",
+    )
     assert said(found["Léa"]) == (
         "3",
         "Pouvoirs d’Inès Carlier (caduc à 15 h 40) et de Hugo Delmas (tombé à 15 h 20)",
@@ -116,9 +122,7 @@ def test_the_votes_of_the_lines_are_the_total_and_the_figures_say_their_moment(
     ]
 
 
-def test_who_was_not_there_has_a_few_words_and_no_line_to_sign(
-    app: Application, clock: FixedClock
-) -> None:
+def test_who_was_not_there_has_a_few_words_and_no_line_to_sign(app: Application, clock: FixedClock) -> None:
     """PAPERS-09."""
     sheet = app.writing.attendance_sheet(play(app, clock))
     away = {label: [name.split(" ")[0] for name in names] for label, names in sheet.missing}

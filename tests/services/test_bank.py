@@ -116,10 +116,13 @@ def test_a_known_line_that_the_file_has_too_is_no_twin_of_another(bank: Applicat
     assert take(bank, OTHER + "17/04/2026;VIREMENT DE ORME;;50,00\n").added_count == 1
 
 
-@pytest.mark.parametrize("later", [
-    "Date;Libellé;Montant\n17/04/2026;VIR ORME COTISATION 2026;50,00\n30/04/2026;FRAIS;-1,00\n",
-    "Date;Libellé;Débit;Crédit\n17/04/2026;VIREMENT DE ORME;;50,00\n30/04/2026;FRAIS;1,00;\n",
-])  # fmt: skip
+@pytest.mark.parametrize(
+    "later",
+    [
+        "Date;Libellé;Montant\n17/04/2026;VIR ORME COTISATION 2026;50,00\n30/04/2026;FRAIS;-1,00\n",
+        "Date;Libellé;Débit;Crédit\n17/04/2026;VIREMENT DE ORME;;50,00\n30/04/2026;FRAIS;1,00;\n",
+    ],
+)
 def test_a_line_that_a_later_file_holds_too_stays_when_the_first_is_taken_back(bank: Application, later: str) -> None:
     take(bank, KNOWN, "avril.csv")
     entry_id = bank.history(limit=1)[0].id
@@ -194,8 +197,9 @@ def test_a_statement_of_another_account_is_added_when_the_user_says_so(bank: App
     assert len(bank.bank.accounts()) == 1
     take(bank, CFONB_FRANCS, adds_account=True)
     assert [(row.name, row.currency) for row in bank.bank.accounts()] == [
-        ("Compte …5678", "EUR"), ("Compte …5432", "XPF"),
-    ]  # fmt: skip
+        ("Compte …5678", "EUR"),
+        ("Compte …5432", "XPF"),
+    ]
     take(bank, CFONB.replace("99999", "99998"), adds_account=True)
     assert bank.bank.accounts()[2].name == "Compte 999980000100012345678", "the same end at another bank"
     with pytest.raises(WhichAccount, match="Choisissez"):
@@ -263,9 +267,10 @@ def test_two_seats_that_import_the_same_file_at_once_have_each_line_once(bank: A
 def test_payments_of_helloasso_have_an_account_of_their_own(bank: Application) -> None:
     take(bank, MUTUEL)
     taken = take(
-        bank, "Référence commande;Date de la commande;Statut de la commande;Nom payeur;Email payeur;Montant tarif\n"
+        bank,
+        "Référence commande;Date de la commande;Statut de la commande;Nom payeur;Email payeur;Montant tarif\n"
         "1;01/02/2026 14:25;Validé;Aubert;claire@abeille.example;60,00\n",
-    )  # fmt: skip
+    )
     assert [each.account for each in taken.statements] == ["HelloAsso"]
     assert bank.bank.lines(year=2026)[0].email == "claire@abeille.example"
 

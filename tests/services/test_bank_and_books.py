@@ -184,8 +184,10 @@ def test_a_cheque_that_is_kept_is_said_on_the_transfer_of_its_member(app: Applic
 
 
 CAME = "03/05/2027;PRLV SEPA ATELIER BRUME COT-2027-0001;;600,00"
-WENT = {Ending.BOUNCED: "08/05/2027;IMPAYE PRLV ATELIER BRUME;600,00;",
-        Ending.REFUNDED: "08/05/2027;VIR REMBOURSEMENT ATELIER BRUME;600,00;"}  # fmt: skip
+WENT = {
+    Ending.BOUNCED: "08/05/2027;IMPAYE PRLV ATELIER BRUME;600,00;",
+    Ending.REFUNDED: "08/05/2027;VIR REMBOURSEMENT ATELIER BRUME;600,00;",
+}
 THIRD = date(2027, 5, 3)
 
 
@@ -204,9 +206,14 @@ def end(app: Application, ending: Ending | None = None, on: date | None = None) 
 
 @on_a_file
 @pytest.mark.parametrize("is_typed", [False, True], ids=["its line first", "typed first"])
-@pytest.mark.parametrize(("method", "ending"), [(PaymentMethod.DEBIT, Ending.BOUNCED),
-                                                (PaymentMethod.CHEQUE, Ending.BOUNCED),
-                                                (PaymentMethod.TRANSFER, Ending.REFUNDED)])  # fmt: skip
+@pytest.mark.parametrize(
+    ("method", "ending"),
+    [
+        (PaymentMethod.DEBIT, Ending.BOUNCED),
+        (PaymentMethod.CHEQUE, Ending.BOUNCED),
+        (PaymentMethod.TRANSFER, Ending.REFUNDED),
+    ],
+)
 def test_a_payment_that_went_back_still_has_its_coming_and_is_never_paid_anew_for_certain(
     app: Application, brume: int, method: PaymentMethod, ending: Ending, is_typed: bool
 ) -> None:

@@ -63,9 +63,10 @@ def test_the_certain_lines_are_one_step_that_undo_takes_back_and_redo_makes_agai
     assert all(row.is_certain for row in rows)
     assert take(app, *rows) == 900
     assert (owed(app), app.bank.waiting()) == ({"Nacelle": 1200}, ())
-    assert [
-        (each.paid_on.day, each.allocated_to) for each in app.dues.payments()
-    ] == [(4, "COT-2027-0002"), (3, "COT-2027-0001")]
+    assert [(each.paid_on.day, each.allocated_to) for each in app.dues.payments()] == [
+        (4, "COT-2027-0002"),
+        (3, "COT-2027-0001"),
+    ]
     app.undo()
     assert (sum(owed(app).values()), app.bank.waiting()) == (2100, rows)
     assert all(each.cancelled_on for each in app.dues.payments())
@@ -127,11 +128,12 @@ def test_shares_that_do_not_fit_are_refused(app: Application, members: dict[str,
     other = Share(MatchKind.PAYMENT, Decimal(1000), payment_id=typed(app, members["Nacelle"]))
     before = tables_of(app.store)
     for shares, sentence in (
-        ((pays(brume, 600),), "400,00"), ((pays(brume, 600), pays(caillou, 400)), "Caillou & Fils ne doit que 300,00"),
+        ((pays(brume, 600),), "400,00"),
+        ((pays(brume, 600), pays(caillou, 400)), "Caillou & Fils ne doit que 300,00"),
         ((pays(brume, 1100), pays(caillou, -100)), "reçu"),
         ((Share(MatchKind.CLASSED, Decimal(1000)),), "chaque montant"),
         ((other,), "autre montant"),
-    ):  # fmt: skip
+    ):
         with pytest.raises(Invalid, match=sentence):
             say(app, row, *shares)
     with pytest.raises(NotFound):
@@ -169,8 +171,9 @@ def test_an_ignored_line_stays_and_any_line_can_be_decided_again(app: Applicatio
     take(app, brume)
     (account,) = app.bank.sheet().accounts
     assert [(row.shares[0].kind, row.matched_by) for row in account.explained] == [
-        (MatchKind.PAYMENT, "Camille Morel"), (MatchKind.IGNORED, "Camille Morel"),
-    ]  # fmt: skip
+        (MatchKind.PAYMENT, "Camille Morel"),
+        (MatchKind.IGNORED, "Camille Morel"),
+    ]
     assert_undoable(app, lambda: app.bank.unmatch(brume.id))
     assert (owed(app)["Atelier Brume"], app.bank.waiting()) == (600, (brume,))
 
@@ -230,7 +233,7 @@ def test_an_order_of_helloasso_becomes_member_due_and_payment_and_its_transfer_e
         "Référence commande;Date de la commande;Statut de la commande;Nom adhérent;Prénom adhérent;Email payeur;Tarif;"
         "Montant tarif\n1;14/05/2027 14:25;Validé;Aubert;Léo;claire@abeille.example;Cotisation;60,00\n",
         encoding="utf-8",
-    )  # fmt: skip
+    )
     app.bank.import_file(orders)
     assert (app.bank.waiting()[0].proposals, app.bank.sheet().accounts[0].paid_out_on) == ((), None)
     app.imports.import_file(orders)

@@ -21,10 +21,16 @@ def bank(app: Application) -> Application:
     return found(app)
 
 
-@pytest.mark.parametrize(("first", "second"), [
-    (APRIL, SAVINGS), (APRIL, SAVINGS.replace("/04", "/06")), (KNOWN, HEAD + "15/04/2026;INTERETS;7,00\n"),
-    (KNOWN, "Created,Description,Amount\n2026-05-13,ORME,60.00\n2026-05-14,PAYOUT,-60.00\n"),
-], ids=["balance", "later balance", "same days", "layout"])  # fmt: skip
+@pytest.mark.parametrize(
+    ("first", "second"),
+    [
+        (APRIL, SAVINGS),
+        (APRIL, SAVINGS.replace("/04", "/06")),
+        (KNOWN, HEAD + "15/04/2026;INTERETS;7,00\n"),
+        (KNOWN, "Created,Description,Amount\n2026-05-13,ORME,60.00\n2026-05-14,PAYOUT,-60.00\n"),
+    ],
+    ids=["balance", "later balance", "same days", "layout"],
+)
 def test_a_file_that_does_not_go_on_from_the_only_account_is_asked(bank: Application, first: str, second: str) -> None:
     take(bank, first)
     before = tables_of(bank.store)

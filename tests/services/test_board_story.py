@@ -71,8 +71,12 @@ def test_each_vote_has_the_voters_of_its_moment(app: Application, clock: FixedCl
     assert carried == [0, 0, 1, 0, 0]
     assert {(each.quorum.base, each.quorum.threshold) for each in figures} == {(17, 9)}
     assert [(each.tally.for_count, each.tally.against_count) for each in figures] == [
-        (17, 0), (15, 1), (14, 2), (14, 0), (15, 0),
-    ]  # fmt: skip
+        (17, 0),
+        (15, 1),
+        (14, 2),
+        (14, 0),
+        (15, 0),
+    ]
     assert all(each.is_adopted for each in figures)
     assert [each.is_unanimous for each in figures] == [True, False, False, True, True]
 

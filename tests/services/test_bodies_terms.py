@@ -41,8 +41,15 @@ def found(app: Application) -> int:
 def person(app: Application, name: str, **more: object) -> int:
     with app.store.write("Person") as unit:
         first, _space, last = name.partition(" ")
-        values = {"kind": PartyKind.PERSON, "name": name, "sort_key": sort_name(name), "folded_name": fold(name),
-                  "first_name": first, "last_name": last, **more}  # fmt: skip
+        values = {
+            "kind": PartyKind.PERSON,
+            "name": name,
+            "sort_key": sort_name(name),
+            "folded_name": fold(name),
+            "first_name": first,
+            "last_name": last,
+            **more,
+        }
         return unit.add(Party(**values)).id
 
 
@@ -194,8 +201,16 @@ def officers_of(app: Application) -> int:
     """A board whose president changes on 17 May 2027; the board's id."""
     board = found(app)
     old = person(app, "Odile Ray", civility="Mme")
-    new = person(app, "Ali Zeller", civility="M.", profession="Ingénieur", nationality="Française",
-                 street="3 rue du Port", postcode="63000", city="Clermont-Ferrand")  # fmt: skip
+    new = person(
+        app,
+        "Ali Zeller",
+        civility="M.",
+        profession="Ingénieur",
+        nationality="Française",
+        street="3 rue du Port",
+        postcode="63000",
+        city="Clermont-Ferrand",
+    )
     stays = person(app, "Luc Petit", civility="M.")
     seat(app, board, old, date(2024, 5, 17), function=Function.PRESIDENT, ended_on=date(2027, 5, 17))
     seat(app, board, stays, date(2026, 3, 1), function=Function.TREASURER)
@@ -238,8 +253,16 @@ def test_the_list_for_the_prefecture_holds_every_person_and_what_is_asked(app: A
     document = PdfDocument(tmp_path / "list.pdf")
     text = " ".join(document[0].get_textpage().get_text_bounded().split())
     assert pages == 1
-    for said in ("M. ZELLER Ali", "Mme RAY Odile", "M. PETIT Luc", "Président", "Ingénieur", "Française",
-                 "3 rue du Port, 63000 Clermont-Ferrand", "17 août 2027"):  # fmt: skip
+    for said in (
+        "M. ZELLER Ali",
+        "Mme RAY Odile",
+        "M. PETIT Luc",
+        "Président",
+        "Ingénieur",
+        "Française",
+        "3 rue du Port, 63000 Clermont-Ferrand",
+        "17 août 2027",
+    ):
         assert said in text, said
 
 
@@ -276,11 +299,13 @@ def test_hours_are_given_to_a_body_an_event_or_a_task_and_summed_by_member(app: 
     save(600, date(2026, 12, 31), task="Autre année")
     assert_undoable(app, lambda: save(120, date(2027, 2, 1), body_id=board, organisation_id=member, hours_id=first))
     assert [(row.minutes, row.body or row.task) for row in app.bodies.hours(2027)] == [
-        (45, "Mise sous pli"), (120, "Conseil"),
-    ]  # fmt: skip
+        (45, "Mise sous pli"),
+        (120, "Conseil"),
+    ]
     assert [(row.name, row.minutes) for row in app.bodies.hours_by_member(2027)] == [
-        ("Abeille", 120), ("Ali Zeller", 45),
-    ]  # fmt: skip
+        ("Abeille", 120),
+        ("Ali Zeller", 45),
+    ]
     assert_undoable(app, lambda: app.bodies.remove_hours(first))
     with pytest.raises(Invalid) as refused:
         SaveHours(person_id=None, given_on=None, minutes=0)

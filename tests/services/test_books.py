@@ -82,12 +82,15 @@ def test_calls_transfers_cheques_their_slip_and_a_bounce_are_the_usual_entries(
     app.dues.cancel_payment(CancelPayment(id=second, version=version, reason="Impayé", ending=Ending.BOUNCED))
     assert moves(app, YEAR, Cause.CALLED) == [{"4110": amount, "7560": -amount} for amount in (600, 300, 1200)]
     assert moves(app) == [
-        {"5120": 1000, "4110": -1000}, {"5112": 600, "4110": -600}, {"5112": 300, "4110": -300},
+        {"5120": 1000, "4110": -1000},
+        {"5112": 600, "4110": -600},
+        {"5112": 300, "4110": -300},
         {"5120": 900, "5112": -900},
-    ]  # fmt: skip
+    ]
     assert moves(app, NEXT_YEAR, Cause.OPENING, Cause.RETURNED) == [
-        {"4110": 200, "8900": -200}, {"4110": 300, "5120": -300},
-    ]  # fmt: skip
+        {"4110": 200, "8900": -200},
+        {"4110": 300, "5120": -300},
+    ]
     assert (totals(app), totals(app, NEXT_YEAR)) == ([0, 2100, 1900, 0, 200], [200, 0, -300, 0, 500])
 
 
@@ -141,9 +144,11 @@ def test_a_bank_line_is_where_it_was_classed_else_waits_and_is_not_counted_besid
     explain(app, last - 2, MatchKind.CLASSED, heading=Heading.GRANT)
     explain(app, last - 1, MatchKind.CLASSED, heading=Heading.FEES)
     assert moves(app) == [
-        {"5120": 300, "4110": -300}, {"5120": 5000, "7410": -5000},
-        {"6270": Decimal("12.90"), "5120": Decimal("-12.90")}, {"5120": 7, "4710": -7},
-    ]  # fmt: skip
+        {"5120": 300, "4110": -300},
+        {"5120": 5000, "7410": -5000},
+        {"6270": Decimal("12.90"), "5120": Decimal("-12.90")},
+        {"5120": 7, "4710": -7},
+    ]
     assert totals(app) == [0, 2100, 300, 0, 1800]
 
 
@@ -167,8 +172,11 @@ def test_once_all_lines_are_explained_the_bank_account_moves_as_the_statement_an
     entries = app.books.accounts(YEAR).entries
     balances = {account: sum(entry.on_account(account) for entry in entries) for account in Account}
     assert {account: amount for account, amount in balances.items() if amount} == {
-        Account.BANK: 1600, Account.MEMBERS: 600, Account.ADVANCES: -100, Account.DUES: -2100,
-    }  # fmt: skip
+        Account.BANK: 1600,
+        Account.MEMBERS: 600,
+        Account.ADVANCES: -100,
+        Account.DUES: -2100,
+    }
 
 
 def test_a_payment_that_is_refunded_although_no_line_takes_it_out_is_told(app: Application) -> None:
@@ -193,10 +201,15 @@ def test_what_is_missing_is_told_until_it_is_seen_to(app: Application, clock: Fi
     go_to(clock, JANUARY)
     statement(app, (date(2027, 1, 4), "VIR INCONNU", 45), (date(2027, 12, 23), "CHEQUE IMPAYÉ 123", -600))
     assert lacking(app) == {
-        Lack.STATEMENT: (1, (date(2027, 12, 24), YEAR.last_on)), Lack.CHEQUES: (1, 1200), Lack.BOUNCES: (1, 600),
-        Lack.LINES: (1, 45), Lack.SLIPS: (1, 600), Lack.CREDITS: (1, 25), Lack.LEFT: (1, 300),
+        Lack.STATEMENT: (1, (date(2027, 12, 24), YEAR.last_on)),
+        Lack.CHEQUES: (1, 1200),
+        Lack.BOUNCES: (1, 600),
+        Lack.LINES: (1, 45),
+        Lack.SLIPS: (1, 600),
+        Lack.CREDITS: (1, 25),
+        Lack.LEFT: (1, 300),
         Lack.UNSEEN: (1, 25),
-    }  # fmt: skip
+    }
     app.books.lock(YEAR.last_on)
     before = app.books.accounts(YEAR).entries
     last = statement(app, (date(2027, 12, 28), "FRAIS", -3), (JANUARY, "REMISE", 1200))
@@ -221,8 +234,10 @@ def test_the_payments_of_the_file_add_up_one_line_for_each_due_and_the_cancelled
     files = files_in(tmp_path / "a.zip")
     rows, total, below = sample.sheet_rows(files["Paiements reçus.xlsx"])
     assert [(row["N°"], row["Année"], row["Montant"], row["Annulé, non compté"]) for row in rows] == [
-        ("0002", "2027", 300, ""), ("0002", "2028", 150.5, ""), ("0001", "", 0, 50),
-    ]  # fmt: skip
+        ("0002", "2027", 300, ""),
+        ("0002", "2028", 150.5, ""),
+        ("0001", "", 0, 50),
+    ]
     assert total["Montant"] == 450.5
     paper = flat(pages_of(files["Reste dû au 31 décembre 2027.pdf"]))
     for text in (flat(below), paper):

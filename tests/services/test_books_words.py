@@ -70,5 +70,6 @@ def test_what_is_called_for_next_year_is_told_apart(app: Application) -> None:
     app.dues.call_dues(terms(app.dues.scale_sheet().scales[0].id, called_on=app.today, year=2028))
     accounts = app.books.accounts(YEAR)
     assert [flat(term_words(accounts, accounts.total(term))[2]) for term in (Term.CALLED, Term.OWED_AFTER)] == [
-        "6 appels, dont 2 100,00 € pour 2028", "3 adhérents, dont 2 100,00 € pour 2028",
-    ]  # fmt: skip
+        "6 appels, dont 2 100,00 € pour 2028",
+        "3 adhérents, dont 2 100,00 € pour 2028",
+    ]

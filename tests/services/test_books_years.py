@@ -75,8 +75,17 @@ class Treasurer:
     def do_pay(self) -> None:
         method, day = self.chance.choice((*PaymentMethod, PaymentMethod.CHEQUE, PaymentMethod.CHEQUE)), self._day()
         kept = day + timedelta(days=self.chance.choice((0, 0, 15))) if method is PaymentMethod.CHEQUE else None
-        pay(self.app, self.chance.choice((*self.members, None)), self._amount(), day, payer="Untel", method=method,
-            deposit_from=kept, keep_credit=True, is_another=True)  # fmt: skip
+        pay(
+            self.app,
+            self.chance.choice((*self.members, None)),
+            self._amount(),
+            day,
+            payer="Untel",
+            method=method,
+            deposit_from=kept,
+            keep_credit=True,
+            is_another=True,
+        )
 
     def do_bounce(self) -> None:
         told = {"reason": "Impayé", "ended_on": self._day(), "ending": self.chance.choice((*Ending, None))}
@@ -149,8 +158,11 @@ class Treasurer:
         """A payment comes and goes back on a statement, and the two lines are decided in any order."""
         row, day = self.chance.choice(self.app.dues.payments()), self._day()
         back = self.chance.choice(("IMPAYE", "REMBOURSEMENT"))
-        last = sample.statement(self.app, (day - timedelta(days=2), f"PRLV {row.name}", row.amount),
-                                (day, f"{back} {row.name}", -row.amount))  # fmt: skip
+        last = sample.statement(
+            self.app,
+            (day - timedelta(days=2), f"PRLV {row.name}", row.amount),
+            (day, f"{back} {row.name}", -row.amount),
+        )
         for line_id in self.chance.sample((last - 1, last), 2):
             found = [each for each in self.app.bank.waiting() if each.id == line_id and each.proposals]
             take(self.app, found[0])
@@ -184,8 +196,17 @@ class Treasurer:
 
     def do_and_undo(self) -> None:
         """What takes no number leaves the tables as they were; what does, the debts."""
-        plain = (self.do_refund, self.do_withdraw_refund, self.do_bounce, self.do_adjust, self.do_tax, self.do_share,
-                 self.do_use_credit, self.do_cancel, self.do_bank)  # fmt: skip
+        plain = (
+            self.do_refund,
+            self.do_withdraw_refund,
+            self.do_bounce,
+            self.do_adjust,
+            self.do_tax,
+            self.do_share,
+            self.do_use_credit,
+            self.do_cancel,
+            self.do_bank,
+        )
         action, app = self.chance.choice((*plain, self.do_pay, self.do_slip)), self.app
         tables, owed = tables_of(app.store), [(row.id, row.balance) for row in app.dues.debts()]
         try:

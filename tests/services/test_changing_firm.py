@@ -58,8 +58,9 @@ def marc(app: Application) -> Marc:
         )
     )
     person = next(each.person_id for each in app.members.member(firm).contacts if each.id == contact)
-    board = app.meetings.save_meeting(assembly(kind=MeetingKind.BOARD, held_on=date(2027, 6, 29), proxies_due_on=None,
-                                               proxies_due_at=None))  # fmt: skip
+    board = app.meetings.save_meeting(
+        assembly(kind=MeetingKind.BOARD, held_on=date(2027, 6, 29), proxies_due_on=None, proxies_due_at=None)
+    )
     club = app.bodies.save_body(SaveBody(name="Club Cyber", kind=BodyKind.CLUB))
     for body in (club, next(each.id for each in app.bodies.bodies() if each.kind is BodyKind.BOARD)):
         app.bodies.save_mandate(SaveMandate(body_id=body, person_id=person, organisation_id=firm, starts_on=since))
@@ -70,8 +71,9 @@ def marc(app: Application) -> Marc:
         app.events.register(Register(event_id=events[-1], person_id=person, organisation_id=firm))
     paid = app.events.sheet(events[1]).registrations[0].id
     with app.store.write("Paid") as unit:
-        unit.add(RegistrationPayment(registration_id=paid, amount=Decimal(45), paid_on=since,
-                                     method=PaymentMethod.CARD))  # fmt: skip
+        unit.add(
+            RegistrationPayment(registration_id=paid, amount=Decimal(45), paid_on=since, method=PaymentMethod.CARD)
+        )
     return Marc(contact, person, alternate, sample.members, sample.meeting_id, board, tuple(events))
 
 
@@ -80,9 +82,10 @@ def move(app: Application, he: Marc, **changes: Any) -> None:
     values = {"organisation_id": he.members["Brume"], "since": JUNE_10, "email": NEW_MAIL} | changes
     had = app.lives.departure(he.contact, values["since"], values["organisation_id"])
     proposed = {
-        "successor_id": he.alternate, "clubs": frozenset(each.id for each in had.clubs if each.follows),
+        "successor_id": he.alternate,
+        "clubs": frozenset(each.id for each in had.clubs if each.follows),
         "registrations": frozenset(each.id for each in had.registrations if each.follows),
-    }  # fmt: skip
+    }
     app.lives.change_firm(ChangeFirm(contact_id=he.contact, **proposed | values))
 
 
@@ -101,8 +104,9 @@ def test_only_what_he_has_from_that_day_on_is_listed_and_a_place_that_was_paid_s
     had = app.lives.departure(he.contact, JUNE_10, he.members["Brume"])
     assert (had.is_representative, had.colleagues[0].name) == (True, "Lucas Perrin")
     assert [(each.title, each.follows) for each in had.registrations] == [
-        ("Formation, 24 juin", False), ("Visite, 1er juillet", True)
-    ]  # fmt: skip
+        ("Formation, 24 juin", False),
+        ("Visite, 1er juillet", True),
+    ]
     assert "29 juin" in had.seats[0].detail
     bare = app.lives.departure(he.alternate)
     assert not any((bare.is_representative, bare.registrations, bare.clubs, bare.seats))

@@ -60,8 +60,9 @@ def by_hand(app: Application, sample: Sample) -> dict[int, Channel]:
 
 def test_each_goes_by_his_channel_and_the_register_proves_it(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
-    (file,) = issue(app, sample.meeting_id, tmp_path / "a.pdf", channels=by_hand(app, sample),
-                    enclosures=["convocation"])  # fmt: skip
+    (file,) = issue(
+        app, sample.meeting_id, tmp_path / "a.pdf", channels=by_hand(app, sample), enclosures=["convocation"]
+    )
     assert "Abeille" not in text_of(file)  # he gets an e-mail
     rows = {row.party_id: row for row in app.meetings.register(sample.meeting_id)}
     handed = rows[sample.members["Doyenne"]]
@@ -187,16 +188,19 @@ def test_a_bounced_convocation_is_sent_again_as_a_corrected_one(app: Application
     assert "Convocation rectificative, qui annule et remplace la précédente" in text_of(file)
     mine = [row for row in app.meetings.register(sample.meeting_id) if row.party_id == first.party_id]
     assert {(row.is_erratum, row.channel, row.return_reason) for row in mine} == {
-        (True, Channel.PAPER, ""), (False, Channel.EMAIL, "Boîte pleine"),
-    }  # fmt: skip
+        (True, Channel.PAPER, ""),
+        (False, Channel.EMAIL, "Boîte pleine"),
+    }
 
 
 def test_the_convocation_quotes_the_rules_where_they_apply(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     for name, value, article in (
-        ("second_gap_days", 20, "art. 13"), ("majority", "2/3", "art. 14"), ("majority_is_strict", False, "art. 14"),
+        ("second_gap_days", 20, "art. 13"),
+        ("majority", "2/3", "art. 14"),
+        ("majority_is_strict", False, "art. 14"),
         ("max_proxies", 3, "art. 11"),
-    ):  # fmt: skip
+    ):
         app.association.set_statute(
             SetStatute(
                 meeting_kind=MeetingKind.ORDINARY,
@@ -218,10 +222,13 @@ def test_a_mixed_assembly_announces_its_two_parts_and_both_majorities(app: Appli
     prepare(app)
     meeting = app.meetings.save_meeting(
         SaveMeeting(
-            kind=MeetingKind.MIXED, held_on=date(2027, 6, 24), starts=time(18), room="Amphi",
+            kind=MeetingKind.MIXED,
+            held_on=date(2027, 6, 24),
+            starts=time(18),
+            room="Amphi",
             proxies_due_on=date(2027, 6, 22),
         )
-    )  # fmt: skip
+    )
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Statuts", part=Part.EXTRAORDINARY))
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Comptes"))
     (file,) = issue(app, meeting, tmp_path / "a.pdf")
@@ -234,5 +241,8 @@ def test_the_letters_of_a_draft_keep_one_page_with_all_the_rules(app: Applicatio
     draft = app.meetings.convocation_draft(prepare(app).meeting_id)
     notices = Letters(draft, LetterOptions()).shared.notices
     assert [notice.split(".")[0] for notice in notices] == [
-        "<b>Quorum", "<b>Majorité", "<b>Droit de vote", "<b>Pouvoir",
-    ]  # fmt: skip
+        "<b>Quorum",
+        "<b>Majorité",
+        "<b>Droit de vote",
+        "<b>Pouvoir",
+    ]

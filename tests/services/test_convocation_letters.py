@@ -84,9 +84,14 @@ def test_an_e_mail_says_all_that_the_letter_says_and_nothing_of_pages(app: Appli
     abeille = reader(letters, "Abeille")
     mail, paper = (said(letters.letter(abeille, by_email=each)) for each in (True, False))
     for words in (
-        "jeudi 17 juin 2027 à 18 h 30", "Amphi Cassin", "Rapport moral", "<b>Quorum.</b>", "<b>Majorité.</b>",
-        "<b>Pouvoir.</b>", "chère adhérente",
-    ):  # fmt: skip
+        "jeudi 17 juin 2027 à 18 h 30",
+        "Amphi Cassin",
+        "Rapport moral",
+        "<b>Quorum.</b>",
+        "<b>Majorité.</b>",
+        "<b>Pouvoir.</b>",
+        "chère adhérente",
+    ):
         assert words in mail
         assert words in paper
     assert "https://visio.example.org/ag2027" in mail
@@ -123,8 +128,11 @@ def test_each_e_mail_brings_the_letter_of_its_reader_the_documents_and_the_date(
     app.meetings.save_document(SaveDocument(meeting_id=sample.meeting_id, title="Rapport moral"))
     letters = app.meetings.convocation_letters(sample.meeting_id)
     assert [each.label for each in letters.enclosures] == [
-        "Convocation et pouvoir", "Comptes 2026", "Date pour l’agenda", "Carte de membre 2027"
-    ]  # fmt: skip
+        "Convocation et pouvoir",
+        "Comptes 2026",
+        "Date pour l’agenda",
+        "Carte de membre 2027",
+    ]
     keys = [each.key for each in letters.enclosures[:-1]]
     for name, other in (("Abeille", "Tramontane"), ("Tramontane", "Abeille")):
         own, accounts, entry = letters.files(reader(letters, name), keys)

@@ -79,9 +79,10 @@ def test_who_joins_after_the_roll_is_drawn_up_is_neither_convened_nor_counted(ap
 def test_who_leaves_before_the_assembly_is_in_none_of_its_lists(app: Application, reference_day: str) -> None:
     sample = prepare(app)
     app.association.set_statute(
-        SetStatute(meeting_kind=MeetingKind.ORDINARY, name="reference_day", value=reference_day,
-                   effective_on=date(2020, 1, 1))
-    )  # fmt: skip
+        SetStatute(
+            meeting_kind=MeetingKind.ORDINARY, name="reference_day", value=reference_day, effective_on=date(2020, 1, 1)
+        )
+    )
     expected = set(everybody(app, sample)) - {sample.members["Abeille"]}
     leave = ChangeState(party_id=sample.members["Abeille"], state=State.RESIGNED, since=date(2027, 6, 16))
     app.members.change_state(leave)
@@ -287,8 +288,13 @@ def test_stopping_leaves_neither_a_file_nor_an_entry(app: Application, tmp_path:
     before = tables_of(app.store)
     text = app.meetings.convocation_letters(sample.meeting_id)
     with pytest.raises(Cancelled):
-        app.write_out(text, {sample.members["Abeille"]: (Channel.PAPER,)}, enclosures=(),
-                      letters_to=tmp_path / "a.pdf", progress=progress)  # fmt: skip
+        app.write_out(
+            text,
+            {sample.members["Abeille"]: (Channel.PAPER,)},
+            enclosures=(),
+            letters_to=tmp_path / "a.pdf",
+            progress=progress,
+        )
     assert tables_of(app.store) == before
     assert not list(tmp_path.glob("*.pdf"))
 

@@ -95,9 +95,16 @@ def test_a_woman_who_is_the_member_herself_is_a_chere_adherente(app: Application
     """PAPERS-06."""
     meeting = assembled(app, MeetingKind.ORDINARY, room="Salle")
     app.members.add_member(
-        AddMember(kind=PartyKind.PERSON, name="", civility="Madame", first_name="Ève", last_name="Cœur",
-                  category_id=COMPANIES, joined_on=date(2027, 1, 1))
-    )  # fmt: skip
+        AddMember(
+            kind=PartyKind.PERSON,
+            name="",
+            civility="Madame",
+            first_name="Ève",
+            last_name="Cœur",
+            category_id=COMPANIES,
+            joined_on=date(2027, 1, 1),
+        )
+    )
     draft = app.meetings.convocation_draft(meeting)
     letters = Letters(draft, LetterOptions())
     said = {row.name: flat(letters.letter(row).salutation) for row in draft.recipients}

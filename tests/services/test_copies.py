@@ -229,8 +229,11 @@ def _lose_pages(file: Path, first: int, end: int) -> None:
     [
         (lambda file: _lose_pages(file, 0, 1), r"damaged|abîmé"),
         (_lose_the_journal, r"damaged|abîmé"),
-        pytest.param(Path.unlink, r"no longer in its place|plus à sa place", marks=pytest.mark.skipif(
-            sys.platform == "win32", reason="Windows lets nobody delete a file that is open")),
+        pytest.param(
+            Path.unlink,
+            r"no longer in its place|plus à sa place",
+            marks=pytest.mark.skipif(sys.platform == "win32", reason="Windows lets nobody delete a file that is open"),
+        ),
     ],
     ids=["start", "journal", "whole"],
 )

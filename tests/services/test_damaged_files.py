@@ -242,8 +242,10 @@ def _tickets(app: Application) -> Taker:
 
 def _expenses(app: Application) -> Taker:
     found(app)
-    table = ("Date;Compte;Libellé;Réalisé 2026;Prévu\n12/03/2026;641;Salaires;1 000,50;900\n"
-             "01/04/2026;6132;Loyer;300;\n;;;1 300,50;900\n;756;Cotisations;9;9\n")  # fmt: skip
+    table = (
+        "Date;Compte;Libellé;Réalisé 2026;Prévu\n12/03/2026;641;Salaires;1 000,50;900\n"
+        "01/04/2026;6132;Loyer;300;\n;;;1 300,50;900\n;756;Cotisations;9;9\n"
+    )
     return table, partial(app.subsidies.import_expenses, granted(app))
 
 
@@ -253,8 +255,11 @@ def _headcounts(app: Application) -> Taker:
     return table, lambda file: app.dues.note_headcounts(NoteHeadcounts(counts=app.dues.read_answers(file).counts))
 
 
-TAKERS = {"events/service/lists.py": _tickets, "subsidies/service/expenses.py": _expenses,
-          "dues/service/headcounts.py": _headcounts}  # fmt: skip
+TAKERS = {
+    "events/service/lists.py": _tickets,
+    "subsidies/service/expenses.py": _expenses,
+    "dues/service/headcounts.py": _headcounts,
+}
 
 
 def test_whatever_takes_a_table_is_given_damaged_ones() -> None:
@@ -281,9 +286,13 @@ def test_a_damaged_table_is_taken_as_one_action_or_refused(app: Application, tmp
 
 
 STATEMENTS = {
-    "banque": LISTS_OF_BANKS["Crédit agricole"], "cfonb": CFONB, "ofx": OFX, "camt": camt(), "helloasso": HELLOASSO,
+    "banque": LISTS_OF_BANKS["Crédit agricole"],
+    "cfonb": CFONB,
+    "ofx": OFX,
+    "camt": camt(),
+    "helloasso": HELLOASSO,
     "qif": LISTS_OF_BANKS["QIF"],
-}  # fmt: skip
+}
 
 
 @pytest.mark.parametrize("kind", STATEMENTS)

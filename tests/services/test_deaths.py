@@ -66,8 +66,9 @@ def test_his_place_goes_to_who_waits_who_is_to_be_told(app: Application) -> None
 
 def test_he_leaves_every_firm_also_one_that_he_was_to_join(app: Application) -> None:
     he = marc(app)
-    app.lives.become_contact(BecomeContact(person_id=he.person, organisation_id=he.members["Bocage"],
-                                           since=date(2025, 1, 1)))  # fmt: skip
+    app.lives.become_contact(
+        BecomeContact(person_id=he.person, organisation_id=he.members["Bocage"], since=date(2025, 1, 1))
+    )
     move(app, he)
     assert len(app.lives.bereavement(he.contact).others) == 2
     assert_undoable(app, lambda: dies(app, he))

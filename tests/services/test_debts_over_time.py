@@ -95,8 +95,9 @@ def test_a_reduction_and_a_cancellation_begin_on_their_day(app: Application, clo
     (row,) = app.dues.dues_of(members["Brume"])
     assert (row.called, row.full_amount, row.reason) == (500, 600, "Effectif")
     assert [(line.kind, line.amount, line.noted_on) for line in row.lines] == [
-        (LineKind.REDUCTION, -150, JANUARY.date()), (LineKind.COMPLEMENT, 50, JANUARY.date()),
-    ]  # fmt: skip
+        (LineKind.REDUCTION, -150, JANUARY.date()),
+        (LineKind.COMPLEMENT, 50, JANUARY.date()),
+    ]
 
 
 def test_the_reason_of_a_change_can_be_corrected_by_itself(app: Application) -> None:
@@ -123,8 +124,10 @@ def test_what_was_paid_in_advance_goes_to_the_next_dues_on_the_day_of_their_call
             )
         ).all()
     assert [tuple(row) for row in found] == [
-        (False, 300, PAID_ON, None), (True, 50, PAID_ON, date(2028, 1, 4)), (False, 50, date(2028, 1, 4), None),
-    ]  # fmt: skip
+        (False, 300, PAID_ON, None),
+        (True, 50, PAID_ON, date(2028, 1, 4)),
+        (False, 50, date(2028, 1, 4), None),
+    ]
     assert owed(app, JANUARY.date())["Caillou & Fils"] == 250
 
 
@@ -134,8 +137,9 @@ def test_who_comes_back_in_the_same_year_owes_it_once(app: Application) -> None:
     pay(app, members["Caillou"], "300")
     app.members.change_state(ChangeState(party_id=members["Caillou"], state=State.RESIGNED, since=PAID_ON))
     with app.store.write("Back") as unit:
-        unit.add(Membership(party_id=members["Caillou"], number="0099", category_id=1, joined_on=PAID_ON,
-                            state=State.ACTIVE))  # fmt: skip
+        unit.add(
+            Membership(party_id=members["Caillou"], number="0099", category_id=1, joined_on=PAID_ON, state=State.ACTIVE)
+        )
     campaign = app.dues.campaign_sheet().campaign
     assert campaign is not None
     assert app.dues.campaign_sheet().uncalled_count == 0
@@ -156,8 +160,9 @@ def test_who_left_is_not_among_those_to_remind(app: Application) -> None:
 KINDS = ["pay", "keep", "cancel", "adjust", "drop", "credit", "call", "undo"]
 EVENTS = st.lists(
     st.tuples(st.sampled_from(KINDS), st.integers(0, 2), st.integers(1, 900), st.integers(1, 40)),
-    min_size=4, max_size=8,
-)  # fmt: skip
+    min_size=4,
+    max_size=8,
+)
 
 
 @settings(max_examples=3, suppress_health_check=[HealthCheck.function_scoped_fixture])

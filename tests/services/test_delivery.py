@@ -124,9 +124,15 @@ def test_who_is_refused_keeps_nobody_else_waiting_and_is_written_to_again_alone(
     clock.instant += timedelta(seconds=20)
     assert app.deliver().sent == 1
     assert sorted(server.readers) == sorted(
-        ["un@asso.example", "deux@asso.example", "trois@asso.example", "quatre@asso.example", "six@asso.example",
-         "nouveau@asso.example"]
-    )  # fmt: skip
+        [
+            "un@asso.example",
+            "deux@asso.example",
+            "trois@asso.example",
+            "quatre@asso.example",
+            "six@asso.example",
+            "nouveau@asso.example",
+        ]
+    )
     assert "Bonjour cinq" in str(server.message("nouveau@asso.example").get_body(("plain",)))
     assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
 
@@ -200,8 +206,10 @@ def test_what_is_cut_before_the_answer_is_uncertain_and_never_sent_again_by_itse
 def test_a_text_that_is_cut_is_in_doubt_or_sent_again_but_never_twice(app: Application, serve: Serve) -> None:
     server = serve(cuts_in_text={0, 2})
     heavy = File(name="Comptes.pdf", content=bytes(range(256)) * 40_000)
-    readers = [to(company(app, name, f"{name}@asso.example"), name, f"{name}@asso.example", files=[heavy])
-               for name in ("un", "deux", "trois")]  # fmt: skip
+    readers = [
+        to(company(app, name, f"{name}@asso.example"), name, f"{name}@asso.example", files=[heavy])
+        for name in ("un", "deux", "trois")
+    ]
     mailing = take(app, *readers)
     assert app.deliver().sent == 1
     assert server.readers == ["deux@asso.example"]

@@ -186,8 +186,11 @@ def test_minutes_go_through_every_step_to_the_register(shown: Application) -> No
     assert {states.pop(reference) for reference in [*states] if "-COM-" in reference} == {MinutesState.SIGNED}
     assert [states[reference] for reference in sorted(states)] == [
         *[MinutesState.APPROVED] * 8,  # from before the register
-        MinutesState.SEALED, MinutesState.SEALED, MinutesState.APPROVED, MinutesState.DRAFT,
-    ]  # fmt: skip
+        MinutesState.SEALED,
+        MinutesState.SEALED,
+        MinutesState.APPROVED,
+        MinutesState.DRAFT,
+    ]
     assert len(shown.register.entries()) == 3
     assert shown.register.verify() is None
 

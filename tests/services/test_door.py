@@ -159,8 +159,10 @@ def test_who_has_still_to_pay_is_told_before_and_after_the_touch(app: Applicatio
         (listed,) = exchange(door)["people"]
         said = told(door, gesture("in", person=listed["id"]))
     assert (listed["remark"].split(), said["detail"], said["tone"]) == (
-        ["15,00", "€", "à", "payer"], listed["remark"], "warn"
-    )  # fmt: skip
+        ["15,00", "€", "à", "payer"],
+        listed["remark"],
+        "warn",
+    )
 
 
 def test_each_code_gets_its_verdict(app: Application, event_id: int, door: OpenDoor, person: tuple[int, int]) -> None:
@@ -178,8 +180,10 @@ def test_each_code_gets_its_verdict(app: Application, event_id: int, door: OpenD
     card = card_code(key, number, date(2027, 12, 31))
     said = told(door, gesture("scan", text=card))
     assert (said["verdict"], said["may_add"], app.events.sheet(event_id).row.counts.present) == (
-        "Code authentique", True, 0
-    )  # fmt: skip
+        "Code authentique",
+        True,
+        0,
+    )
     assert told(door, gesture("bearer", text=card))["tone"] == "ok"
     badge = badge_code(key, event_id, str(zoe(app, event_id).id))
     assert [told(door, gesture("scan", text=badge))["tone"] for _twice in range(2)] == ["ok", "warn"]
@@ -204,9 +208,18 @@ def test_what_the_page_never_sends_is_refused_and_telephones_are_counted(door: O
         return json.dumps({"phone": phone, "revision": 0, "gestures": gestures})
 
     wrong = (
-        "x", "[]", "{}", "[" * 9_000, sent(phone="../x"), sent(1), sent(gesture("drop")), sent(gesture("in", age=-1)),
-        sent(gesture("in", person="1 OR 1")), sent(gesture("in", person=2**70)), sent(gesture("guest", text=[])),
-    )  # fmt: skip
+        "x",
+        "[]",
+        "{}",
+        "[" * 9_000,
+        sent(phone="../x"),
+        sent(1),
+        sent(gesture("drop")),
+        sent(gesture("in", age=-1)),
+        sent(gesture("in", person="1 OR 1")),
+        sent(gesture("in", person=2**70)),
+        sent(gesture("guest", text=[])),
+    )
     assert {request(door, body)[:2] for body in wrong} == {(400, b"")}
     statuses = [request(door, sent(phone=uuid4().hex))[0] for _each in range(MOST_PHONES + 1)]
     assert statuses == [200] * MOST_PHONES + [429]

@@ -74,8 +74,15 @@ def test_who_is_not_called_is_left_out_with_the_reason(app: Application, members
     assert aside(letters, members["Yann"]) == "rien ne reste à payer"
     assert aside(letters, members["Nuage"]) == "en retard depuis le 28 février 2027 : envoyez plutôt une relance"
     written(app, members["Awa"], kind="dues_call", about_table="campaign", about_id=letters.about_id)
-    written(app, members["Écume"], kind="dues_call", about_table="campaign", about_id=letters.about_id,
-            state=MessageState.PRINTED, sent_on=None)  # fmt: skip
+    written(
+        app,
+        members["Écume"],
+        kind="dues_call",
+        about_table="campaign",
+        about_id=letters.about_id,
+        state=MessageState.PRINTED,
+        sent_on=None,
+    )
     letters = app.dues_letters.calls(2027)
     assert aside(letters, members["Awa"]) == "appel envoyé le 2 avril 2027"
     assert aside(letters, members["Écume"]) == "son appel n’est pas encore parti"
@@ -167,8 +174,11 @@ def test_the_last_reminder_is_the_one_that_the_association_chose(app: Applicatio
     app.association.update_association(
         UpdateAssociation(version=sheet.version, territory=sheet.territory, reminder_count=2, reminder_every_days=45)
     )
-    for name, days in (("Horizon", [date(2027, 4, 17)]), ("Nuage", [date(2027, 4, 18)]),
-                       ("Awa", [date(2027, 3, 3), date(2027, 4, 2)])):  # fmt: skip
+    for name, days in (
+        ("Horizon", [date(2027, 4, 17)]),
+        ("Nuage", [date(2027, 4, 18)]),
+        ("Awa", [date(2027, 3, 3), date(2027, 4, 2)]),
+    ):
         for day in days:
             written(app, members[name], day)
     letters = app.dues_letters.reminders()

@@ -282,8 +282,13 @@ def test_a_payer_is_found_by_the_name_of_whoever_belongs_to_it(app: Application)
 
 def test_the_same_cheque_under_another_member_is_asked_about_and_names_the_first(app: Application) -> None:
     members = called(app)
-    cheque = RecordPayment(party_id=members["Nacelle"], paid_on=date(2027, 5, 1), amount=Decimal(100),
-                           method=PaymentMethod.CHEQUE, cheque_number="7654321")  # fmt: skip
+    cheque = RecordPayment(
+        party_id=members["Nacelle"],
+        paid_on=date(2027, 5, 1),
+        amount=Decimal(100),
+        method=PaymentMethod.CHEQUE,
+        cheque_number="7654321",
+    )
     app.dues.record_payment(cheque)
     with pytest.raises(SamePayment, match="Nacelle"):
         app.dues.record_payment(replace(cheque, party_id=members["Brume"]))
@@ -292,8 +297,15 @@ def test_the_same_cheque_under_another_member_is_asked_about_and_names_the_first
 
 def test_a_transfer_typed_days_after_the_bank_told_it_is_asked_about(app: Application) -> None:
     def record(day: int, reference: str = "") -> None:
-        app.dues.record_payment(RecordPayment(party_id=id_, paid_on=date(2027, 5, day), amount=Decimal(50),
-                                              method=PaymentMethod.TRANSFER, reference=reference))  # fmt: skip
+        app.dues.record_payment(
+            RecordPayment(
+                party_id=id_,
+                paid_on=date(2027, 5, day),
+                amount=Decimal(50),
+                method=PaymentMethod.TRANSFER,
+                reference=reference,
+            )
+        )
 
     id_ = called(app)["Caillou"]
     record(9, "VIR CAILLOU")

@@ -36,9 +36,14 @@ def renewed(app: Application, leaver: str = "Hugo") -> int:
         seat = former[leaving]
         app.bodies.end_mandate(EndMandate(mandate_id=seat.id, ended_on=DAY))
         app.bodies.save_mandate(
-            SaveMandate(body_id=seat.body_id, person_id=entering, function=seat.function, starts_on=DAY,
-                        planned_end_on=date(2029, 6, 1))
-        )  # fmt: skip
+            SaveMandate(
+                body_id=seat.body_id,
+                person_id=entering,
+                function=seat.function,
+                starts_on=DAY,
+                planned_end_on=date(2029, 6, 1),
+            )
+        )
     return meeting
 
 

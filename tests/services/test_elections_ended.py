@@ -360,11 +360,14 @@ def test_a_latecomer_does_not_stand_in_for_an_elector_who_left(app: Application,
     assert "pas pris part" not in told(room)
 
 
-@pytest.mark.parametrize(("since", "until", "advice"), [
-    (HELD_ON, None, "corrigez ses dates"),
-    (date(2027, 1, 1), None, "terminez ce mandat"),
-    (date(2027, 1, 1), HELD_ON + timedelta(days=9), ""),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("since", "until", "advice"),
+    [
+        (HELD_ON, None, "corrigez ses dates"),
+        (date(2027, 1, 1), None, "terminez ce mandat"),
+        (date(2027, 1, 1), HELD_ON + timedelta(days=9), ""),
+    ],
+)
 def test_a_mandate_in_the_way_of_a_seat_is_told_from_the_candidacy_on(
     app: Application, clock: FixedClock, since: date, until: date | None, advice: str
 ) -> None:

@@ -91,13 +91,15 @@ LEFT = (
 ACTIONS: dict[str, tuple[Callable[[Scene], object], tuple[str, ...]]] = {
     "an event is cancelled": (lambda it: it.app.events.cancel_event(it.dinner), (TO_TELL,)),
     "an event is left without a date": (
-        lambda it: it.app.events.postpone(PostponeEvent(event_id=it.dinner, version=it.version())), (TO_TELL,)
+        lambda it: it.app.events.postpone(PostponeEvent(event_id=it.dinner, version=it.version())),
+        (TO_TELL,),
     ),
     "an event begins earlier": (lambda it: it.edit(starts=time(18)), (TO_TELL,)),
     "an event takes place elsewhere": (lambda it: it.edit(place="Amphi"), (TO_TELL,)),
     "an event is described": (lambda it: it.edit(description="Menu"), ()),
     "an event has fewer places than people": (
-        lambda it: it.edit(capacity=2), ("3 personnes sont inscrites pour 2 places.",)
+        lambda it: it.edit(capacity=2),
+        ("3 personnes sont inscrites pour 2 places.",),
     ),
     "an event is closed": (lambda it: it.app.events.close_registrations(it.dinner), ()),
     "an event falls on a holiday": (
@@ -112,7 +114,8 @@ ACTIONS: dict[str, tuple[Callable[[Scene], object], tuple[str, ...]]] = {
     "an assembly has another room": (lambda it: it.change(room="Salle B"), (CONVENED,)),
     "an assembly has another title": (lambda it: it.change(title="AG"), ()),
     "an assembly is cancelled": (
-        lambda it: it.app.meetings.end_meeting(it.meeting, MeetingState.CANCELLED), (CONVENED,)
+        lambda it: it.app.meetings.end_meeting(it.meeting, MeetingState.CANCELLED),
+        (CONVENED,),
     ),
     "a member resigns": (
         lambda it: it.app.members.change_state(
@@ -133,13 +136,14 @@ ACTIONS: dict[str, tuple[Callable[[Scene], object], tuple[str, ...]]] = {
         LEFT[1:2],
     ),
     "a contact leaves its organisation": (
-        lambda it: it.app.members.remove_contact(it.contact), (*LEFT[2:], "Abeille Data n’a plus de représentant.")
+        lambda it: it.app.members.remove_contact(it.contact),
+        (*LEFT[2:], "Abeille Data n’a plus de représentant."),
     ),
     "a candidate is deleted": (
         lambda it: it.app.members.delete_members([it.sample.members["Bocage"]]),
         ("1 personne que nul autre ne connaissait est supprimée aussi.",),
     ),
-}  # fmt: skip
+}
 
 
 @pytest.mark.parametrize("name", ACTIONS)

@@ -99,12 +99,16 @@ def test_tickets_become_the_right_people_at_the_right_price_once(app: Applicatio
     take_twice(app, choosing(app, TakeList(event_id=event_id, file=file), 2))
     rows = people(app, event_id)
     assert {name: (row.organisation_name, row.price, row.paid) for name, row in rows.items()} == {
-        "Julien Marchand": ("Corail Interactive", 45, 45), "Sophie Évrard": ("Caillou & Fils", 45, 90),
-        "Pauline Quéré": ("Atelier Brume", 90, 45), "Lucas Perrin": ("Nacelle", 45, 45),
-        "Olivier Perrot": ("Mairie de Clairvent", 90, 90), "Nadia Nasri": ("Cobalt Sécurité", 63, 63),
-        "Céline Weber": ("Cobalt Sécurité", 45, 45), "Karim Khelifi": ("Caillou & Fils", 30, 30),
+        "Julien Marchand": ("Corail Interactive", 45, 45),
+        "Sophie Évrard": ("Caillou & Fils", 45, 90),
+        "Pauline Quéré": ("Atelier Brume", 90, 45),
+        "Lucas Perrin": ("Nacelle", 45, 45),
+        "Olivier Perrot": ("Mairie de Clairvent", 90, 90),
+        "Nadia Nasri": ("Cobalt Sécurité", 63, 63),
+        "Céline Weber": ("Cobalt Sécurité", 45, 45),
+        "Karim Khelifi": ("Caillou & Fils", 30, 30),
         "Zoé Lenoir": ("", 10, 10),
-    }  # fmt: skip
+    }
     assert (rows["Julien Marchand"].options, rows["Zoé Lenoir"].tariff) == ((("Repas", "végétarien"),), "Étudiant")
     assert rows["Céline Weber"].email == "celine@cobalt.example", "and not that of who ordered"
     new = rows_of(app, Contact)[-1]
@@ -117,26 +121,30 @@ def test_tickets_become_the_right_people_at_the_right_price_once(app: Applicatio
 def test_both_exports_of_eventbrite_are_read(app: Application) -> None:
     event_id = workshop(app)
     old = of_file(
-        event_id, EVENTBRITE,
+        event_id,
+        EVENTBRITE,
         f"11,5/27/27 22:28,Nadia,Nasri,nadia@cobalt.example,3,,Member,501,,{DONE},47.50,2.50,2.5,0,Attending,Lyon,",
         f"11,5/27/27 22:28,Julien,Marchand,nadia@cobalt.example,1,,Member,502,,{DONE},45.00,0,0,0,Attending,,",
         f"11,5/27/27 22:28,{UNNAMED},1,,Guest,503,,{DONE},90.00,0,0,0,Attending,,",
         f"12,5/28/27 09:00,Sam,Ortiz,sam@courriel.example,1,,Guest,504,,{DONE},90.00,0,0,0,Not Attending,,",
-    )  # fmt: skip
+    )
     new = of_file(
-        event_id, NEW_EVENTBRITE,
+        event_id,
+        NEW_EVENTBRITE,
         "21,2027-05-29 12:00:00,Zoé,Lenoir,z@a.example,Lyon,Facture électronique,1,2027-06-15,"
         "1,,Guest,EUR,90.00,Zoé,Lenoir,z@a.example,,9001",
         "22,2027-05-29 12:00:00,Yves,Lebrun,y@a.example,Lyon,Dîner de gala,2,2027-06-20,"
         "1,,Guest,EUR,90.00,Yves,Lebrun,y@a.example,,9002",
-    )  # fmt: skip
+    )
     for command in (old, new):
         take_twice(app, command)
     rows = people(app, event_id)
     assert {name: (row.organisation_name, row.price, row.left, row.options) for name, row in rows.items()} == {
-        "Nadia Nasri": ("Cobalt Sécurité", 45, 0, ()), "Julien Marchand": ("Cobalt Sécurité", 45, 0, ()),
-        "Accompagnant de Nadia Nasri": ("", 90, 0, ()), "Zoé Lenoir": ("", 90, 0, ()),
-    }  # fmt: skip
+        "Nadia Nasri": ("Cobalt Sécurité", 45, 0, ()),
+        "Julien Marchand": ("Cobalt Sécurité", 45, 0, ()),
+        "Accompagnant de Nadia Nasri": ("", 90, 0, ()),
+        "Zoé Lenoir": ("", 90, 0, ()),
+    }
     assert rows["Nadia Nasri"].moneys[0].on == date(2027, 5, 27)
 
 
@@ -145,14 +153,21 @@ def test_a_workbook_and_the_answers_of_a_form_are_read(app: Application, tmp_pat
     cells = [["NASRI", "Nadia", "", "oui", "sans gluten"], ["Martin", "Paul\nÉmile", "Atelier du Marais", "", ""]]
     write_table(tmp_path / "a.xlsx", ["Nom", "Prénom", "Société", "Payé", "Régime"], cells, title="Inscrits")
     take_twice(app, TakeList(event_id=event_id, file=app.tickets.open_list(tmp_path / "a.xlsx")))
-    take_twice(app, of_file(
-        event_id, "Horodateur,Adresse e-mail,Votre nom et prénom,Serez-vous présent ?,Nombre de personnes",
-        "27/05/2027 10:00:00,zoe@a.example,LENOIR Zoé,Oui,2", "27/05/2027 11:00:00,yves@a.example,Yves Lebrun,Non,1",
-    ))  # fmt: skip
+    take_twice(
+        app,
+        of_file(
+            event_id,
+            "Horodateur,Adresse e-mail,Votre nom et prénom,Serez-vous présent ?,Nombre de personnes",
+            "27/05/2027 10:00:00,zoe@a.example,LENOIR Zoé,Oui,2",
+            "27/05/2027 11:00:00,yves@a.example,Yves Lebrun,Non,1",
+        ),
+    )
     assert {name: (row.price, row.paid, dict(row.options)) for name, row in people(app, event_id).items()} == {
-        "Nadia Nasri": (45, 45, {"Régime": "sans gluten"}), "Paul Émile Martin": (90, 0, {}),
-        "Zoé Lenoir": (90, 0, {}), "Accompagnant de Zoé Lenoir": (90, 0, {}),
-    }  # fmt: skip
+        "Nadia Nasri": (45, 45, {"Régime": "sans gluten"}),
+        "Paul Émile Martin": (90, 0, {}),
+        "Zoé Lenoir": (90, 0, {}),
+        "Accompagnant de Zoé Lenoir": (90, 0, {}),
+    }
 
 
 def test_a_pasted_message_gives_its_people_and_leaves_the_rest(app: Application) -> None:
@@ -160,11 +175,13 @@ def test_a_pasted_message_gives_its_people_and_leaves_the_rest(app: Application)
     command = TakeList(event_id=workshop(app), text=MAIL)
     found = planned(app, command)
     assert [(*said[:2], MAIL[slice(*step.line.span)]) for said, step in zip(told(found), found.steps, strict=True)] == [
-        ("Nadia Nasri", "Nom", "Nadia Nasri"), ("Julien Marchand", "Ses collègues", "Julien Marchand"),
-        ("Céline Weber", "Nom", "Céline Weber"), ("Karim Khelifi", "Nom, entreprise", "Karim Khelifi, Caillou et Fils"),
+        ("Nadia Nasri", "Nom", "Nadia Nasri"),
+        ("Julien Marchand", "Ses collègues", "Julien Marchand"),
+        ("Céline Weber", "Nom", "Céline Weber"),
+        ("Karim Khelifi", "Nom, entreprise", "Karim Khelifi, Caillou et Fils"),
         ("Paul Martin", "Invité", "Paul Martin, Atelier du Marais"),
         ("Sophie Évrard", "E-mail", "SOPHIE@caillou.example"),
-    ]  # fmt: skip
+    ]
     take_twice(app, command)
     assert [row.price for row in app.events.registrations(command.event_id)] == [45, 45, 45, 45, 90, 45]
 
@@ -177,8 +194,11 @@ def test_a_later_file_brings_only_what_changed_and_a_refund_frees_its_place(app:
     changed = nadia.replace("Validé", "Remboursé"), zoe.replace(";;;;;", ";;;sans porc;;")
     later = of_file(event_id, HELLOASSO, yves, *changed, TWELVE[4])
     assert [said[2] for said in told(planned(app, later))] == [
-        "Mettre à jour", "Liste d’attente", "Déjà en attente", "Retirer l’inscription"
-    ]  # fmt: skip
+        "Mettre à jour",
+        "Liste d’attente",
+        "Déjà en attente",
+        "Retirer l’inscription",
+    ]
     assert [each.name for each in app.tickets.take_list(later).promoted] == ["Yves Lebrun"]
     rows = people(app, event_id)
     assert (rows["Nadia Nasri"].state, rows["Nadia Nasri"].paid, rows["Olivier Perrot"].state) == (GONE, 0, WAITING)
@@ -257,8 +277,13 @@ def test_no_sign_and_no_negation_of_a_file_is_dropped(app: Application) -> None:
     take_twice(app, of_file(event_id, HELLOASSO, *lines))
     take_twice(app, of_file(event_id, "Nom;Prénom;Montant;Payé", "Joubert;Samuel;90;non", "Toumi;Yasmine;90;oui"))
     assert {name: row.paid for name, row in people(app, event_id).items()} == {
-        "Anne Petit": 30, "Luc Roy": 0, "Paul Martin": 0, "Marc Fontanel": 45, "Samuel Joubert": 0, "Yasmine Toumi": 90,
-    }  # fmt: skip
+        "Anne Petit": 30,
+        "Luc Roy": 0,
+        "Paul Martin": 0,
+        "Marc Fontanel": 45,
+        "Samuel Joubert": 0,
+        "Yasmine Toumi": 90,
+    }
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
@@ -267,8 +292,9 @@ def test_a_ticket_that_was_not_scanned_did_not_come(app: Application, clock: Fix
     clock.instant = datetime(2027, 6, 16, 9, tzinfo=PARIS)
     lines = (ticket(1, "Luc Roy", "", status="Scanné"), ticket(2, "Zoé Lenoir", "", status="Non scanné"))
     assert [step.deed for step in planned(app, of_file(event_id, HELLOASSO, *lines)).steps] == [
-        Deed.PRESENT, Deed.REGISTER
-    ]  # fmt: skip
+        Deed.PRESENT,
+        Deed.REGISTER,
+    ]
 
 
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
@@ -314,8 +340,17 @@ def test_a_long_list_asks_no_more_of_the_database_than_a_short_one(app: Applicat
 
 def test_the_foot_of_a_sheet_is_nobody(app: Application) -> None:
     event_id = workshop(app)
-    rows = ("Nom;Prénom;Société;Payé", "Somme;Paul;Total;90", "Total;;;85", "Sous-total adhérents;;;45", ";;TOTAL :;85",
-            "Total Général;;;85", "12 inscrits;;;", "Nombre de participants;12;;", "Reste à payer;;;5")  # fmt: skip
+    rows = (
+        "Nom;Prénom;Société;Payé",
+        "Somme;Paul;Total;90",
+        "Total;;;85",
+        "Sous-total adhérents;;;45",
+        ";;TOTAL :;85",
+        "Total Général;;;85",
+        "12 inscrits;;;",
+        "Nombre de participants;12;;",
+        "Reste à payer;;;5",
+    )
     pasted = (TakeList(event_id=event_id, text="\n".join(each).replace(";", "\t")) for each in (rows, rows[1:]))
     for command in (of_file(event_id, *rows), *pasted):
         assert [step.name for step in planned(app, command).steps] == ["Paul Somme"]
@@ -324,11 +359,17 @@ def test_the_foot_of_a_sheet_is_nobody(app: Application) -> None:
 
 
 def test_fees_that_the_buyer_paid_to_the_site_are_not_received(app: Application) -> None:
-    found = planned(app, of_file(
-        workshop(app), "Order #,Name,Quantity,Ticket Type,Total Paid,Eventbrite Fees,Eventbrite Payment Processing",
-        "1,Nadia Nasri,1,Member,47.37,1.87,0.50", "2,Sam Ortiz,1,Guest,90.00,3.00,1.00",
-        "3,Zoé Lenoir,2,Guest,188.00,6.00,2.00", "4,Yves Lebrun,1,Student,11.20,0.90,0.30",
-    ))  # fmt: skip
+    found = planned(
+        app,
+        of_file(
+            workshop(app),
+            "Order #,Name,Quantity,Ticket Type,Total Paid,Eventbrite Fees,Eventbrite Payment Processing",
+            "1,Nadia Nasri,1,Member,47.37,1.87,0.50",
+            "2,Sam Ortiz,1,Guest,90.00,3.00,1.00",
+            "3,Zoé Lenoir,2,Guest,188.00,6.00,2.00",
+            "4,Yves Lebrun,1,Student,11.20,0.90,0.30",
+        ),
+    )
     assert [(step.money, step.left) for step in found.steps] == [(45, 0), (90, 0), (90, 0), (90, 0), (10, 0)]
 
 

@@ -89,8 +89,10 @@ def test_a_tariff_stands_for_the_price_and_an_option_adds_to_it(app: Application
     cells = "Nom\tTarif\tDEJEUNER\nZoé Lenoir\tetudiant\tnon\nNadia Nasri\t\toui"
     app.tickets.take_list(TakeList(event_id=event_id, text=cells))
     assert {name: each.price for name, each in people(app, event_id).items()} == {
-        "Paul Martin": 28, "Zoé Lenoir": 10, "Nadia Nasri": 63
-    }  # fmt: skip
+        "Paul Martin": 28,
+        "Zoé Lenoir": 10,
+        "Nadia Nasri": 63,
+    }
     wrongs = {Offer("déjeuner"): "name_2", Offer("", Decimal(1)): "name_2", Offer("A", Decimal(-1)): "price_2"}
     for wrong, field in wrongs.items():
         with pytest.raises(Invalid) as refusal:
@@ -224,8 +226,11 @@ def test_the_places_of_a_locked_period_do_not_move(app: Application) -> None:
     (noted,) = pay(app, row, 90, "transfer", paid_on=last_on).moneys
     entry, before = app.history()[0].id, printed()
     app.books.lock(last_on)
-    for change in (lambda: app.tickets.forget_payment(noted.id or 0), lambda: app.undo(entry),
-                   lambda: pay(app, row, 5, paid_on=last_on)):  # fmt: skip
+    for change in (
+        lambda: app.tickets.forget_payment(noted.id or 0),
+        lambda: app.undo(entry),
+        lambda: pay(app, row, 5, paid_on=last_on),
+    ):
         with pytest.raises(Locked):
             change()
     app.bank.import_file("Date;Libellé;Débit;Crédit\n2027-06-01;VIR PAUL MARTIN;;90.00".encode(), file_name="r.csv")

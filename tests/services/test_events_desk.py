@@ -36,9 +36,7 @@ def registration(app: Application, event_id: int, name: str) -> int:
     return next(row.id for row in app.events.registrations(event_id) if row.name == name)
 
 
-def test_who_receives_a_freed_place_is_told_with_the_telephone(
-    app: Application, person: tuple[int, int]
-) -> None:
+def test_who_receives_a_freed_place_is_told_with_the_telephone(app: Application, person: tuple[int, int]) -> None:
     """EVENTS-03"""
     yasmine, company = person
     with app.store.write("Numbers") as unit:
@@ -66,9 +64,7 @@ def test_who_receives_an_added_place_is_told(app: Application, full: int) -> Non
     assert [each.name for each in app.events.edit_event(edited(app, full, capacity=None))] == ["Xavier", "Wendy"]
 
 
-def test_nobody_is_given_a_place_once_the_event_has_begun(
-    app: Application, clock: FixedClock, full: int
-) -> None:
+def test_nobody_is_given_a_place_once_the_event_has_begun(app: Application, clock: FixedClock, full: int) -> None:
     """EVENTS-07"""
     clock.instant = datetime(2027, 6, 8, 8, 30, tzinfo=PARIS)
     before = states(app, full)
@@ -92,9 +88,7 @@ def test_who_had_no_place_when_it_began_is_not_absent_and_owes_nothing(
     app.events.mark_registration(early, RegistrationState.ABSENT)
 
 
-def test_who_is_noted_after_the_event_has_no_hour_of_arrival(
-    app: Application, clock: FixedClock, full: int
-) -> None:
+def test_who_is_noted_after_the_event_has_no_hour_of_arrival(app: Application, clock: FixedClock, full: int) -> None:
     """EVENTS-09"""
     clock.instant = datetime(2027, 6, 10, 4, 53, tzinfo=PARIS)
     assert assert_undoable(app, lambda: app.events.check_in(registration(app, full, "Zoé"))).arrived_at is None

@@ -51,8 +51,9 @@ def test_the_sheet_says_who_came_and_what_each_pays(app: Application, clock: Fix
     app.events.add_walk_in(Register(event_id=event_id, name="jean-paul d'arc"))
     sheet = sheet_of(app, event_id)
     assert sorted((row.name, row.detail.replace("\u00a0", " "), bool(row.note)) for row in sheet.rows) == [
-        ("Jean-Paul d'Arc", "15,00 €", True), ("Zoé Aubert", "15,00 €", False)
-    ]  # fmt: skip
+        ("Jean-Paul d'Arc", "15,00 €", True),
+        ("Zoé Aubert", "15,00 €", False),
+    ]
     assert sheet.totals[1][1] == "1"
 
 

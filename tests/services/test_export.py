@@ -39,31 +39,80 @@ def _fill(app: Application) -> None:
     college = app.members.save_college(SaveCollege(name="Fondateurs"))
     parent = app.members.add_member(
         AddMember(
-            name="Tonnelier", short_name="TNL", legal_form="SAS", siret="12345678200010", vat_number="FR11123456782",
-            ape="6201Z", founded_on=date(1998, 4, 2), email="contact@tonnelier.fr", phone="05 45 00 00 01",
-            website="tonnelier.fr", building="Bâtiment B", street="5 bis, rue de l'Église", locality="BP 12",
-            postcode="16000", city="Angoulême", iban="FR7630006000011234567890189", headcount=42,
-            headcount_on=date(2026, 12, 31), number="0012", category_id=category, college_id=college,
-            joined_on=date(2020, 1, 15), admitted_by="CA du 12/01/2020",
-            admitted_on=date(2020, 1, 12), born_on=date(1970, 5, 1), nationality="Française", channel=Channel.PAPER,
-            domains=("Bois", "Conseil, formation"), notes="Première ligne\nDeuxième ligne", extra={"Taille": "M"},
+            name="Tonnelier",
+            short_name="TNL",
+            legal_form="SAS",
+            siret="12345678200010",
+            vat_number="FR11123456782",
+            ape="6201Z",
+            founded_on=date(1998, 4, 2),
+            email="contact@tonnelier.fr",
+            phone="05 45 00 00 01",
+            website="tonnelier.fr",
+            building="Bâtiment B",
+            street="5 bis, rue de l'Église",
+            locality="BP 12",
+            postcode="16000",
+            city="Angoulême",
+            iban="FR7630006000011234567890189",
+            headcount=42,
+            headcount_on=date(2026, 12, 31),
+            number="0012",
+            category_id=category,
+            college_id=college,
+            joined_on=date(2020, 1, 15),
+            admitted_by="CA du 12/01/2020",
+            admitted_on=date(2020, 1, 12),
+            born_on=date(1970, 5, 1),
+            nationality="Française",
+            channel=Channel.PAPER,
+            domains=("Bois", "Conseil, formation"),
+            notes="Première ligne\nDeuxième ligne",
+            extra={"Taille": "M"},
             contacts=(
-                NewContact(civility="Mme", first_name="Claire", last_name="Aubert", function="Gérante",
-                           email="claire@tonnelier.fr", phone="05 45 00 00 02", mobile="06 12 34 56 78",
-                           roles=(Role.REPRESENTATIVE, Role.CONVOCATIONS), since=date(2021, 3, 1),
-                           born_on=date(1970, 5, 1), profession="Tonnelière", nationality="Française"),
+                NewContact(
+                    civility="Mme",
+                    first_name="Claire",
+                    last_name="Aubert",
+                    function="Gérante",
+                    email="claire@tonnelier.fr",
+                    phone="05 45 00 00 02",
+                    mobile="06 12 34 56 78",
+                    roles=(Role.REPRESENTATIVE, Role.CONVOCATIONS),
+                    since=date(2021, 3, 1),
+                    born_on=date(1970, 5, 1),
+                    profession="Tonnelière",
+                    nationality="Française",
+                ),
                 NewContact(first_name="Max", last_name="Roux"),
             ),
-            addresses=(NewAddress(kind=AddressKind.BILLING, name="Comptabilité", street="1 quai Nord",
-                                  postcode="17000", city="La Rochelle"),),
+            addresses=(
+                NewAddress(
+                    kind=AddressKind.BILLING,
+                    name="Comptabilité",
+                    street="1 quai Nord",
+                    postcode="17000",
+                    city="La Rochelle",
+                ),
+            ),
         )
-    )  # fmt: skip
+    )
     app.members.add_member(AddMember(name="Filiale", category_id=category, parent_id=parent, departement="79"))
     app.members.add_member(
-        AddMember(kind=PartyKind.PERSON, first_name="Jean", last_name="Le Goff", category_id=honorary,
-                  joined_on=date(2010, 1, 1), left_on=date(2024, 6, 30), state=State.RESIGNED, phone="+687 26 12 34",
-                  born_on=date(1951, 8, 30), profession="Marin-pêcheur", nationality="Française")
-    )  # fmt: skip
+        AddMember(
+            kind=PartyKind.PERSON,
+            first_name="Jean",
+            last_name="Le Goff",
+            category_id=honorary,
+            joined_on=date(2010, 1, 1),
+            left_on=date(2024, 6, 30),
+            state=State.RESIGNED,
+            phone="+687 26 12 34",
+            born_on=date(1951, 8, 30),
+            profession="Marin-pêcheur",
+            nationality="Française",
+        )
+    )
     app.members.add_member(AddMember(name="=Formule & Cie", category_id=category, postcode="01000", city="Bourg"))
 
 
@@ -185,8 +234,9 @@ def test_an_export_holds_the_shown_columns_of_the_shown_rows_in_their_order(app:
     assert app.directory.export_rows(tmp_path / "vue.csv", columns, rows) == 2
     table = read_table(tmp_path / "vue.csv")
     assert (table.headers, [row.cells for row in table.rows]) == (
-        ("Nom", "Effectif"), [("Tonnelier", "42"), ("Jean Le Goff", "")],
-    )  # fmt: skip
+        ("Nom", "Effectif"),
+        [("Tonnelier", "42"), ("Jean Le Goff", "")],
+    )
 
 
 def test_contact_cards_name_persons_and_the_contacts_of_organisations(app: Application, tmp_path: Path) -> None:
@@ -194,9 +244,12 @@ def test_contact_cards_name_persons_and_the_contacts_of_organisations(app: Appli
     app.directory.export_members(tmp_path / "contacts.vcf")
     cards = read_vcards((tmp_path / "contacts.vcf").read_bytes())
     assert {(card.full_name, card.organization) for card in cards} == {
-        ("Claire Aubert", "Tonnelier"), ("Max Roux", "Tonnelier"), ("Jean Le Goff", ""), ("Filiale", "Filiale"),
+        ("Claire Aubert", "Tonnelier"),
+        ("Max Roux", "Tonnelier"),
+        ("Jean Le Goff", ""),
+        ("Filiale", "Filiale"),
         ("=Formule & Cie", "=Formule & Cie"),
-    }  # fmt: skip
+    }
     silent = next(card for card in cards if card.full_name == "Max Roux")
     assert (silent.emails, silent.telephones) == ((), ())  # the organisation's own would come back as his
     report = app.imports.import_file(tmp_path / "contacts.vcf")
@@ -219,8 +272,15 @@ def test_who_asked_for_no_letter_gets_none_from_the_next_file(
     _fill(app)
     row = app.directory.rows()[0]
     with app.store.write("Consents") as unit:
-        unit.add(Consent(party_id=row.id, purpose="newsletter", wording="Par téléphone : à 9 h",
-                         given_on=date(2026, 1, 12), withdrawn_on=date(2026, 4, 3)))  # fmt: skip
+        unit.add(
+            Consent(
+                party_id=row.id,
+                purpose="newsletter",
+                wording="Par téléphone : à 9 h",
+                given_on=date(2026, 1, 12),
+                withdrawn_on=date(2026, 4, 3),
+            )
+        )
         unit.add(Consent(party_id=row.id, purpose="publication", given_on=date(2026, 1, 12)))
     app.directory.export_members(tmp_path / f"un{suffix}")
     other.imports.import_file(tmp_path / f"un{suffix}")

@@ -70,8 +70,10 @@ def test_the_data_are_the_figures_and_the_names_of_the_day_of_issue(app: Applica
     assert said(pdf, "ExchangedDocument/ID", "IssuerAssignedID") == ["FAC-2027-0001", "BC 4471"]
     about = fromstring(pdf[pdf.index(b"<x:xmpmeta") : pdf.index(b"<?xpacket end")])
     assert [each.text for name in ("part", "ConformanceLevel") for each in about.findall(f".//{{*}}{name}")] == [
-        "1", "3", "EN 16931",
-    ]  # fmt: skip
+        "1",
+        "3",
+        "EN 16931",
+    ]
     assert b"/AFRelationship/Alternative" in pdf
     assert b"/OutputIntents" in pdf
 

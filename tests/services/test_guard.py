@@ -42,8 +42,15 @@ def network(app: Application, facts: list[dict[str, Any]], **rules: Any) -> tupl
     """One member for each set of facts, and their assembly."""
     app.association.create_association(CreateAssociation(name="Arvenne", city="Niort", email="a@arvenne.example"))
     for name, value in {"max_proxies": 2, **rules}.items():
-        app.association.set_statute(SetStatute(meeting_kind=MeetingKind.ORDINARY, name=name, value=value,
-                                               article="art. 9", effective_on=date(2020, 1, 1)))  # fmt: skip
+        app.association.set_statute(
+            SetStatute(
+                meeting_kind=MeetingKind.ORDINARY,
+                name=name,
+                value=value,
+                article="art. 9",
+                effective_on=date(2020, 1, 1),
+            )
+        )
     usual = {"category_id": app.members.save_category(SaveCategory(name="Entreprises")), "joined_on": date(2020, 3, 1)}
     ids = app.members.add_members_in_bulk(
         [NewMember(name=f"Firme {rank:03}", **usual | each) for rank, each in enumerate(facts)]
@@ -84,11 +91,13 @@ def test_tv_net_11_a_group_of_an_eighth_and_a_surge_are_shown_and_a_smaller_grou
     sit(app, clock, meeting, ids[:88])
     text = paper(app, meeting)
     for said in (
-        "Réservé au bureau.", "Votants inscrits : 184 ; voix en séance, pouvoirs compris : 96.",
+        "Réservé au bureau.",
+        "Votants inscrits : 184 ; voix en séance, pouvoirs compris : 96.",
         "Groupe A : 5 adhérents (2,7 % des votants), 7 pouvoirs, 12 voix sur 96 (12,5 %).",
         "Même domaine de messagerie : a.example (d’après les fiches et les contacts)",
-        "14 votants sur 184 (7,6 %) ont été admis", "Les statuts (art. 9) limitent à 2 les pouvoirs par personne",
-    ):  # fmt: skip
+        "14 votants sur 184 (7,6 %) ont été admis",
+        "Les statuts (art. 9) limitent à 2 les pouvoirs par personne",
+    ):
         assert said in text
     found = app.guard.findings(meeting)
     assert (found.groups[0].is_over_limit, found.is_surge, found.smaller_groups) == (True, True, 1)
@@ -97,19 +106,28 @@ def test_tv_net_11_a_group_of_an_eighth_and_a_surge_are_shown_and_a_smaller_grou
 
 def test_each_fact_ties_and_an_address_or_a_public_mailbox_alone_makes_no_group(app: Application) -> None:
     there = {"postcode": "79000", "city": "Niort"}
-    ids, meeting = network(app, [
-        {"siret": "91234567500017"}, {"siret": "91234567500025", "iban": "FR7699999000010001234567809"},
-        {"iban": "FR7699999000010001234567809"}, {}, {}, {},
-        {"street": "2, rue Haute", "email": "a@gmail.com", **there},
-        {"street": "2 rue haute", "email": "b@gmail.com", **there},
-        {"email": "a@arvenne.example"}, {"email": "b@arvenne.example"},
-    ])  # fmt: skip
+    ids, meeting = network(
+        app,
+        [
+            {"siret": "91234567500017"},
+            {"siret": "91234567500025", "iban": "FR7699999000010001234567809"},
+            {"iban": "FR7699999000010001234567809"},
+            {},
+            {},
+            {},
+            {"street": "2, rue Haute", "email": "a@gmail.com", **there},
+            {"street": "2 rue haute", "email": "b@gmail.com", **there},
+            {"email": "a@arvenne.example"},
+            {"email": "b@arvenne.example"},
+        ],
+    )
     with app.store.write("Group") as unit:
         unit.get(Party, ids[4]).parent_id, unit.get(Party, ids[5]).parent_id = ids[3], ids[4]
     found = app.guard.findings(meeting)
     assert [(set(each.group.party_ids), [link.tie for link in each.group.links]) for each in found.groups] == [
-        (set(ids[:3]), [Tie.COMPANY, Tie.PAYER]), (set(ids[3:6]), [Tie.PARENT]),
-    ]  # fmt: skip
+        (set(ids[:3]), [Tie.COMPANY, Tie.PAYER]),
+        (set(ids[3:6]), [Tie.PARENT]),
+    ]
     assert [(each.tie, each.party_ids) for each in found.weak_links] == [(Tie.ADDRESS, set(ids[6:8]))]
     assert "1234567809" not in paper(app, meeting).replace(" ", "")
 
@@ -126,8 +144,9 @@ def test_one_representative_and_one_payer_tie_members(app: Application) -> None:
         payment.party_id = abeille
     (found,) = app.guard.findings(sample.meeting_id).groups
     assert [(each.tie, each.shown, each.party_ids) for each in found.group.links] == [
-        (Tie.REPRESENTATIVE, "Claire Aubert", {abeille, tramontane}), (Tie.PAYER, "Abeille Data", {abeille, perdue}),
-    ]  # fmt: skip
+        (Tie.REPRESENTATIVE, "Claire Aubert", {abeille, tramontane}),
+        (Tie.PAYER, "Abeille Data", {abeille, perdue}),
+    ]
 
 
 def test_one_sponsor_of_many_newcomers_and_many_pouvoirs_in_one_hand_are_told(app: Application) -> None:

@@ -133,10 +133,12 @@ def test_a_pouvoir_handed_on_is_no_longer_taken_back_as_if_nothing_had_followed(
     handed.app.proxies.withdraw(handed.proxy)
     recorded = handed.app.proxies.record(
         RecordProxy(
-            meeting_id=handed.meeting, giver_id=handed.people["Inès"], holder_id=handed.people["Maud"],
+            meeting_id=handed.meeting,
+            giver_id=handed.people["Inès"],
+            holder_id=handed.people["Maud"],
             dated_on=at(15, 5).date(),
         )
-    ).id  # fmt: skip
+    ).id
     entry = handed.app.history(limit=1)[0].id
     handed.leaves("Maud", at(15, 10))
     handed.clock.instant = at(15, 12)

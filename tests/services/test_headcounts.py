@@ -98,20 +98,26 @@ def test_all_calls_are_corrected_in_one_step_and_the_past_stays(app: Application
     app.dues.note_headcounts(NoteHeadcounts(counts=counts))
     sheet, eve = app.dues.headcount_sheet(), app.today - timedelta(days=1)
     assert [(row.outcome, row.change) for row in sheet.rows] == [
-        (Outcome.AMEND, 600), (Outcome.COMPLEMENT, 300), (Outcome.CREDIT, -300),
-    ]  # fmt: skip
+        (Outcome.AMEND, 600),
+        (Outcome.COMPLEMENT, 300),
+        (Outcome.CREDIT, -300),
+    ]
     before = app.dues.campaign_sheet(on=eve).figures
     assert_undoable(app, lambda: app.dues.correct_calls(correction(app)))
     after = app.dues.campaign_sheet()
     assert [(row.reference[-1], row.bracket, row.headcount, row.called, row.balance) for row in after.rows] == [
-        ("1", "51+", 60, 1200, 1200), ("2", "10-25", 10, 600, 300), ("3", "26-50", 50, 900, 0),
-    ]  # fmt: skip
+        ("1", "51+", 60, 1200, 1200),
+        ("2", "10-25", 10, 600, 300),
+        ("3", "26-50", 50, 900, 0),
+    ]
     assert after.figures.called.amount == sheet.called + 600
     assert app.dues.payment_draft(members["Nacelle"]).credit == 300
     assert app.dues.campaign_sheet(on=eve).figures == before
     assert [(row.outcome, row.known) for row in app.dues.headcount_sheet().rows] == [
-        (Outcome.CORRECTED, 12), (Outcome.CORRECTED, 9), (Outcome.CORRECTED, 51),
-    ]  # fmt: skip
+        (Outcome.CORRECTED, 12),
+        (Outcome.CORRECTED, 9),
+        (Outcome.CORRECTED, 51),
+    ]
 
 
 def test_who_had_paid_is_not_late_for_a_complement_before_thirty_days(
@@ -190,22 +196,29 @@ def test_a_sheet_gives_who_is_certain_and_lists_the_others(
         add_member(app, "Jumelle")
     (file := tmp_path / "a.csv").write_text(
         "N° adhérent;Nom;Effectif\n;atelier brume;30\n2;;10 salariés\n;Jumelle;4\n;Inconnue;5\n0001;Nacelle;6\n"
-        ";Nacelle;beaucoup\n;Doyenne;1\n;Doyenne;2\n;Nacelle;\n", encoding="utf-8",
-    )  # fmt: skip
+        ";Nacelle;beaucoup\n;Doyenne;1\n;Doyenne;2\n;Nacelle;\n",
+        encoding="utf-8",
+    )
     answers = app.dues.read_answers(file)
     assert answers.counts == {members["Brume"]: 30, members["Caillou"]: 10}
     assert [each[:14] for each in answers.warnings] == ["Pas un nombre ", "Donné deux foi"]
     assert [(row.name, row.declared) for row in answers.unknown] == [
-        ("Jumelle", 4), ("Inconnue", 5), ("Nacelle", 6), ("Nacelle · beaucoup", None), ("Doyenne", 1), ("Doyenne", 2),
-    ]  # fmt: skip
+        ("Jumelle", 4),
+        ("Inconnue", 5),
+        ("Nacelle", 6),
+        ("Nacelle · beaucoup", None),
+        ("Doyenne", 1),
+        ("Doyenne", 2),
+    ]
     file.write_text("Nacelle;40\n0001;14\n", encoding="utf-8")
     assert app.dues.read_answers(file).counts == {members["Nacelle"]: 40, members["Brume"]: 14}
     file.write_text("Horodateur;Votre entreprise;Combien de salariés ?\n01/02/2027;Nacelle;41\n", encoding="utf-8")
     assert app.dues.read_answers(file).counts == {members["Nacelle"]: 41}
 
 
-@pytest.mark.parametrize("content", ["Nom;Ville\nNacelle;Niort\n", "Ville;Code postal;Effectif\nNiort;79000;3\n",
-                                     "Nom;Effectif\nNacelle;\n"])  # fmt: skip
+@pytest.mark.parametrize(
+    "content", ["Nom;Ville\nNacelle;Niort\n", "Ville;Code postal;Effectif\nNiort;79000;3\n", "Nom;Effectif\nNacelle;\n"]
+)
 def test_a_sheet_that_gives_no_answer_says_what_it_lacks(app: Application, tmp_path: Path, content: str) -> None:
     (file := tmp_path / "a.csv").write_text(content, encoding="utf-8")
     with pytest.raises(NoAnswers):
@@ -218,8 +231,7 @@ def test_who_did_not_answer_is_asked_again_unless_he_just_was(app: Application) 
         for each in unit.session.query(Headcount).all():
             each.counted_on = date(2026, 1, 1)
     campaign_id = app.dues.campaign_sheet().campaigns[0].id
-    written(app, members["Nuage"], date(2027, 5, 30), kind=REQUEST, about_table="campaign",
-            about_id=campaign_id)  # fmt: skip
+    written(app, members["Nuage"], date(2027, 5, 30), kind=REQUEST, about_table="campaign", about_id=campaign_id)
     letters = app.dues_letters.headcount_requests()
     assert members["Awa"] not in {each.party_id for each in letters.addressees}
     assert addressee(letters, members["Nuage"]).aside is not None
@@ -254,11 +266,14 @@ def test_credit_pays_whatever_raises_a_due(app: Application, members: dict[str, 
     row = note(app, members["Caillou"], 12)
     (due,) = (each for each in app.dues.campaign_sheet().rows if each.id == row.due_id)
     which: dict[str, Any] = {"id": due.id, "version": due.version, "reason": "Effectif"}
-    assert_undoable(app, {
-        "headcount": lambda: app.dues.correct_calls(correction(app)),
-        "amount": lambda: app.dues.adjust_due(AdjustDue(**which, amount=Decimal(600))),
-        "line": lambda: app.dues.add_lines(AddLines(**which, amounts={LineKind.COMPLEMENT: Decimal(300)})),
-    }[way])  # fmt: skip
+    assert_undoable(
+        app,
+        {
+            "headcount": lambda: app.dues.correct_calls(correction(app)),
+            "amount": lambda: app.dues.adjust_due(AdjustDue(**which, amount=Decimal(600))),
+            "line": lambda: app.dues.add_lines(AddLines(**which, amounts={LineKind.COMPLEMENT: Decimal(300)})),
+        }[way],
+    )
     assert (due.id in [each.id for each in app.dues.debts()], app.dues.payments()[0].credit) == (False, 10)
 
 

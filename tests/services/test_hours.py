@@ -169,8 +169,16 @@ def test_all_work_at_a_commission_and_only_its_leader_at_a_club(app: Application
     )
     with app.store.write("Came") as unit:
         for each in (*people, None):
-            unit.add(Registration(event_id=event, person_id=each, name="N", folded_name="n", registered_at=unit.now,
-                                  state=RegistrationState.PRESENT))  # fmt: skip
+            unit.add(
+                Registration(
+                    event_id=event,
+                    person_id=each,
+                    name="N",
+                    folded_name="n",
+                    registered_at=unit.now,
+                    state=RegistrationState.PRESENT,
+                )
+            )
     (occasion,) = app.presence_hours.occasions(2027)
     assert (occasion.minutes, [each for each, _firm in occasion.people]) == (90, people[:count])
 
@@ -185,8 +193,10 @@ def test_each_person_has_one_sheet_to_sign_and_one_attestation(app: Application,
     give(app, ali, *((date(2026, 1 + rank % 12, 1 + rank), 2) for rank in range(23)))
     give(app, person(app, "Zoé Ray"), (date(2026, 3, 2), 2.5))
     assert app.bodies.print_hours(file, 2026) == 2
-    assert ("J’atteste avoir donné gratuitement à l’association 46 heures entre le 1er janvier 2026 et le "
-            "31 décembre 2026, selon le détail ci-dessus.") in read(file)  # fmt: skip
+    assert (
+        "J’atteste avoir donné gratuitement à l’association 46 heures entre le 1er janvier 2026 et le "
+        "31 décembre 2026, selon le détail ci-dessus."
+    ) in read(file)
     assert "02/03/2026 Salon 2 h 30" in read(file)
     assert app.bodies.print_hours(file, 2026, person_id=ali, is_attestation=True) == 1
     assert "Arvenne atteste que Ali Zeller" not in read(file)

@@ -282,9 +282,18 @@ def test_contacts_are_added_and_changed_by_their_name(app: Application, tmp_path
 
 
 OURS = (
-    "Nom de l’organisation", "État", "Départ", "Contact 1 – prénom", "Contact 1 – nom de famille", "Contact 1 – rôles",
-    "Contact 1 – depuis", "Contact 2 – prénom", "Contact 2 – nom de famille", "Contact 2 – rôles", "Contact 2 – depuis",
-)  # fmt: skip
+    "Nom de l’organisation",
+    "État",
+    "Départ",
+    "Contact 1 – prénom",
+    "Contact 1 – nom de famille",
+    "Contact 1 – rôles",
+    "Contact 1 – depuis",
+    "Contact 2 – prénom",
+    "Contact 2 – nom de famille",
+    "Contact 2 – rôles",
+    "Contact 2 – depuis",
+)
 
 
 def test_roles_and_days_of_contacts_that_changed_are_taken(app: Application, tmp_path: Path) -> None:

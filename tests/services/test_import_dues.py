@@ -44,28 +44,41 @@ LISTS = {
     "up to date": ("À jour", ["Oui", "Non", "Oui"], "600 0 1200"),
     "a part of it": ("Montant réglé", ["200", "0", "1200"], "200 0 1200"),
     "an amount that is asked, and the day on which it came": (
-        "Cotisation;Date de règlement", ["600;12/01/2027", "300;", "1200;mars 2027"], "600 0 1200",
+        "Cotisation;Date de règlement",
+        ["600;12/01/2027", "300;", "1200;mars 2027"],
+        "600 0 1200",
     ),
     "an amount that is asked, and whether it came": (
-        "Cotisation 2027;Payé", ["600;oui", "300;non", "1200;"], "600 0 0",
+        "Cotisation 2027;Payé",
+        ["600;oui", "300;non", "1200;"],
+        "600 0 0",
     ),
     "remarks where it is said whether it came": (
-        "Cotisation 2027;Payé", ["600;chq 12/01", "300;relancé", "1200;50 € acompte"], "600 0 0",
+        "Cotisation 2027;Payé",
+        ["600;chq 12/01", "300;relancé", "1200;50 € acompte"],
+        "600 0 0",
     ),
     "remarks beside a day": (
         "Cotisation 2027;Payé;Date paiement",
-        ["600;oui;12/01/2027", "300;oui (chèque rejeté);12/01/2027", "1200;acompte;12/01/2027"], "600 0 0",
+        ["600;oui;12/01/2027", "300;oui (chèque rejeté);12/01/2027", "1200;acompte;12/01/2027"],
+        "600 0 0",
     ),
     "remarks alone": ("Cotisation 2027", ["payé le 12/01", "doit 300", "chq 4587123"], "600 0 1200"),
     "a reduction that may be taken off or not": (
-        "Cotisation 2027;Code promo;Montant code promo", ["600;;", "300;AMI;20,00", "1200;;0"], "600 0 1200",
+        "Cotisation 2027;Code promo;Montant code promo",
+        ["600;;", "300;AMI;20,00", "1200;;0"],
+        "600 0 1200",
     ),
     "how each usually pays, and the day on which one did": (
-        "Montant;Réglé le;Mode de règlement", ["600;12/01/2027;chèque", "300;;virement", "1200;;"], "600 0 0",
+        "Montant;Réglé le;Mode de règlement",
+        ["600;12/01/2027;chèque", "300;;virement", "1200;;"],
+        "600 0 0",
     ),
     "nothing where others have a nought left": ("Cotisation;Reste à payer", ["600;0", "300;", "1200;1200"], "600 0 0"),
     "a journal of all that came in": (
-        "Montant payé;Objet", ["200;Cotisation 2027 1/3", "45;Repas de gala", "1200;Cotisation 2026"], "200 0 0",
+        "Montant payé;Objet",
+        ["200;Cotisation 2027 1/3", "45;Repas de gala", "1200;Cotisation 2026"],
+        "200 0 0",
     ),
     "cheques one by one": ("Cotisation 2027;1er chèque;2e chèque", ["600;300;300", "300;100;", "1200;;"], "600 100 0"),
     "a remark that it is owed": ("Cotisation 2027;Remarque", ["600;", "300;pas encore payé", "1200;CA"], "600 0 1200"),
@@ -76,13 +89,17 @@ LISTS = {
     "a means, or none": ("Cotisation 2027;Mode", ["600;chèque", "300;Pass’Sport", "1200;"], "600 300 0"),
     "the number of a cheque": ("Cotisation 2027;N° chèque", ["200;0012345", "300;", "1200;4587123"], "200 0 1200"),
     "a means that paid something else too": (
-        "Montant payé;Chèque;Réduction", ["600;70;", "200;;20", ";15;"], "600 200 0",
+        "Montant payé;Chèque;Réduction",
+        ["600;70;", "200;;20", ";15;"],
+        "600 200 0",
     ),
     "yes, and how": ("Payé;Date paiement", ["oui (espèces);sept", "payé par chèque;", "soldé;"], "600 300 1200"),
     "a gift among the orders": ("Tarif;Montant payé", ["Senior;600", "Don libre;10", ";"], "600 0 0"),
     "remarks and a method": ("Cotisation 2027;Payé", ["600;chèque impayé", "300;virement", "1200;"], "0 300 0"),
     "whether it came, before each year": (
-        "Payé;Cotisation 2026;Payé;Cotisation 2027", ["oui;600;non;600", "non;300;oui;300", ";;;"], "0 300 0",
+        "Payé;Cotisation 2026;Payé;Cotisation 2027",
+        ["oui;600;non;600", "non;300;oui;300", ";;;"],
+        "0 300 0",
     ),
     "years of two figures": ("Cotis 26;Cotis 27", ["600;", ";300", "1200;"], "0 300 0"),
     "the running year behind an earlier one": ("Cotisation 2026;Cotisation", ["600;", ";300", "1200;"], "0 300 0"),
@@ -95,9 +112,11 @@ LISTS = {
     "the year of each line": ("Année;Payé", ["2027;oui", "2026;oui", "2027;oui"], "600 0 1200"),
     "one column for each year": ("2026;2027", ["x;x", "x;", ";x"], "600 0 1200"),
     "the year in a column of its own": (
-        "Dernière cotisation;Montant", ["2027;600", "2026;300", "2027;1200"], "600 0 1200",
+        "Dernière cotisation;Montant",
+        ["2027;600", "2026;300", "2027;1200"],
+        "600 0 1200",
     ),
-}  # fmt: skip
+}
 
 
 @pytest.mark.parametrize("name", LISTS)
@@ -133,12 +152,21 @@ def test_money_that_is_no_payment_of_dues_is_kept_as_it_is(app: Application, tmp
 @pytest.mark.parametrize(
     ("headers", "cells"),
     [
-        ("Non payé", "x"), ("Cotisation non réglée", "300"), ("Cotisation à payer", "300"), ("Cotisation due", "300"),
-        ("Montant à régler", "300"), ("Tarif", "300"), ("Règlement intérieur signé", "oui"), ("Repas AG payé", "oui"),
-        ("Paiement en 3 fois", "oui"), ("Licence payée", "45"), ("Date limite de paiement;Montant", "04/01/2027;300"),
-        ("Cotisation;Impayé", "300;x"), ("Cotisation;Statut du paiement", "300;payment-failed"),
+        ("Non payé", "x"),
+        ("Cotisation non réglée", "300"),
+        ("Cotisation à payer", "300"),
+        ("Cotisation due", "300"),
+        ("Montant à régler", "300"),
+        ("Tarif", "300"),
+        ("Règlement intérieur signé", "oui"),
+        ("Repas AG payé", "oui"),
+        ("Paiement en 3 fois", "oui"),
+        ("Licence payée", "45"),
+        ("Date limite de paiement;Montant", "04/01/2027;300"),
+        ("Cotisation;Impayé", "300;x"),
+        ("Cotisation;Statut du paiement", "300;payment-failed"),
     ],
-)  # fmt: skip
+)
 def test_what_is_owed_denied_or_paid_for_something_else_is_no_payment(
     app: Application, tmp_path: Path, headers: str, cells: str
 ) -> None:
@@ -221,17 +249,17 @@ def test_more_than_what_is_owed_is_said_and_not_recorded(app: Application, tmp_p
     assert "650" in report.lines[0].summary
 
 
-def test_a_payment_that_somebody_recorded_or_cancelled_by_hand_stays_as_it_is(
-    app: Application, tmp_path: Path
-) -> None:
+def test_a_payment_that_somebody_recorded_or_cancelled_by_hand_stays_as_it_is(app: Application, tmp_path: Path) -> None:
     ids = called(app)
     by_hand = RecordPayment(party_id=ids["Brume"], paid_on=date(2027, 1, 4), amount=Decimal(200))
     app.dues.record_payment(by_hand)
     path = listed(tmp_path, "Cotisation 2027;Mode de paiement", "600;CB", ";", "1200;Espèces")
     imported(app, path)
     assert sorted((row.amount, row.method) for row in app.dues.payments()) == [
-        (200, PaymentMethod.TRANSFER), (400, PaymentMethod.CARD), (1200, PaymentMethod.CASH),
-    ]  # fmt: skip
+        (200, PaymentMethod.TRANSFER),
+        (400, PaymentMethod.CARD),
+        (1200, PaymentMethod.CASH),
+    ]
     wrong = next(row for row in app.dues.payments() if row.amount == 1200)
     app.dues.cancel_payment(CancelPayment(id=wrong.id, version=wrong.version, reason="Chèque impayé"))
     report = imported(app, path)
@@ -263,8 +291,10 @@ def test_how_and_when_are_those_of_the_list_or_not_known(app: Application, tmp_p
     report = imported(app, path)
     rows = sorted(app.dues.payments(), key=lambda row: row.name)
     assert [(row.method, row.cheque_number) for row in rows] == [
-        (PaymentMethod.CHEQUE, "1234567"), (PaymentMethod.CASH, ""), (PaymentMethod.UNKNOWN, ""),
-    ]  # fmt: skip
+        (PaymentMethod.CHEQUE, "1234567"),
+        (PaymentMethod.CASH, ""),
+        (PaymentMethod.UNKNOWN, ""),
+    ]
     assert [row.paid_on for row in rows[:2]] == [date(2027, 1, 12), date(2027, 1, 13)]
     assert "12/01/2027 par chèque" in report.lines[0].differences[-1].after
     assert "bientôt" in report.lines[2].warnings[0]

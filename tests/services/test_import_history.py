@@ -36,8 +36,9 @@ def test_the_end_of_what_is_paid_makes_nobody_leave(app: Application, tmp_path: 
     _import(app, tmp_path, (("Nom", "Prénom", "Statut"), ("Aubert", "Claire", "Actif")), "avant.csv")
     assert _import(app, tmp_path, DOLIBARR) == {"changed": 1, "new": 1}
     assert {row.name: row.state for row in app.directory.rows()} == {
-        "Claire Aubert": State.ACTIVE, "Bruno Caron": State.ACTIVE,
-    }  # fmt: skip
+        "Claire Aubert": State.ACTIVE,
+        "Bruno Caron": State.ACTIVE,
+    }
     claire = next(row.id for row in app.directory.rows() if row.name == "Claire Aubert")
     assert app.members.member(claire).extra == {"Date fin adhésion": "31/08/2026"}
 

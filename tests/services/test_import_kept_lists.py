@@ -49,11 +49,12 @@ class Office:
 pytestmark = pytest.mark.parametrize(
     ("target", "office"),
     [
-        ("sqlite", "in memory"), ("sqlite", "on the disk"),
+        ("sqlite", "in memory"),
+        ("sqlite", "on the disk"),
         pytest.param("postgresql", "in memory", marks=pytest.mark.postgresql),
     ],
     indirect=True,
-)  # fmt: skip
+)
 
 
 @pytest.fixture
@@ -71,11 +72,15 @@ JEAN, NEW = "Dupond;Jean;j@example.org;0545123401;Lyon;M", "Neuf;Zoé;;;Pau;S"
 @pytest.mark.parametrize(
     "typed",
     [
-        {"last_name": "Dupont"}, {"email": ""}, {"phone": ""}, {"extra": {"Taille": "XL"}}, {"extra": {}},
+        {"last_name": "Dupont"},
+        {"email": ""},
+        {"phone": ""},
+        {"extra": {"Taille": "XL"}},
+        {"extra": {}},
         {"last_name": "Dupont", "email": "jean@example.org", "phone": "0545123499", "city": "Brest"},
     ],
     ids=str,
-)  # fmt: skip
+)
 def test_what_was_corrected_or_erased_by_hand_stays_and_the_member_is_still_known(
     office: Office, typed: dict[str, Any]
 ) -> None:
@@ -156,7 +161,7 @@ def test_cells_that_say_two_things_give_each_its_place(office: Office) -> None:
         "Nom;Prénom;Adresse;E-mail;Entrée",
         "Mme PETIT;Sophie;1 rue A 79000 Niort;a@example.org ou b@example.org;janv-15",
         "FABRE (décédé);Luc;3 rue Haute 01100 Oyonnax / été : 8 quai Sud 83000 Toulon;;",
-    )  # fmt: skip
+    )
     sophie, luc = office["Sophie PETIT"], office["Luc FABRE"]
     assert (sophie.civility, sophie.email, "b@example.org" in sophie.notes) == ("Mme", "a@example.org", True)
     assert date(2015, 1, 1) in [row.joined_on for row in office.app.directory.rows()]
@@ -259,10 +264,16 @@ def test_who_moves_leaves_the_rest_of_the_old_address(office: Office) -> None:
 
 def test_titles_speak_of_the_lines_below_them_and_totals_of_nobody(office: Office) -> None:
     report = office.take(
-        "N°;Nom;Prénom;Adresse;Ville;Don", "ADULTES;;;;;", "17;Garcia;Inès;7 rue Bara;Niort;30",
-        "12;Garcia;Hugo;idem;;30", ";Sous-total Niort;;;;60", "ANCIENS MEMBRES (partis);;;;;", "31;Moreau;Denis;;Pau;",
-        ";Total;3;;;", ";Reste à encaisser;;;;30",
-    )  # fmt: skip
+        "N°;Nom;Prénom;Adresse;Ville;Don",
+        "ADULTES;;;;;",
+        "17;Garcia;Inès;7 rue Bara;Niort;30",
+        "12;Garcia;Hugo;idem;;30",
+        ";Sous-total Niort;;;;60",
+        "ANCIENS MEMBRES (partis);;;;;",
+        "31;Moreau;Denis;;Pau;",
+        ";Total;3;;;",
+        ";Reste à encaisser;;;;30",
+    )
     assert names(office.app) == ["Hugo Garcia", "Inès Garcia", "Denis Moreau"]
     assert all(line.done for line in report.lines if line.reasons)
     assert "ADULTES" in report.lines[0].reasons[1]
@@ -276,10 +287,13 @@ def test_titles_speak_of_the_lines_below_them_and_totals_of_nobody(office: Offic
 
 def test_what_stands_for_nothing_or_for_a_sum_names_nobody(office: Office) -> None:
     report = office.take(
-        "N°;Entreprise;Nom;Prénom;Adresse;CP;Ville;Mail", "1;Alpha SAS;M. Roux;;-;CH-1003;Lausanne;a@example.org",
-        ";Sous-total;8;;;;;", "2;-;Benali;Karim;;42000;Firminy;", "3;Particulier;Leroy;Anne;;;;",
+        "N°;Entreprise;Nom;Prénom;Adresse;CP;Ville;Mail",
+        "1;Alpha SAS;M. Roux;;-;CH-1003;Lausanne;a@example.org",
+        ";Sous-total;8;;;;;",
+        "2;-;Benali;Karim;;42000;Firminy;",
+        "3;Particulier;Leroy;Anne;;;;",
         "4;Alpha;;;;;;b@example.org",
-    )  # fmt: skip
+    )
     assert [bool(line.done) for line in report.lines] == [False, True, False, False, False]
     assert {office[name].kind for name in ("Karim Benali", "Anne Leroy")} == {PartyKind.PERSON}
     alpha = office["Alpha SAS"]
@@ -330,9 +344,13 @@ def test_what_our_export_calls_a_field_of_the_record_stays_one(office: Office) -
 
 def test_a_column_of_members_holds_people_and_firms_and_one_of_standings_the_dead(office: Office) -> None:
     office.take(
-        "Adhérent;Adresse 1;Adresse 2;Année d’adhésion;Statut", "Jean Dupont;Rés. Les Pins;12 rue Hoche;2015;Actif",
-        "Boulangerie Martin;;;;Bienfaiteur", "Anne Le Bihan;;;;Décédée", "Saint-Gobain;;;;Bienfaiteur", "Cycles SA;;;;",
-    )  # fmt: skip
+        "Adhérent;Adresse 1;Adresse 2;Année d’adhésion;Statut",
+        "Jean Dupont;Rés. Les Pins;12 rue Hoche;2015;Actif",
+        "Boulangerie Martin;;;;Bienfaiteur",
+        "Anne Le Bihan;;;;Décédée",
+        "Saint-Gobain;;;;Bienfaiteur",
+        "Cycles SA;;;;",
+    )
     people = [row.name for row in office.app.directory.rows() if row.kind is PartyKind.PERSON]
     assert sorted(people) == ["Anne Le Bihan", "Jean Dupont"]
     assert office.state("Anne Le Bihan") is State.DECEASED
@@ -357,9 +375,16 @@ def test_what_was_typed_in_the_form_of_a_new_member_is_held_too(office: Office) 
     office.take("Société;Ville", "Alpha;Pau")
     category = office.app.members.categories()[0].id
     office.app.members.add_member(
-        AddMember(kind=PartyKind.ORGANISATION, name="Main", category_id=category, email="bon@example.org", headcount=7,
-                  postcode="42300", city="Roanne")
-    )  # fmt: skip
+        AddMember(
+            kind=PartyKind.ORGANISATION,
+            name="Main",
+            category_id=category,
+            email="bon@example.org",
+            headcount=7,
+            postcode="42300",
+            city="Roanne",
+        )
+    )
     lines = ("Société;E-mail;Effectif;Ville;CP", "Main;vieux@example.org;3;Roanne;42300")
     assert office.take(*lines).lines[0].is_held
     main = office["Main"]
@@ -385,18 +410,26 @@ def test_contacts_below_their_firm_are_its_own_and_one_whose_name_is_put_right_s
 
 def test_namesakes_in_two_streets_are_two_and_one_odd_date_turns_no_column(office: Office) -> None:
     report = office.take(
-        "Votre nom;Votre prénom;Nom de votre entreprise;Adresse;Date d’adhésion", "Martin;Jean;;50 av Brune;05/03/2019",
-        "Martin;Jean;;7 rue Neuve;12/13/2020", "Roy;Eva;Acier;;01/09/2020", "Gil;Max;Bois;;02/10/2021",
+        "Votre nom;Votre prénom;Nom de votre entreprise;Adresse;Date d’adhésion",
+        "Martin;Jean;;50 av Brune;05/03/2019",
+        "Martin;Jean;;7 rue Neuve;12/13/2020",
+        "Roy;Eva;Acier;;01/09/2020",
+        "Gil;Max;Bois;;02/10/2021",
         "Ott;Ana;Cuir;;07/01/2018",
-    )  # fmt: skip
+    )
     assert report.to_create == 5
     assert getattr(office["Acier"].membership, "joined_on", None) == date(2020, 9, 1)
 
 
 def test_whatever_way_a_list_says_gone_nobody_comes_in_as_active_and_its_foot_is_nobody(office: Office) -> None:
     headers = "Nom;Prénom;Ville;Actif;Décédé le"
-    office.take(headers, "Adam;Luc;Pau;oui;", "Brun;Eva;Pau;non;", "Colin;Max;Pau;non;03/04/2025",
-                "Fait à Lyon le 3/12/2026;;La secrétaire;;")  # fmt: skip
+    office.take(
+        headers,
+        "Adam;Luc;Pau;oui;",
+        "Brun;Eva;Pau;non;",
+        "Colin;Max;Pau;non;03/04/2025",
+        "Fait à Lyon le 3/12/2026;;La secrétaire;;",
+    )
     states = [row.state for row in office.app.directory.rows()]
     assert states == [State.ACTIVE, State.RESIGNED, State.DECEASED]
     (line,) = office.take(headers, "Adam;Luc;Pau;oui;01/05/2027").lines
@@ -436,15 +469,23 @@ def test_a_line_that_was_put_off_brings_all_it_says_once_it_is_decided(office: O
 
 def test_words_that_only_resemble_a_departure_or_a_remark_turn_nobody_away(office: Office) -> None:
     office.take(
-        "Adhérents 2026 (hors démissionnaires et radiés);;;;", "Société;Statut;CP;Mail;Don", "Alpha;Nouveau;64000;;5",
-        "Brume;Ancien;64000;;5", "Légende Automobiles;Nouveau;64000;;5", "Total encaissé;;;;15",
-    )  # fmt: skip
+        "Adhérents 2026 (hors démissionnaires et radiés);;;;",
+        "Société;Statut;CP;Mail;Don",
+        "Alpha;Nouveau;64000;;5",
+        "Brume;Ancien;64000;;5",
+        "Légende Automobiles;Nouveau;64000;;5",
+        "Total encaissé;;;;15",
+    )
     assert [row.state for row in office.app.directory.rows()] == [State.ACTIVE] * 3
 
 
 def test_who_has_a_dash_for_a_firm_or_an_e_mail_elsewhere_is_not_of_the_firm_above(office: Office) -> None:
-    lines = ("Acier;Roy;Luc;DG;luc@acier.example;Lyon", ";Seul;Tom;Consultant;tom@example.org;",
-             "Bois;Rey;Max;DG;;Lille", "-;Benali;Karim;Retraité;;")  # fmt: skip
+    lines = (
+        "Acier;Roy;Luc;DG;luc@acier.example;Lyon",
+        ";Seul;Tom;Consultant;tom@example.org;",
+        "Bois;Rey;Max;DG;;Lille",
+        "-;Benali;Karim;Retraité;;",
+    )
     assert office.take("Société;Nom;Prénom;Fonction;Mail;Ville", *lines).to_create == 4
 
 

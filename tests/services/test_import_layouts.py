@@ -82,10 +82,26 @@ def test_a_year_where_a_day_is_wanted_is_not_a_day_of_this_year(
 
 @pytest.mark.parametrize(
     "total",
-    ["TOTAL", "Total général", "Sous-total :", "3 adhérents", "Nombre d’adhérents : 3", "Total : 184 adhérents",
-     "Nombre total d'adhérents : 3", "TOTAL ADHÉRENTS ACTIFS", "Somme", "Nb adhérents : 3", "Total (184)",
-     "Total des membres inscrits", "Total entreprises", "DÉPARTEMENT 79", "Saison 2025-2026", "(suite)", "Page 2"],
-)  # fmt: skip
+    [
+        "TOTAL",
+        "Total général",
+        "Sous-total :",
+        "3 adhérents",
+        "Nombre d’adhérents : 3",
+        "Total : 184 adhérents",
+        "Nombre total d'adhérents : 3",
+        "TOTAL ADHÉRENTS ACTIFS",
+        "Somme",
+        "Nb adhérents : 3",
+        "Total (184)",
+        "Total des membres inscrits",
+        "Total entreprises",
+        "DÉPARTEMENT 79",
+        "Saison 2025-2026",
+        "(suite)",
+        "Page 2",
+    ],
+)
 def test_a_line_of_totals_or_a_title_is_not_a_member(app: Application, tmp_path: Path, total: str) -> None:
     path = csv_file(tmp_path / "liste.csv", [*USUAL, (total, "", "", "", "16", "", "")])
     report = found(app).imports.import_file(path)
@@ -135,7 +151,7 @@ def test_galette_members_are_persons_or_the_contacts_of_their_society(app: Appli
         ("nom_adh", "prenom_adh", "adresse_adh", "cp_adh", "ville_adh", "tel_adh", "email_adh", "societe_adh"),
         ("Martin", "Paul", "1 rue Haute", "16000", "Angoulême", "0545000001", "paul@martin.fr", ""),
         ("Aubert", "Claire", "2 rue Basse", "16 100", "Cognac", "+33 5 45 00 00 02", "claire@tonnel.fr", "Tonnelier"),
-    )  # fmt: skip
+    )
     assert counts(found(app).imports.import_file(csv_file(tmp_path / "galette.csv", rows))) == {"new": 2}
     person = _only(app, "Paul Martin")
     assert person.kind is PartyKind.PERSON
@@ -161,32 +177,122 @@ def test_paheko_members_keep_their_number(app: Application, tmp_path: Path) -> N
 
 def test_helloasso_subscriptions_name_the_member_not_the_payer(app: Application, tmp_path: Path) -> None:
     rows = (
-        ("Numéro", "Formule", "Montant adhésion", "Code promo", "Statut", "Moyen de paiement", "Nom", "Prénom",
-         "Société", "Date", "Email", "Date de naissance", "Nom acheteur", "Prénom acheteur", "Adresse acheteur",
-         "Code Postal acheteur", "Ville acheteur", "Pays acheteur", "Champ additionnel: Taille"),
-        ("701", "Adulte", "20,00", "", "Validé", "Carte", "Petit", "Léa", "", "01/10/2019 20:36:00", "lea@petit.fr", "",
-         "Petit", "Jean", "4 rue du Four", "79000", "Niort", "FRA", "M"),
-        ("702", "Adulte", "20,00", "", "Annulé", "Carte", "Roux", "Max", "", "02/10/2019 08:00:00", "max@roux.fr", "",
-         "Roux", "Max", "4 rue du Four", "79000", "Niort", "FRA", ""),
-    )  # fmt: skip
+        (
+            "Numéro",
+            "Formule",
+            "Montant adhésion",
+            "Code promo",
+            "Statut",
+            "Moyen de paiement",
+            "Nom",
+            "Prénom",
+            "Société",
+            "Date",
+            "Email",
+            "Date de naissance",
+            "Nom acheteur",
+            "Prénom acheteur",
+            "Adresse acheteur",
+            "Code Postal acheteur",
+            "Ville acheteur",
+            "Pays acheteur",
+            "Champ additionnel: Taille",
+        ),
+        (
+            "701",
+            "Adulte",
+            "20,00",
+            "",
+            "Validé",
+            "Carte",
+            "Petit",
+            "Léa",
+            "",
+            "01/10/2019 20:36:00",
+            "lea@petit.fr",
+            "",
+            "Petit",
+            "Jean",
+            "4 rue du Four",
+            "79000",
+            "Niort",
+            "FRA",
+            "M",
+        ),
+        (
+            "702",
+            "Adulte",
+            "20,00",
+            "",
+            "Annulé",
+            "Carte",
+            "Roux",
+            "Max",
+            "",
+            "02/10/2019 08:00:00",
+            "max@roux.fr",
+            "",
+            "Roux",
+            "Max",
+            "4 rue du Four",
+            "79000",
+            "Niort",
+            "FRA",
+            "",
+        ),
+    )
     report = found(app).imports.import_file(csv_file(tmp_path / "helloasso.csv", rows))
     assert counts(report) == {"new": 1, "refused": 1}
     member = _only(app, "Léa Petit")
     assert (member.street, member.city, member.country, member.extra) == (
-        "4 rue du Four", "Niort", "FR", {"Montant adhésion": "20,00", "Moyen de paiement": "Carte", "Taille": "M"},
-    )  # fmt: skip
+        "4 rue du Four",
+        "Niort",
+        "FR",
+        {"Montant adhésion": "20,00", "Moyen de paiement": "Carte", "Taille": "M"},
+    )
     assert member.membership is not None
     assert (member.membership.number, member.membership.joined_on) == ("0001", date(2019, 10, 1))
 
 
 def test_outlook_contacts_keep_both_columns_called_nom(app: Application, tmp_path: Path) -> None:
     rows = (
-        ("Nom", "Titre", "Prénom", "Deuxième prénom", "Nom", "Suffixe", "Surnom", "Société ", "Service ", "Titre",
-         "Rue (bureau)", "Ville (bureau)", "Code postal (bureau)", "Pays (bureau)", "Tél. mobile",
-         "Adresse de messagerie"),
-        ("Claire Aubert", "Mme", "Claire", "", "Aubert", "", "", "Tonnelier SA", "", "Directrice", "2 rue Basse",
-         "Cognac", "16100", "France", "06 12 34 56 78", "claire@tonnelier.fr"),
-    )  # fmt: skip
+        (
+            "Nom",
+            "Titre",
+            "Prénom",
+            "Deuxième prénom",
+            "Nom",
+            "Suffixe",
+            "Surnom",
+            "Société ",
+            "Service ",
+            "Titre",
+            "Rue (bureau)",
+            "Ville (bureau)",
+            "Code postal (bureau)",
+            "Pays (bureau)",
+            "Tél. mobile",
+            "Adresse de messagerie",
+        ),
+        (
+            "Claire Aubert",
+            "Mme",
+            "Claire",
+            "",
+            "Aubert",
+            "",
+            "",
+            "Tonnelier SA",
+            "",
+            "Directrice",
+            "2 rue Basse",
+            "Cognac",
+            "16100",
+            "France",
+            "06 12 34 56 78",
+            "claire@tonnelier.fr",
+        ),
+    )
     path = csv_file(tmp_path / "contacts.csv", rows, encoding="iso-8859-15", delimiter=",")
     found(app).imports.import_file(path)
     contact = _only(app, "Tonnelier SA").contacts[0]
@@ -196,11 +302,33 @@ def test_outlook_contacts_keep_both_columns_called_nom(app: Application, tmp_pat
 
 def test_google_contacts_keep_the_first_of_several_values_and_note_the_others(app: Application, tmp_path: Path) -> None:
     rows = (
-        ("First Name", "Middle Name", "Last Name", "Organization Name", "Organization Title", "Notes", "Labels",
-         "E-mail 1 - Label", "E-mail 1 - Value", "Phone 1 - Label", "Phone 1 - Value"),
-        ("Ana", "", "Faure", "", "", "", "* myContacts", "Work", "ana@faure.fr ::: ana@exemple.fr", "Mobile",
-         "06 12 34 56 78"),
-    )  # fmt: skip
+        (
+            "First Name",
+            "Middle Name",
+            "Last Name",
+            "Organization Name",
+            "Organization Title",
+            "Notes",
+            "Labels",
+            "E-mail 1 - Label",
+            "E-mail 1 - Value",
+            "Phone 1 - Label",
+            "Phone 1 - Value",
+        ),
+        (
+            "Ana",
+            "",
+            "Faure",
+            "",
+            "",
+            "",
+            "* myContacts",
+            "Work",
+            "ana@faure.fr ::: ana@exemple.fr",
+            "Mobile",
+            "06 12 34 56 78",
+        ),
+    )
     found(app).imports.import_file(csv_file(tmp_path / "google.csv", rows, delimiter=","))
     member = _only(app, "Ana Faure")
     assert member.email == "ana@faure.fr"
@@ -209,12 +337,43 @@ def test_google_contacts_keep_the_first_of_several_values_and_note_the_others(ap
 
 def test_the_register_of_associations_gives_title_and_seat(app: Application, tmp_path: Path) -> None:
     rows = (
-        ("id", "siret", "date_creat", "titre", "titre_court", "objet", "adrs_complement", "adrs_numvoie",
-         "adrs_repetition", "adrs_typevoie", "adrs_libvoie", "adrs_distrib", "adrs_codepostal", "adrs_libcommune",
-         "dir_civilite", "siteweb"),
-        ("W161000001", "", "0001-01-01", "LES AMIS DE LA TOUVRE", "LAT", "Promenades", "", "5", "B", "RUE", "HAUTE",
-         "", "16600", "Ruelle-sur-Touvre", "PM", "www.touvre.fr"),
-    )  # fmt: skip
+        (
+            "id",
+            "siret",
+            "date_creat",
+            "titre",
+            "titre_court",
+            "objet",
+            "adrs_complement",
+            "adrs_numvoie",
+            "adrs_repetition",
+            "adrs_typevoie",
+            "adrs_libvoie",
+            "adrs_distrib",
+            "adrs_codepostal",
+            "adrs_libcommune",
+            "dir_civilite",
+            "siteweb",
+        ),
+        (
+            "W161000001",
+            "",
+            "0001-01-01",
+            "LES AMIS DE LA TOUVRE",
+            "LAT",
+            "Promenades",
+            "",
+            "5",
+            "B",
+            "RUE",
+            "HAUTE",
+            "",
+            "16600",
+            "Ruelle-sur-Touvre",
+            "PM",
+            "www.touvre.fr",
+        ),
+    )
     found(app).imports.import_file(csv_file(tmp_path / "rna.csv", rows))
     member = _only(app, "LES AMIS DE LA TOUVRE")
     assert (member.street, member.postcode, member.short_name) == ("5 B RUE HAUTE", "16600", "LAT")
@@ -223,12 +382,22 @@ def test_the_register_of_associations_gives_title_and_seat(app: Application, tmp
 
 def test_sirene_units_are_called_by_their_sign_and_their_size_is_no_headcount(app: Application, tmp_path: Path) -> None:
     rows = (
-        ("siren", "nic", "trancheEffectifsEtablissement", "numeroVoieEtablissement", "typeVoieEtablissement",
-         "libelleVoieEtablissement", "codePostalEtablissement", "libelleCommuneEtablissement", "enseigne1Etablissement",
-         "denominationUsuelleEtablissement", "activitePrincipaleEtablissement"),
+        (
+            "siren",
+            "nic",
+            "trancheEffectifsEtablissement",
+            "numeroVoieEtablissement",
+            "typeVoieEtablissement",
+            "libelleVoieEtablissement",
+            "codePostalEtablissement",
+            "libelleCommuneEtablissement",
+            "enseigne1Etablissement",
+            "denominationUsuelleEtablissement",
+            "activitePrincipaleEtablissement",
+        ),
         ("123456782", "00010", "12", "8", "RUE", "DU PORT", "17000", "LA ROCHELLE", "CHEZ ANA", "", "62.01Z"),
         ("404833048", "00022", "NN", "", "", "", "75009", "PARIS", "", "", ""),
-    )  # fmt: skip
+    )
     report = found(app).imports.import_file(csv_file(tmp_path / "sirene.csv", rows))
     assert counts(report) == {"new": 2}
     member = _only(app, "CHEZ ANA")
@@ -312,8 +481,9 @@ def test_the_members_of_a_column_nom_et_prenom_are_people(app: Application, tmp_
     assert counts(app.imports.import_file(csv_file(tmp_path / "liste.csv", rows))) == {"new": 1}
     people = [app.members.member(row.id) for row in app.directory.rows()]
     assert [(each.kind, each.civility, each.first_name, each.last_name) for each in people] == [
-        (PartyKind.PERSON, "", "Claire", "Aubert"), (PartyKind.PERSON, "Mme", "Léa", "CARON"),
-    ]  # fmt: skip
+        (PartyKind.PERSON, "", "Claire", "Aubert"),
+        (PartyKind.PERSON, "Mme", "Léa", "CARON"),
+    ]
 
 
 def test_a_column_nom_et_prenom_beside_an_organisation_is_its_contact_s(app: Application, tmp_path: Path) -> None:
@@ -327,8 +497,9 @@ def test_nobody_is_born_in_the_future_and_nobody_joins_in_ten_years(app: Applica
     """MEMBERS-02: a century left out is the past one; a day that cannot be is kept in the notes."""
     rows = (
         ("Nom", "Prénom", "Né le", "Adhésion"),
-        ("Un", "A", "05/06/41", "01/09/98"), ("Deux", "B", "05/06/2041", "01/09/2037"),
-    )  # fmt: skip
+        ("Un", "A", "05/06/41", "01/09/98"),
+        ("Deux", "B", "05/06/2041", "01/09/2037"),
+    )
     found(app).imports.import_file(csv_file(tmp_path / "nés.csv", rows))
     one, two = _only(app, "A Un"), _only(app, "B Deux")
     assert one.born_on == date(1941, 6, 5)
@@ -354,9 +525,12 @@ def test_a_postcode_abroad_names_no_departement(app: Application, tmp_path: Path
     found(app).imports.import_file(csv_file(tmp_path / "pays.csv", rows))
     places = {row.name: (row.departement, row.country) for row in map(app.members.member, range(1, 6))}
     assert places == {
-        "Acme Inc": ("", "US"), "Berliner GmbH": ("", "DE"), "Kanaky SARL": ("Sud", "NC"), "Écume": ("16", "FR"),
+        "Acme Inc": ("", "US"),
+        "Berliner GmbH": ("", "DE"),
+        "Kanaky SARL": ("Sud", "NC"),
+        "Écume": ("16", "FR"),
         "Marais": ("16", "FR"),
-    }  # fmt: skip
+    }
     berlin = next(id_ for id_ in range(1, 6) if app.members.member(id_).country == "DE")
     app.members.edit_member(EditMember(party_id=berlin, version=1, postcode="01067", city="Dresden"))
     assert app.members.member(berlin).departement == ""
@@ -381,8 +555,9 @@ def test_the_telephone_of_a_contact_without_a_name_is_checked(app: Application, 
     """IMPORT-25"""
     rows = (
         ("Nom", "contact_email", "contact_phone"),
-        ("Mairie de Cognac", "mairie@example.org", "05 45 36 55 36"), ("Mairie de Jarnac", "", "à demander"),
-    )  # fmt: skip
+        ("Mairie de Cognac", "mairie@example.org", "05 45 36 55 36"),
+        ("Mairie de Jarnac", "", "à demander"),
+    )
     found(app).imports.import_file(csv_file(tmp_path / "mairies.csv", rows))
     assert _only(app, "Mairie de Cognac").phone == "+33545365536"
     jarnac = _only(app, "Mairie de Jarnac")
@@ -400,9 +575,12 @@ def test_a_cedex_beside_the_postcode_stands_behind_the_town(app: Application, tm
 
 def test_towns_are_written_as_their_communes_do(app: Application, tmp_path: Path) -> None:
     rows = (
-        ("Société", "CP", "Ville"), ("Un", "79000", "NIORT"), ("Deux", "86280", "St benoit"),
-        ("Trois", "79000", "NIORT CEDEX"), ("Quatre", "79000", "Souché"),
-    )  # fmt: skip
+        ("Société", "CP", "Ville"),
+        ("Un", "79000", "NIORT"),
+        ("Deux", "86280", "St benoit"),
+        ("Trois", "79000", "NIORT CEDEX"),
+        ("Quatre", "79000", "Souché"),
+    )
     found(app).imports.import_file(csv_file(tmp_path / "villes.csv", rows))
     towns = {row.name: row.city for row in app.directory.rows()}
     assert towns == {"Un": "Niort", "Deux": "Saint-Benoît", "Trois": "NIORT CEDEX", "Quatre": "Souché"}

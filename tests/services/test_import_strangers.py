@@ -40,10 +40,12 @@ def test_whatever_a_ticket_s_column_is_called_its_buyers_are_no_members(
 def test_what_stands_beside_a_code_or_a_state_does_not_hide_it(app: Application, tmp_path: Path) -> None:
     """IMPORT-07"""
     _imported(
-        app, tmp_path,
+        app,
+        tmp_path,
         ("Raison sociale", "Statut", "Code APE"),
-        ("Alpha", "Membre actif", "70.10Z – Activités des sièges sociaux"), ("Beta", "Membre radié", ""),
-    )  # fmt: skip
+        ("Alpha", "Membre actif", "70.10Z – Activités des sièges sociaux"),
+        ("Beta", "Membre radié", ""),
+    )
     assert _member(app, "Alpha").ape == "7010Z"
     assert {row.name: row.state for row in app.directory.rows()} == {"Alpha": State.ACTIVE, "Beta": State.STRUCK_OFF}
 
@@ -116,10 +118,11 @@ def test_a_swiss_postcode_gets_no_zero(app: Application, tmp_path: Path) -> None
 
 def test_the_parent_of_a_person_is_kept_under_the_titles_of_the_list(app: Application, tmp_path: Path) -> None:
     _imported(
-        app, tmp_path,
+        app,
+        tmp_path,
         ("Nom", "Prénom", "Date de naissance", "Nom du contact 1", "Email du contact 1"),
         ("Petit", "Léa", "05/06/2015", "Jeanne Petit", "jeanne@example.org"),
-    )  # fmt: skip
+    )
     lea = _member(app, "Léa Petit")
     assert (lea.kind, lea.born_on) == (PartyKind.PERSON, date(2015, 6, 5))
     assert lea.extra == {"Nom du contact 1": "Jeanne Petit", "Email du contact 1": "jeanne@example.org"}
@@ -158,9 +161,15 @@ def test_titles_and_remarks_between_and_below_the_lines_are_no_members(
     app: Application, tmp_path: Path, header: str
 ) -> None:
     first = "Prénom" if header == "Nom" else "Ville"
-    rows = (("BUREAU", "", ""), ("Aubert", "Claire", "c@example.org"), ("Caron", "Bruno", "b@example.org"),
-            ("AUTRES MEMBRES", "", ""), ("Delmas", "Anne", "a@example.org"), ("TOTAL : 3 adhérents", "", ""),
-            ("Les chèques sont chez la trésorière", "", ""))  # fmt: skip
+    rows = (
+        ("BUREAU", "", ""),
+        ("Aubert", "Claire", "c@example.org"),
+        ("Caron", "Bruno", "b@example.org"),
+        ("AUTRES MEMBRES", "", ""),
+        ("Delmas", "Anne", "a@example.org"),
+        ("TOTAL : 3 adhérents", "", ""),
+        ("Les chèques sont chez la trésorière", "", ""),
+    )
     assert counts(_imported(app, tmp_path, (header, first, "E-mail"), *rows)) == {"new": 3, "refused": 4}
 
 

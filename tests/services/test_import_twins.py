@@ -75,9 +75,7 @@ def test_a_society_of_the_same_name_and_place_with_another_register_number_is_do
     app: Application, tmp_path: Path, header: str
 ) -> None:
     headers = ("Société", "CP", "Ville", "SIRET")
-    _import(
-        found(app), tmp_path / "a.csv", (headers, ("Pharmacie Martin", "16000", "Angoulême", "73282932000074"))
-    )
+    _import(found(app), tmp_path / "a.csv", (headers, ("Pharmacie Martin", "16000", "Angoulême", "73282932000074")))
     number = "40483304800022" if header == "SIRET" else "404833048"
     rows = (("Société", "CP", "Ville", header), ("Pharmacie Martin", "16000", "Angoulême", number))
     report = _import(app, tmp_path / "b.csv", rows)
@@ -117,8 +115,11 @@ def test_names_that_resemble_at_one_place_are_doubted(app: Application, tmp_path
     )
     report = _import(found(app), tmp_path / "a.csv", rows)
     assert [line.status for line in report.lines] == [
-        LineStatus.NEW, LineStatus.DOUBTFUL, LineStatus.NEW, LineStatus.NEW,
-    ]  # fmt: skip
+        LineStatus.NEW,
+        LineStatus.DOUBTFUL,
+        LineStatus.NEW,
+        LineStatus.NEW,
+    ]
 
 
 def test_the_same_siret_under_another_name_is_a_change_of_name(app: Application, tmp_path: Path) -> None:
@@ -153,9 +154,10 @@ def test_the_ridet_of_a_renamed_member_is_recognised(app: Application, tmp_path:
 
 def test_an_e_mail_or_telephone_shared_with_another_member_is_doubted(app: Application, tmp_path: Path) -> None:
     _import(
-        found(app), tmp_path / "a.csv",
+        found(app),
+        tmp_path / "a.csv",
         (("Société", "Courriel", "Tél."), ("Les Roseaux", "contact@marais.fr", "05 45 00 00 01")),
-    )  # fmt: skip
+    )
     rows = (
         ("Société", "Courriel", "Tél."),
         ("Association du Marais", "contact@marais.fr", ""),

@@ -27,10 +27,11 @@ def _only(app: Application, name: str) -> MemberDetail:
 def test_a_header_in_the_words_of_the_association_is_understood(app: Application, tmp_path: Path) -> None:
     """IMPORT-07"""
     _imported(
-        app, tmp_path,
+        app,
+        tmp_path,
         ("Nom du garage / Raison sociale", "Adresse (rue et n°)", "Email de contact", "Code postal", "Ville", "Ponts"),
         ("Garage Essai", "1 rue A", "contact@garage.example.org", "59100", "Roubaix", "3"),
-    )  # fmt: skip
+    )
     member = _only(app, "Garage Essai")
     assert (member.street, member.email, member.extra) == ("1 rue A", "contact@garage.example.org", {"Ponts": "3"})
 
@@ -46,12 +47,35 @@ def test_people_who_bought_a_ticket_are_no_members(app: Application, tmp_path: P
 def test_what_stands_behind_a_colon_is_a_header_like_any_other(app: Application, tmp_path: Path) -> None:
     """IMPORT-09"""
     _imported(
-        app, tmp_path,
-        ("Numéro", "Formule", "Montant adhésion", "Statut", "Nom", "Prénom", "Date", "Date de naissance",
-         "Champ additionnel: Adresse", "Champ additionnel: Code Postal", "Champ additionnel: Téléphone mobile"),
-        ("37", "Adulte", "30,00", "Validé", "Aubert", "Claire", "01/10/2026 20:36:00", "12/04/1975",
-         "12 rue des Tanneurs", "16000", "0612345678"),
-    )  # fmt: skip
+        app,
+        tmp_path,
+        (
+            "Numéro",
+            "Formule",
+            "Montant adhésion",
+            "Statut",
+            "Nom",
+            "Prénom",
+            "Date",
+            "Date de naissance",
+            "Champ additionnel: Adresse",
+            "Champ additionnel: Code Postal",
+            "Champ additionnel: Téléphone mobile",
+        ),
+        (
+            "37",
+            "Adulte",
+            "30,00",
+            "Validé",
+            "Aubert",
+            "Claire",
+            "01/10/2026 20:36:00",
+            "12/04/1975",
+            "12 rue des Tanneurs",
+            "16000",
+            "0612345678",
+        ),
+    )
     member = _only(app, "Claire Aubert")
     assert (member.street, member.postcode, member.mobile) == ("12 rue des Tanneurs", "16000", "+33612345678")
     assert member.born_on == date(1975, 4, 12)
@@ -62,12 +86,13 @@ def test_what_stands_behind_a_colon_is_a_header_like_any_other(app: Application,
 def test_of_two_lines_of_headers_the_upper_one_says_whose_the_lower_ones_are(app: Application, tmp_path: Path) -> None:
     """IMPORT-10"""
     report = _imported(
-        app, tmp_path,
+        app,
+        tmp_path,
         ("Société", "", "Adresse", "", "", "Contact", "", "E-mail"),
         ("Nom", "SIRET", "Rue", "Code postal", "Ville", "Nom", "Prénom", ""),
         ("Tannerie du Port", "73282932000074", "12 rue Haute", "16000", "Angoulême", "Aubert", "Claire", "c@a.example"),
         ("Verrerie Noël", "", "3 quai du Port", "16100", "Cognac", "Caron", "Bruno", "b@a.example"),
-    )  # fmt: skip
+    )
     assert counts(report) == {"new": 2}
     member = _only(app, "Tannerie du Port")
     assert (member.siret, member.city) == ("73282932000074", "Angoulême")
@@ -77,10 +102,13 @@ def test_of_two_lines_of_headers_the_upper_one_says_whose_the_lower_ones_are(app
 def test_without_headers_people_towns_and_numbers_are_told_by_their_cells(app: Application, tmp_path: Path) -> None:
     """IMPORT-11"""
     _imported(
-        app, tmp_path,
-        ("2", "Claire Aubert", "claire@example.org", "Cognac"), ("3", "Bruno Caron", "bruno@example.org", "Jarnac"),
-        ("5", "Paul Delmas", "paul@example.org", "Cognac"), ("8", "Léo Fabre", "leo@example.org", "Cognac"),
-    )  # fmt: skip
+        app,
+        tmp_path,
+        ("2", "Claire Aubert", "claire@example.org", "Cognac"),
+        ("3", "Bruno Caron", "bruno@example.org", "Jarnac"),
+        ("5", "Paul Delmas", "paul@example.org", "Cognac"),
+        ("8", "Léo Fabre", "leo@example.org", "Cognac"),
+    )
     member = _only(app, "Claire Aubert")
     assert (member.kind, member.city, member.headcounts) == (PartyKind.PERSON, "Cognac", ())
     assert member.membership is not None
@@ -108,12 +136,13 @@ def test_a_member_s_second_address_raises_a_doubt_behind_the_first(app: Applicat
 def test_a_line_without_a_name_is_another_contact_of_the_organisation_above(app: Application, tmp_path: Path) -> None:
     """IMPORT-14"""
     report = _imported(
-        app, tmp_path,
+        app,
+        tmp_path,
         ("Entreprise", "Ville", "Contact", "E-mail"),
         ("Tannerie du Port", "Angoulême", "Claire Aubert", "claire@example.org"),
         ("", "", "Paul Delmas", "paul@example.org"),
         ("Verrerie Noël", "Jarnac", "Léo Fabre", "leo@example.org"),
-    )  # fmt: skip
+    )
     assert report.refused == 0
     assert names(app) == ["Tannerie du Port", "Verrerie Noël"]
     assert [contact.name for contact in _only(app, "Tannerie du Port").contacts] == ["Claire Aubert", "Paul Delmas"]
@@ -191,11 +220,12 @@ def test_what_is_understood_in_half_fills_its_field_and_stays_whole_in_the_notes
 ) -> None:
     """IMPORT-23"""
     _imported(
-        app, tmp_path,
+        app,
+        tmp_path,
         ("Raison sociale", "Email", "Téléphone", "Effectif", "Adhésion", "SIRET"),
         ("Delta", "Marc Petit <marc@example.org>", "0549123456 poste 12", "41 sal.", "mars 2013", "588003400011"),
         ("Gamma", "x@y.example (perso)", "0549123456 (matin)", "", "", ""),
-    )  # fmt: skip
+    )
     member = _only(app, "Delta")
     assert (member.email, member.phone, member.headcounts[0].count) == ("marc@example.org", "+33549123456", 41)
     assert member.membership is not None
@@ -218,12 +248,20 @@ def test_a_group_that_is_no_member_is_kept_as_it_is_written(app: Application, tm
 @pytest.mark.parametrize(
     ("rows", "expected"),
     [
-        ((("Nom", "Ville", "E-mail"), ("INDUSTRIE", "", ""), ("Tannerie", "Cognac", "t@a.example"),
-          ("Verrerie", "Jarnac", "v@a.example"), ("COMMERCE", "", ""), ("Librairie", "Cognac", "l@a.example")),
-         ["Librairie", "Tannerie", "Verrerie"]),
+        (
+            (
+                ("Nom", "Ville", "E-mail"),
+                ("INDUSTRIE", "", ""),
+                ("Tannerie", "Cognac", "t@a.example"),
+                ("Verrerie", "Jarnac", "v@a.example"),
+                ("COMMERCE", "", ""),
+                ("Librairie", "Cognac", "l@a.example"),
+            ),
+            ["Librairie", "Tannerie", "Verrerie"],
+        ),
         ((("Nom", "Ville"), ("ACME", "Cognac"), ("BETA", ""), ("GAMMA", "")), ["ACME", "BETA", "GAMMA"]),
     ],
-)  # fmt: skip
+)
 def test_a_title_between_the_lines_is_no_member(
     app: Application, tmp_path: Path, rows: Rows, expected: list[str]
 ) -> None:
@@ -236,8 +274,11 @@ def test_a_firm_written_as_a_family_name_is_a_firm_and_a_birthday_is_its_contact
     app: Application, tmp_path: Path
 ) -> None:
     """IMPORT-30"""
-    rows = (("Nom", "Prénom", "Société", "Né(e) le"), ("Verrerie", "", "Verrerie", ""),
-            ("Aubert", "Claire", "Tannerie", "12/04/1975"))  # fmt: skip
+    rows = (
+        ("Nom", "Prénom", "Société", "Né(e) le"),
+        ("Verrerie", "", "Verrerie", ""),
+        ("Aubert", "Claire", "Tannerie", "12/04/1975"),
+    )
     _imported(app, tmp_path, *rows)
     assert _only(app, "Verrerie").kind is PartyKind.ORGANISATION
     member = _only(app, "Tannerie")
@@ -245,13 +286,22 @@ def test_a_firm_written_as_a_family_name_is_a_firm_and_a_birthday_is_its_contact
 
 
 def test_a_second_address_never_mixes_with_the_first(app: Application, tmp_path: Path) -> None:
-    headers = ("Nom", "Rue (bureau)", "Ville (bureau)", "Code postal (bureau)", "Rue (domicile)", "Ville (domicile)",
-               "Code postal (domicile)")  # fmt: skip
+    headers = (
+        "Nom",
+        "Rue (bureau)",
+        "Ville (bureau)",
+        "Code postal (bureau)",
+        "Rue (domicile)",
+        "Ville (domicile)",
+        "Code postal (domicile)",
+    )
     _imported(
-        app, tmp_path, headers,
+        app,
+        tmp_path,
+        headers,
         ("Alpha", "1 rue Haute", "Cognac", "16100", "2 rue Basse", "Jarnac", "16200"),
         ("Beta", "", "", "", "2 rue Basse", "Jarnac", "16200"),
-    )  # fmt: skip
+    )
     alpha, beta = _only(app, "Alpha"), _only(app, "Beta")
     assert (alpha.street, alpha.postcode, alpha.city) == ("1 rue Haute", "16100", "Cognac")
     assert "2 rue Basse" in alpha.notes
@@ -268,15 +318,31 @@ def test_a_secretary_s_own_workbook_comes_in_without_a_question(app: Application
         ("Entreprise", "Contact", "", "Mails", "Tél.", "Effectif", "Adresse", "Entrée"),
         ("", "Nom", "Prénom", "", "", "", "", ""),
         ("INDUSTRIE", "", "", "", "", "", "", ""),
-        ("Tannerie du Port", "AUBERT", "Claire", "contact@tannerie.example.org ; claire@tannerie.example.org",
-         "05 45 12 34 56", "41 sal.", "12 rue Haute 16000 Angoulême", "mars 2013"),
+        (
+            "Tannerie du Port",
+            "AUBERT",
+            "Claire",
+            "contact@tannerie.example.org ; claire@tannerie.example.org",
+            "05 45 12 34 56",
+            "41 sal.",
+            "12 rue Haute 16000 Angoulême",
+            "mars 2013",
+        ),
         ("", "Delmas", "Paul", "paul@tannerie.example.org", "", "", "", ""),
-        ("Verrerie Noël", "Caron", "Bruno", "b.caron@verrerie.example.org", "05 45 12 34 57", "12",
-         "3 quai du Port 16100 Cognac", "05/11/2019"),
+        (
+            "Verrerie Noël",
+            "Caron",
+            "Bruno",
+            "b.caron@verrerie.example.org",
+            "05 45 12 34 57",
+            "12",
+            "3 quai du Port 16100 Cognac",
+            "05/11/2019",
+        ),
         ("COMMERCE", "", "", "", "", "", "", ""),
         ("Librairie du Quai", "Fabre", "Léo", "", "06 12 34 56 78", "2", "4 place du Marché 16200 Jarnac", "2020"),
         ("TOTAL", "", "", "", "", "55", "", ""),
-    )  # fmt: skip
+    )
     for line, row in enumerate(rows, start=3):
         sheet.write_row(line, 0, row)
     sheet.merge_range("A7:A8", "Tannerie du Port")
@@ -293,9 +359,13 @@ def test_a_secretary_s_own_workbook_comes_in_without_a_question(app: Application
 
 
 def test_a_contact_below_a_title_or_in_another_town_is_not_of_the_line_above(app: Application, tmp_path: Path) -> None:
-    rows = (("Entreprise", "Ville", "Contact", "E-mail"), ("Tannerie", "Cognac", "Claire Aubert", "c@example.org"),
-            ("", "Niort", "Paul Delmas", "p@example.org"), ("COMMERCE", "", "", ""),
-            ("", "", "Léo Fabre", "l@example.org"))  # fmt: skip
+    rows = (
+        ("Entreprise", "Ville", "Contact", "E-mail"),
+        ("Tannerie", "Cognac", "Claire Aubert", "c@example.org"),
+        ("", "Niort", "Paul Delmas", "p@example.org"),
+        ("COMMERCE", "", "", ""),
+        ("", "", "Léo Fabre", "l@example.org"),
+    )
     report = _imported(app, tmp_path, *rows)
     assert counts(report) == {"new": 1, "refused": 3}
     assert names(app) == ["Tannerie"]
@@ -310,11 +380,12 @@ def test_a_column_that_begins_late_or_differs_late_or_has_no_title_is_kept(app: 
 
 def test_a_second_telephone_leaves_the_mobile_its_place(app: Application, tmp_path: Path) -> None:
     _imported(
-        app, tmp_path,
+        app,
+        tmp_path,
         ("Nom", "Prénom", "Téléphone", "Tél. fixe", "GSM"),
         ("Aubert", "Claire", "0545123456", "0545123457", "0612345678"),
         ("Caron", "Bruno", "0545123458", "0612345679", ""),
-    )  # fmt: skip
+    )
     claire, bruno = _only(app, "Claire Aubert"), _only(app, "Bruno Caron")
     assert (claire.phone, claire.mobile, bruno.mobile) == ("+33545123456", "+33612345678", "+33612345679")
     assert "0545123457" in claire.notes

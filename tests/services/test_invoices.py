@@ -74,9 +74,13 @@ def accept(app: Application) -> tuple[bytes, ...]:
 
 @pytest.mark.parametrize(
     ("total", "taxation", "code", "net"),
-    [("576", Taxation.VAT, "EUR", "480"), ("500", Taxation.VAT, "EUR", "416.67"),
-     ("63600", Taxation.TGC_SERVICES, "XPF", "60000"), ("500", Taxation.FRANCHISE, "EUR", "500")],
-)  # fmt: skip
+    [
+        ("576", Taxation.VAT, "EUR", "480"),
+        ("500", Taxation.VAT, "EUR", "416.67"),
+        ("63600", Taxation.TGC_SERVICES, "XPF", "60000"),
+        ("500", Taxation.FRANCHISE, "EUR", "500"),
+    ],
+)
 def test_the_tax_is_taken_out_of_what_is_owed(total: str, taxation: Taxation, code: str, net: str) -> None:
     """TV-COT-03, TV-XPF-01."""
     assert net_amounts([Decimal(total)], Decimal(0), taxation, currency(code)) == (Decimal(net),)
@@ -103,12 +107,22 @@ def test_an_invoice_states_all_that_the_law_asks(app: Application, members: dict
     ids = issue(app, members["Écume"], taxation=Taxation.VAT, order_reference="BC 4471")
     for text in read(app.dues_letters.invoices(ids), members["Écume"]):
         for said in (
-            "Facture FAC-2027-0001 du 1er juin 2027", "Arvenne Numérique, 8 place des Ateliers, 79000 Niort",
-            "SIRET 751 437 872 00029", "N° TVA FR66751437872", "Écume, 79 rue de l’Abreuvoir, 16100 Cognac", "BC 4471",
-            "Cotisation 2027, du 1er janvier 2027 au 31 décembre 2027", "Réduction – jeune entreprise", "83,33 €",
-            "416,67 €", "TVA à 20 %", "Total TTC", "déjà reçu 200,00 € : merci de régler le reste, soit 300,00 €",
-            "indemnité forfaitaire de 40 €", "FR76 9999 9000 0100 0123 4567 809",
-        ):  # fmt: skip
+            "Facture FAC-2027-0001 du 1er juin 2027",
+            "Arvenne Numérique, 8 place des Ateliers, 79000 Niort",
+            "SIRET 751 437 872 00029",
+            "N° TVA FR66751437872",
+            "Écume, 79 rue de l’Abreuvoir, 16100 Cognac",
+            "BC 4471",
+            "Cotisation 2027, du 1er janvier 2027 au 31 décembre 2027",
+            "Réduction – jeune entreprise",
+            "83,33 €",
+            "416,67 €",
+            "TVA à 20 %",
+            "Total TTC",
+            "déjà reçu 200,00 € : merci de régler le reste, soit 300,00 €",
+            "indemnité forfaitaire de 40 €",
+            "FR76 9999 9000 0100 0123 4567 809",
+        ):
             assert said in text
 
 
@@ -175,8 +189,10 @@ def test_an_invoiced_due_changes_only_after_a_credit_note(app: Application, memb
     app.dues.adjust_due(lower)
     issue(app, members["Écume"])
     assert [(row.number, row.total, row.stands) for row in app.dues.invoices().rows] == [
-        ("FAC-2027-0001", 600, False), ("AV-2027-0001", 600, False), ("FAC-2027-0002", 300, True),
-    ]  # fmt: skip
+        ("FAC-2027-0001", 600, False),
+        ("AV-2027-0001", 600, False),
+        ("FAC-2027-0002", 300, True),
+    ]
     for text in read(app.dues_letters.invoices([invoice]), members["Écume"]):
         assert ("Annulée par l’avoir AV-2027-0001" in text, "régler" in text) == (True, False)
 
@@ -329,8 +345,9 @@ def test_a_reminder_carries_the_call_and_on_demand_the_bank_details(app: Applica
 def test_the_card_that_goes_with_a_letter_is_the_readers_own(app: Application, members: dict[str, int]) -> None:
     letters = app.member_letters.to(list(members.values()))
     assert [(each.label, each.is_on) for each in letters.enclosures][1:] == [
-        ("Carte de membre 2027", False), ("Votre année avec nous", False),
-    ]  # fmt: skip
+        ("Carte de membre 2027", False),
+        ("Votre année avec nous", False),
+    ]
     for each in letters.addressees:
         (card,) = letters.files(each, ["card"])
         assert each.name in flat(pages_of(card.content))

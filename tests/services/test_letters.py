@@ -38,20 +38,32 @@ def members(app: Application, request: pytest.FixtureRequest) -> dict[str, int]:
 def _members(app: Application, currency: str) -> dict[str, int]:
     app.association.create_association(
         CreateAssociation(
-            name="Association Arvenne Numérique", street="8, place des Ateliers", postcode="63000", city="Clairvent",
-            email="bonjour@arvenne.example", phone="04 73 00 00 00", currency=currency,
+            name="Association Arvenne Numérique",
+            street="8, place des Ateliers",
+            postcode="63000",
+            city="Clairvent",
+            email="bonjour@arvenne.example",
+            phone="04 73 00 00 00",
+            currency=currency,
         )
-    )  # fmt: skip
+    )
     app.association.save_signatory(SaveSignatory(name="Hélène Fournier", title="La présidente"))
     with app.store.write("Categories") as unit:
         unit.add(Category(id=1, name="Entreprises"))
-    place = {"category_id": 1, "street": "5 rue Haute", "postcode": "63000", "city": "Clairvent",
-             "joined_on": date(2027, 3, 1)}  # fmt: skip
+    place = {
+        "category_id": 1,
+        "street": "5 rue Haute",
+        "postcode": "63000",
+        "city": "Clairvent",
+        "joined_on": date(2027, 3, 1),
+    }
     people = {WOMAN: ("Madame", "Claire", "Aubert"), MAN: ("Monsieur", "Hugo", "Odin")}
     found = {
         name: app.members.add_member(
             AddMember(
-                name=name, email=f"{name.split()[0].lower().replace('é', 'e')}@example.org", **place,
+                name=name,
+                email=f"{name.split()[0].lower().replace('é', 'e')}@example.org",
+                **place,
                 contacts=tuple(
                     NewContact(civility=civility, first_name=first, last_name=last, roles=(Role.REPRESENTATIVE,))
                     for civility, first, last in ([people[name]] if name in people else [])
@@ -59,11 +71,17 @@ def _members(app: Application, currency: str) -> dict[str, int]:
             )
         )
         for name in (WOMAN, MAN, NOBODY)
-    }  # fmt: skip
+    }
     found[PERSON] = app.members.add_member(
-        AddMember(kind=PartyKind.PERSON, civility="Madame", first_name="Inès", last_name="Hamon",
-                  email="ines@example.org", **place)
-    )  # fmt: skip
+        AddMember(
+            kind=PartyKind.PERSON,
+            civility="Madame",
+            first_name="Inès",
+            last_name="Hamon",
+            email="ines@example.org",
+            **place,
+        )
+    )
     return found
 
 
@@ -73,17 +91,25 @@ def event_id(app: Application, members: dict[str, int]) -> int:
     on = date(2027, 6, 17)
     made = app.events.create_event(
         CreateEvent(
-            title="Les mots de passe", starts_on=on, starts=time(8, 30), ends_on=on, ends=time(10), capacity=2,
-            mode=EventMode.HYBRID, place="Amphi Cassin", postcode="63000", city="Clairvent",
-            link="https://visio.example/mots-de-passe?salon=4f7k&cle=2q9d", member_price=Decimal(12),
-            guest_price=Decimal(20), description="Une heure pour en finir avec les mots de passe.",
+            title="Les mots de passe",
+            starts_on=on,
+            starts=time(8, 30),
+            ends_on=on,
+            ends=time(10),
+            capacity=2,
+            mode=EventMode.HYBRID,
+            place="Amphi Cassin",
+            postcode="63000",
+            city="Clairvent",
+            link="https://visio.example/mots-de-passe?salon=4f7k&cle=2q9d",
+            member_price=Decimal(12),
+            guest_price=Decimal(20),
+            description="Une heure pour en finir avec les mots de passe.",
         )
-    )  # fmt: skip
+    )
     for name in ("Claire Aubert", "Hugo Odin", "Inès Hamon"):
         (person,) = app.events.people(name)
-        app.events.register(
-            Register(event_id=made, person_id=person.person_id, organisation_id=person.organisation_id)
-        )
+        app.events.register(Register(event_id=made, person_id=person.person_id, organisation_id=person.organisation_id))
     app.events.register(Register(event_id=made, name="Paul Invité", email="paul@example.org"))
     return made
 

@@ -36,9 +36,20 @@ from tests.services.dues_sample import called, terms
 JUNE, YEAR_END, TODAY = date(2027, 6, 1), date(2027, 12, 31), date(2028, 1, 20)
 JANUARY = datetime(2028, 1, 20, 9, tzinfo=ZoneInfo("Europe/Paris"))
 NO_FIGURES = {
-    "scale_line", "scale_reduction", "bank_statement", "event", "event_option", "registration", "registration_payment",
-    "subsidy", "subsidy_step", "expense", "expense_share", "project", "hour_rate",
-}  # fmt: skip
+    "scale_line",
+    "scale_reduction",
+    "bank_statement",
+    "event",
+    "event_option",
+    "registration",
+    "registration_payment",
+    "subsidy",
+    "subsidy_step",
+    "expense",
+    "expense_share",
+    "project",
+    "hour_rate",
+}
 """Tables with amounts that are in no account: prices, what a file said of its own lines, what is noted of places,
 subsidies and projects, and what an hour is worth: none of them makes an entry."""
 
@@ -136,8 +147,9 @@ def test_no_key_takes_a_lock_back_and_unlocking_keeps_its_reason(app: Applicatio
     with pytest.raises(Invalid):
         Unlock(first_on=JUNE, reason=" ")
     app.books.unlock(Unlock(first_on=JUNE, reason="Un chèque oublié"))
-    assert app.history()[0].label == _("Accounts unlocked from {date} on: {reason}", date="01/06/2027",
-                                       reason="Un chèque oublié")  # fmt: skip
+    assert app.history()[0].label == _(
+        "Accounts unlocked from {date} on: {reason}", date="01/06/2027", reason="Un chèque oublié"
+    )
     assert app.books.locked_until() == date(2027, 5, 31), "what is before stays locked"
     pay(app, members["Caillou"], "300")
     app.books.unlock(Unlock(first_on=date(2027, 1, 1), reason="Tout reprendre"))
@@ -150,9 +162,10 @@ def test_today_is_not_locked_nor_a_day_twice_and_an_open_day_is_not_unlocked(
     called(app)
     lock(app, clock)
     for action in (
-        lambda: app.books.lock(TODAY), lambda: app.books.lock(YEAR_END),
+        lambda: app.books.lock(TODAY),
+        lambda: app.books.lock(YEAR_END),
         lambda: app.books.unlock(Unlock(first_on=date(2028, 1, 1), reason="Rien")),
-    ):  # fmt: skip
+    ):
         with pytest.raises(CannotLock):
             action()
 
@@ -176,22 +189,37 @@ def _one_of_each(app: Application) -> None:
         due, one = unit.get(Due, 1), Decimal(1)
         unit.add(DueLine(due_id=1, kind=LineKind.COMPLEMENT, amount=one, noted_on=JUNE))
         unit.add(Instalment(due_id=1, due_on=JUNE, amount=one, agreed_on=JUNE))
-        unit.add(Invoice(number="FAC", due_id=1, party_id=due.party_id, issued_on=JUNE, due_on=JUNE, net=one, tax=one,
-                         taxation=Taxation.VAT, particulars={}))  # fmt: skip
+        unit.add(
+            Invoice(
+                number="FAC",
+                due_id=1,
+                party_id=due.party_id,
+                issued_on=JUNE,
+                due_on=JUNE,
+                net=one,
+                tax=one,
+                taxation=Taxation.VAT,
+                particulars={},
+            )
+        )
         unit.get(Payment, payment).slip_id = unit.add(Slip(number="R", deposited_on=JUNE, cheque_count=1, total=one)).id
         unit.add(Refund(payment_id=payment, refunded_on=JUNE, amount=one, method=PaymentMethod.CASH))
         unit.add(BankAccount(name="Banque"))
-        unit.add(BankStatement(account_id=1, file_name="", layout="", first_on=JUNE, last_on=JUNE, line_count=1,
-                               total=one))  # fmt: skip
+        unit.add(
+            BankStatement(account_id=1, file_name="", layout="", first_on=JUNE, last_on=JUNE, line_count=1, total=one)
+        )
         unit.add(_line(1))
         unit.add(BankMatch(line_id=1, kind=MatchKind.CLASSED, amount=-5 * one, heading=Heading.FEES, matched_on=JUNE))
 
 
 FREE = {
-    "campaign": {"ends_on", "due_on", "closed_on", "sent_on"}, "invoice": {"due_on"}, "payment": {"cancelled_on"},
+    "campaign": {"ends_on", "due_on", "closed_on", "sent_on"},
+    "invoice": {"due_on"},
+    "payment": {"cancelled_on"},
     "due": {"starts_on", "ends_on", "promised_on", "debited_on", "full_amount"},
-    "bank_line": {"value_on"}, "bank_match": {"matched_on", "typed_on"},
-}  # fmt: skip
+    "bank_line": {"value_on"},
+    "bank_match": {"matched_on", "typed_on"},
+}
 """Days and amounts from which no figure follows."""
 
 

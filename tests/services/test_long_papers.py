@@ -112,9 +112,7 @@ def test_the_minutes_print_a_resolution_of_three_pages_whole(app: Application, c
         for n in range(3, 400, 3)
     ]
     app.voting.save_resolution(
-        SaveResolution(
-            meeting_id=room.meeting, resolution_id=room.resolution, title="Statuts", text="\n".join(lines)
-        )
+        SaveResolution(meeting_id=room.meeting, resolution_id=room.resolution, title="Statuts", text="\n".join(lines))
     )
     vote(app, clock, room.resolution, at(15, 30))
     clock.instant = at(17, 0)

@@ -29,8 +29,10 @@ def test_the_attendance_sheet_to_sign_has_pouvoirs_at_the_line_of_their_holder(a
     sheet = app.writing.attendance_sheet(sample.meeting_id)
     rows = {row.name: row for row in sheet.rows}
     assert (rows["Abeille Data"].detail, rows["Abeille Data"].proxies, rows["Abeille Data"].votes) == (
-        "Claire Aubert", "Pouvoir de Société Perdue", "2",
-    )  # fmt: skip
+        "Claire Aubert",
+        "Pouvoir de Société Perdue",
+        "2",
+    )
     assert rows["Société Perdue"].note == "représenté par Abeille Data"
     assert "L’Amie du numérique" not in rows
     assert dict(sheet.totals)["Voix"] == ""
@@ -125,10 +127,13 @@ def test_ballots_say_the_seats_and_the_most_names(app: Application) -> None:
         meeting = unit.get(Meeting, sample.meeting_id)
         election = unit.add(
             Election(
-                meeting_id=meeting.id, body_id=meeting.body_id, title="Élection de trois administrateurs", seats=3,
+                meeting_id=meeting.id,
+                body_id=meeting.body_id,
+                title="Élection de trois administrateurs",
+                seats=3,
                 kind=ElectionKind.SEVERAL,
             )
-        )  # fmt: skip
+        )
         for rank, name in enumerate(("Hélène Fournier", "Karim Khelifi", "Odette Roy", "Paul Œuvrard"), start=1):
             unit.add(Candidate(election_id=election.id, name=name, organisation="Abeille Data", position=rank))
         unit.session.query(Candidate).filter_by(name="Odette Roy").one().elected_in = 1

@@ -40,10 +40,15 @@ def event(app: Application, title: str, on: date = MARCH, *came: Any, present: b
     """``came`` are a firm, a name and maybe the id of a person."""
     state = RegistrationState.PRESENT if present else RegistrationState.REGISTERED
     people = tuple(
-        BulkRegistration(organisation_id=firm, name=name, person_id=next(iter(known), None), state=state,
-                         registered_at=datetime(2026, 1, 1, tzinfo=UTC))
+        BulkRegistration(
+            organisation_id=firm,
+            name=name,
+            person_id=next(iter(known), None),
+            state=state,
+            registered_at=datetime(2026, 1, 1, tzinfo=UTC),
+        )
         for firm, name, *known in came
-    )  # fmt: skip
+    )
     said = EventDetails(title=title, starts_on=on, starts=time(14), ends_on=on, ends=time(16), **details)
     held = EventState.HELD if on < app.today else EventState.OPEN
     app.events.add_events_in_bulk([BulkEvent(details=said, state=held, registrations=people)])
@@ -79,11 +84,15 @@ def test_each_figure_of_the_184_pages_is_that_of_the_tables(demonstration: Path,
         for (id_, name, joined_on), text in zip(members, map(flat, texts(made.getvalue())), strict=True):
             rows = tables.execute(
                 "SELECT e.starts_at, e.id, r.person_id, r.price, e.guest_price FROM registration r JOIN event e "
-                "ON e.id = r.event_id WHERE r.organisation_id = ? AND r.state = 'present' AND e.state = 'held'", (id_,)
-            )  # fmt: skip
+                "ON e.id = r.event_id WHERE r.organisation_id = ? AND r.state = 'present' AND e.state = 'held'",
+                (id_,),
+            )
             dated = [(datetime.fromisoformat(at).replace(tzinfo=UTC), *rest) for at, *rest in rows]
-            came = [(on, *rest) for at, *rest in dated
-                    if at < now and (on := at.astimezone(paris).date()).year == today.year and str(on) >= joined_on]
+            came = [
+                (on, *rest)
+                for at, *rest in dated
+                if at < now and (on := at.astimezone(paris).date()).year == today.year and str(on) >= joined_on
+            ]
             (minutes,) = tables.execute(
                 "SELECT sum(minutes) FROM hours_given WHERE organisation_id = ? AND given_on BETWEEN ? AND ?",
                 (id_, f"{today.year}-01-01", str(today)),
@@ -112,8 +121,15 @@ def test_the_page_thanks_counts_and_tells_what_a_guest_would_have_paid(app: Appl
     club = app.bodies.save_body(SaveBody(name="Club Cyber", kind=BodyKind.CLUB))
     app.bodies.save_hours(SaveHours(person_id=nadia, organisation_id=firm, given_on=MARCH, minutes=840, body_id=club))
     for month in (2, 3):
-        event(app, "Matin", date(2026, month, 5), (firm, "Nadia Nasri", nadia), (firm, "Luc Morin"),
-              kind=EventKind.BREAKFAST, guest_price=Decimal(15))  # fmt: skip
+        event(
+            app,
+            "Matin",
+            date(2026, month, 5),
+            (firm, "Nadia Nasri", nadia),
+            (firm, "Luc Morin"),
+            kind=EventKind.BREAKFAST,
+            guest_price=Decimal(15),
+        )
     event(app, "Formation RGPD", MARCH, (firm, "Luc Morin"), member_price=Decimal(120), guest_price=Decimal(240))
     event(app, "Manqué", MARCH, (firm, "Luc Morin"), present=False)
     text = page(app, firm)
@@ -133,8 +149,9 @@ def test_the_page_thanks_counts_and_tells_what_a_guest_would_have_paid(app: Appl
 def test_gatherings_are_counted_where_each_had_one_place_and_francs_have_one_sign(app: Application) -> None:
     firm = owing(app, currency="XPF")["Horizon"]
     for month in (2, 3):
-        event(app, "Matin", date(2026, month, 5), (firm, "Luc Morin"), kind=EventKind.BREAKFAST,
-              guest_price=Decimal(2000))  # fmt: skip
+        event(
+            app, "Matin", date(2026, month, 5), (firm, "Luc Morin"), kind=EventKind.BREAKFAST, guest_price=Decimal(2000)
+        )
     assert "2 petits-déjeuners compris 4 000 F En tout compris 4 000 F Soit 4 000 F de moins" in page(app, firm)
 
 
@@ -151,8 +168,9 @@ def test_the_box_of_the_hours_widens_for_the_name_of_a_body(app: Application) ->
     assert sum(others) + last + 3 * 4 == pytest.approx(170)
 
 
-@pytest.mark.parametrize(("currency", "price", "is_said"),
-                         [("EUR", 30, False), ("EUR", 31, True), ("XPF", 3000, False)])
+@pytest.mark.parametrize(
+    ("currency", "price", "is_said"), [("EUR", 30, False), ("EUR", 31, True), ("XPF", 3000, False)]
+)
 def test_a_small_difference_is_not_boasted_of(app: Application, currency: str, price: int, is_said: bool) -> None:
     firm = owing(app, currency=currency)["Horizon"]
     event(app, "Soirée", MARCH, (firm, "Luc Morin"), guest_price=Decimal(price))
@@ -179,9 +197,11 @@ def test_who_never_came_gets_three_dates_and_a_number_and_no_zeros(app: Applicat
     event(app, "Entre nous", date(2027, 9, 3), body_id=club)
     text = page(app, ids["Nuage"])
     assert "Nous ne vous avons pas encore vus." in text
-    assert ("En 2027, pour vous choisi d’après vos domaines : Santé jeudi 10 juin, 14 h Couru "
-            "jeudi 1er juillet, 14 h Données de santé vendredi 3 septembre, 14 h Entre nous "
-            "Pour en parler, appelez Camille Morel au 05 36 49 00 00.") in text  # fmt: skip
+    assert (
+        "En 2027, pour vous choisi d’après vos domaines : Santé jeudi 10 juin, 14 h Couru "
+        "jeudi 1er juillet, 14 h Données de santé vendredi 3 septembre, 14 h Entre nous "
+        "Pour en parler, appelez Camille Morel au 05 36 49 00 00."
+    ) in text
     assert "participation" not in text
 
 
@@ -212,8 +232,15 @@ def test_the_fullest_page_stays_above_its_foot_and_inside_its_margins(app: Appli
     firm, long = owing(app)["Horizon"], "Très longue appellation " * 6
     for rank, kind in enumerate(EventKind):
         people = [(firm, f"{long}{letter}") for letter in "ABCDEFGHIJKL"]
-        event(app, long, date(2026, 1 + rank, 5), *people, kind=kind, member_price=Decimal(9000),
-              guest_price=Decimal(90_000))  # fmt: skip
+        event(
+            app,
+            long,
+            date(2026, 1 + rank, 5),
+            *people,
+            kind=kind,
+            member_price=Decimal(9000),
+            guest_price=Decimal(90_000),
+        )
         event(app, long, date(2027, 7, 1 + rank))
     text, picture = page(app, firm), image(pdf(app, firm))
     for said in ("132 fois, à 12.", "Autres 60", "et 8 autres 88", "84 autres places"):
@@ -251,8 +278,9 @@ def test_the_page_goes_with_the_call_behind_a_letter_and_beside_an_e_mail(app: A
     assert re.search(r"Page (\d) sur (\d)", letter)[2] == re.search(r"Page (\d) sur \1", year)[1]  # type: ignore[index]
     assert "Nuage IA, votre année avec nous" in year
     kept = {
-        row.party_id: [["avec nous" in each for each in texts(file.content)]
-                       for file in app.outbox.content(row.id).files]
+        row.party_id: [
+            ["avec nous" in each for each in texts(file.content)] for file in app.outbox.content(row.id).files
+        ]
         for row in app.outbox.messages(mailing)
     }
     assert [any(each) for each in kept[ids["Horizon"]]] == [False, True]

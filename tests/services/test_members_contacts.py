@@ -112,9 +112,13 @@ def test_a_contact_needs_a_name_and_addresses_that_exist() -> None:
 
 def test_what_the_prefecture_asks_of_an_officer_is_kept_with_the_person(app: Application, party: int) -> None:
     asked: dict[str, object] = {
-        "born_on": date(1980, 2, 1), "profession": "Ingénieure", "nationality": "Française",
-        "street": "3 rue du Port", "postcode": "63000", "city": "Clermont-Ferrand",
-    }  # fmt: skip
+        "born_on": date(1980, 2, 1),
+        "profession": "Ingénieure",
+        "nationality": "Française",
+        "street": "3 rue du Port",
+        "postcode": "63000",
+        "city": "Clermont-Ferrand",
+    }
     contact_id = app.members.add_contact(AddContact(organisation_id=party, contact=nadia(**asked)))
     change = EditContact(contact_id=contact_id, profession=" Directrice ", city="Riom")
     assert_undoable(app, lambda: app.members.edit_contact(change))

@@ -26,12 +26,25 @@ from secretariat.members.rules import AddressKind, Channel, Role
 def member(app: Application) -> int:
     """A member with a telephone, a mobile, and a contact who has two of his own."""
     category = app.members.save_category(SaveCategory(name="Entreprises"))
-    awa = NewContact(first_name="Awa", last_name="N’Diaye", phone="05 36 49 50 44", mobile="07 81 22 33 44",
-                     email="awa@ndiaye.fr", roles=(Role.ALTERNATE,))  # fmt: skip
+    awa = NewContact(
+        first_name="Awa",
+        last_name="N’Diaye",
+        phone="05 36 49 50 44",
+        mobile="07 81 22 33 44",
+        email="awa@ndiaye.fr",
+        roles=(Role.ALTERNATE,),
+    )
     return app.members.add_member(
-        AddMember(name="Cobalt", category_id=category, phone="05 49 11 22 33", mobile="06 12 34 56 01",
-                  notes="Ne veut plus de courrier papier", extra={"Groupe de travail": "Énergie"}, contacts=(awa,))
-    )  # fmt: skip
+        AddMember(
+            name="Cobalt",
+            category_id=category,
+            phone="05 49 11 22 33",
+            mobile="06 12 34 56 01",
+            notes="Ne veut plus de courrier papier",
+            extra={"Groupe de travail": "Énergie"},
+            contacts=(awa,),
+        )
+    )
 
 
 def found(app: Application, text: str) -> list[int]:
@@ -40,9 +53,21 @@ def found(app: Application, text: str) -> list[int]:
 
 @pytest.mark.parametrize(
     "typed",
-    ["0549112233", "06 12 34 56 01", "0612345601", "06.12.34.56.01", "06-12-34-56-01", "+33 6 12 34 56 01",
-     "+33 (0)6 12 34 56 01", "0033612345601", "0536495044", "05 36 49 50 44", "0781223344", "12 34 56 01"],
-)  # fmt: skip
+    [
+        "0549112233",
+        "06 12 34 56 01",
+        "0612345601",
+        "06.12.34.56.01",
+        "06-12-34-56-01",
+        "+33 6 12 34 56 01",
+        "+33 (0)6 12 34 56 01",
+        "0033612345601",
+        "0536495044",
+        "05 36 49 50 44",
+        "0781223344",
+        "12 34 56 01",
+    ],
+)
 def test_who_calls_is_found_by_any_number_typed_in_any_way(app: Application, member: int, typed: str) -> None:
     """MEMBERS-04"""
     same = app.members.categories()[0].id
@@ -61,15 +86,31 @@ def test_the_history_names_every_field_that_was_changed(app: Application, member
     """MEMBERS-08: each field of the record, found in the request that changes them."""
     group = app.members.add_member(AddMember(name="Groupe Azur", category_id=app.members.categories()[0].id))
     known = {
-        "founded_on": date(1998, 5, 4), "born_on": date(1970, 1, 2), "joined_on": date(2020, 1, 1),
-        "admitted_on": date(2020, 2, 1), "parent_id": group, "channel": Channel.PAPER, "extra": {"sponsor": "Roy"},
+        "founded_on": date(1998, 5, 4),
+        "born_on": date(1970, 1, 2),
+        "joined_on": date(2020, 1, 1),
+        "admitted_on": date(2020, 2, 1),
+        "parent_id": group,
+        "channel": Channel.PAPER,
+        "extra": {"sponsor": "Roy"},
         "category_id": app.members.save_category(SaveCategory(name="Écoles")),
-        "college_id": app.members.save_college(SaveCollege(name="Collège 1")), "domains": ("Audit",),
+        "college_id": app.members.save_college(SaveCollege(name="Collège 1")),
+        "domains": ("Audit",),
         "addresses": (NewAddress(kind=AddressKind.POSTAL, street="3 rue du Port", city="Niort"),),
-        "siret": "73282932000074", "ridet": "1234567001", "vat_number": "FR44732829320", "ape": "6201Z", "iban":
-        "FR7630006000011234567890189", "email": "a@b.fr", "phone": "0549000000", "mobile": "0612345678",
-        "postcode": "79000", "departement": "86", "number": "0099", "country": "BE", "website": "exemple.fr",
-    }  # fmt: skip
+        "siret": "73282932000074",
+        "ridet": "1234567001",
+        "vat_number": "FR44732829320",
+        "ape": "6201Z",
+        "iban": "FR7630006000011234567890189",
+        "email": "a@b.fr",
+        "phone": "0549000000",
+        "mobile": "0612345678",
+        "postcode": "79000",
+        "departement": "86",
+        "number": "0099",
+        "country": "BE",
+        "website": "exemple.fr",
+    }
     silent = []
     for each in fields(EditMember):
         if each.name in ("party_id", "version", "membership_version", "territory"):
@@ -91,9 +132,16 @@ def test_the_history_names_every_field_that_was_changed(app: Application, member
 
 @pytest.mark.parametrize(
     ("numbers", "expected"),
-    [([str(at) for at in range(1, 57)], "57"), (["0001", "0002"], "0003"), ([], "0001"), (["0999", "1000"], "1001"),
-     (["9"], "10"), (["A-7"], "0001"), (["1", "2", "3", "0004"], "5")],
-)  # fmt: skip
+    [
+        ([str(at) for at in range(1, 57)], "57"),
+        (["0001", "0002"], "0003"),
+        ([], "0001"),
+        (["0999", "1000"], "1001"),
+        (["9"], "10"),
+        (["A-7"], "0001"),
+        (["1", "2", "3", "0004"], "5"),
+    ],
+)
 def test_the_next_number_is_written_like_the_others(app: Application, numbers: list[str], expected: str) -> None:
     """MEMBERS-11"""
     category = app.members.save_category(SaveCategory(name="Entreprises"))

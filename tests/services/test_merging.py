@@ -37,11 +37,13 @@ def test_the_older_record_is_kept_and_each_difference_has_its_proposal(app: Appl
     seen = app.lives.compare(both.new, both.old)
     assert (seen.kept.id, seen.signs, seen.doubt, seen.obstacle) == (both.old, ("SIRET",), "", "")
     assert {each.key: each.source for each in seen.points} == {
-        "name": both.new, "headcount": both.new, "address": both.new,  # the more recent
+        "name": both.new,
+        "headcount": both.new,
+        "address": both.new,  # the more recent
         "phone": both.old,  # against nothing
         "email": both.old,  # the other is Élodie's
         "channel": both.old,  # chosen, against what any record has
-    }  # fmt: skip
+    }
     assert "SIRET" in [each.title for each in seen.same]
     assert app.lives.compare(both.new, both.old, kept_id=both.new).kept.id == both.new
     assert [each.title for each in seen.consequences][1:3] == ["2 contacts", "1 cotisation, 1 paiement"]
@@ -122,8 +124,9 @@ def test_an_invoiced_call_is_cancelled_by_a_credit_note_that_no_undo_erases(app:
     assert "AV-2027-0001" in app.lives.separation(made).stays[0].title
     app.undo()
     assert [(row.number, row.party_id) for row in app.dues.invoices().rows] == [
-        ("FAC-2027-0001", both.new), ("AV-2027-0001", both.new)
-    ]  # fmt: skip
+        ("FAC-2027-0001", both.new),
+        ("AV-2027-0001", both.new),
+    ]
     assert [due.reference for due in app.dues.debts() if due.party_id == both.new] == [calls[1].reference]
     app.redo()
     assert app.lives.merges()[0].id == made
@@ -166,8 +169,9 @@ def test_nor_where_a_due_was_paid_in_locked_days_and_only_called_since(app: Appl
 def test_a_frozen_roll_keeps_both_lines_and_one_vote_and_the_pouvoir_follows(app: Application) -> None:
     both = twins(app)
     app.meetings.freeze_roll(both.meeting_id)
-    app.proxies.record(RecordProxy(meeting_id=both.meeting_id, giver_id=both.members["Abeille"], holder_id=both.new),
-                       even_if_void=True)  # fmt: skip
+    app.proxies.record(
+        RecordProxy(meeting_id=both.meeting_id, giver_id=both.members["Abeille"], holder_id=both.new), even_if_void=True
+    )
     before, tables = app.meetings.roll(both.meeting_id), tables_of(app.store)
     assert "la liste électorale est corrigée" in app.lives.compare(both.old, both.new).consequences[0].detail
     made = merge(app, both.new, both.old)
@@ -289,8 +293,9 @@ def test_twins_are_proposed_until_somebody_says_that_they_are_two(app: Applicati
     for postcode in ("63000", "42000"):  # a branch elsewhere is no twin
         last = app.members.add_member(AddMember(name="Abeille-Data", postcode=postcode, category_id=COMPANIES))
     assert [(each.name, each.other) for each in app.members.twins()] == [
-        ("Abeille Data", "Abeille-Data"), ("Tramontane I.A.", "Tramontane IA")
-    ]  # fmt: skip
+        ("Abeille Data", "Abeille-Data"),
+        ("Tramontane I.A.", "Tramontane IA"),
+    ]
     assert_undoable(app, lambda: app.lives.tell_apart(both.new, both.old))
     assert len(app.members.twins()) == 1
     assert not app.members.similar("Tramontane IA", siret=SIRET, except_id=both.new)

@@ -96,6 +96,8 @@ def test_any_members_of_a_generated_file_are_merged_and_separated(demonstration:
     ],
 )
 def test_who_is_the_same_person_in_two_records(one: str, other: str, is_same: bool) -> None:
-    both = [NewContact(**dict(zip(("first_name", "last_name", "email"), each.split("|"), strict=True)))
-            for each in (one, other)]  # fmt: skip
+    both = [
+        NewContact(**dict(zip(("first_name", "last_name", "email"), each.split("|"), strict=True)))
+        for each in (one, other)
+    ]
     assert is_same_person(*both) is is_same_person(*reversed(both)) is is_same

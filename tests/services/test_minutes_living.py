@@ -118,13 +118,16 @@ def test_each_correction_is_told_is_one_step_of_undo_and_ends_with_the_signature
     )
     annex = AddAnnex(meeting_id=meeting, title="Budget", file_name="budget.pdf", content=b"%PDF")
     actions: dict[str, Callable[[], object]] = {
-        "**Texte présenté** : Oui. **Texte modifié en séance**, proposé par M. Baron : Oui, demain.":
-            lambda: writing.write_resolution(amended),
+        "**Texte présenté** : Oui. **Texte modifié en séance**, proposé par M. Baron : Oui, demain.": lambda: (
+            writing.write_resolution(amended)
+        ),
         "17 voix peuvent s’exprimer, détenues par 17 membres présents. Cette résolution, mise aux voix, est **adoptée**"
-        " par 15 voix pour et une contre. [15 h 35] M. Hugo Delmas quitte":
-            lambda: writing.correct_movement(moved(app, meeting, "Hugo", at(15, 35))),
-        "[16 h] La séance, suspendue à 16 h, reprend à 16 h 05. [16 h 10]":
-            lambda: writing.correct_pause(CorrectPause(meeting_id=meeting, from_at=at(16, 0), to_at=at(16, 5))),
+        " par 15 voix pour et une contre. [15 h 35] M. Hugo Delmas quitte": lambda: writing.correct_movement(
+            moved(app, meeting, "Hugo", at(15, 35))
+        ),
+        "[16 h] La séance, suspendue à 16 h, reprend à 16 h 05. [16 h 10]": lambda: writing.correct_pause(
+            CorrectPause(meeting_id=meeting, from_at=at(16, 0), to_at=at(16, 5))
+        ),
         "[15 h 40] ### Sixième résolution : Motion Merci.": lambda: writing.correct_vote(
             voted(meeting, at(15, 40), 6, 10)
         ),
@@ -133,7 +136,7 @@ def test_each_correction_is_told_is_one_step_of_undo_and_ends_with_the_signature
         ),
         "la séance est levée à 17 h 05.": lambda: writing.correct_opening(opening),
         "## Annexes - Annexe 1 : Budget": lambda: writing.add_annex(annex),
-    }  # fmt: skip
+    }
     for told, action in actions.items():
         assert_undoable(app, action) if "Annexe" not in told else action()
         assert told in flat(writing.plain_minutes(meeting))
@@ -206,7 +209,7 @@ def test_what_cannot_have_happened_is_refused_in_a_sentence_and_nothing_is_kept(
         "16 h 30 serait hors": lambda: writing.correct_opening(replace(opening, closed_at=at(16, 25))),
         "après son ouverture": lambda: writing.correct_opening(replace(opening, closed_at=at(14, 0))),
         "déjà l’annexe 1": lambda: writing.add_annex(annex),
-    }  # fmt: skip
+    }
     for words, action in refused.items():
         with pytest.raises(Refusal) as raised:
             action()

@@ -196,9 +196,14 @@ def test_who_stayed_away_is_not_said_to_present_an_item(app: Application, clock:
     bureau = app.bodies.save_body(SaveBody(name="Bureau", kind=BodyKind.BUREAU))
     karim = next(each for each in app.bodies.person_choices() if each.name == "Karim Khelifi")
     app.bodies.save_mandate(
-        SaveMandate(body_id=bureau, person_id=karim.person_id, organisation_id=karim.organisation_id,
-                    function=Function.TREASURER, starts_on=date(2026, 1, 1))
-    )  # fmt: skip
+        SaveMandate(
+            body_id=bureau,
+            person_id=karim.person_id,
+            organisation_id=karim.organisation_id,
+            function=Function.TREASURER,
+            starts_on=date(2026, 1, 1),
+        )
+    )
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Trésorerie", presenter="Trésorier"))
     clock.instant = at(18, 30)
 
@@ -217,10 +222,14 @@ def test_an_assembly_by_video_only_reads_as_one_would_say_it(app: Application, c
     meeting, members = sample.meeting_id, sample.members
     app.association.update_association(
         UpdateAssociation(
-            version=1, territory=Territory.METROPOLE, name="Association des clubs d’Arvenne", street="",
-            postcode="92300", city="Levallois-Perret",
+            version=1,
+            territory=Territory.METROPOLE,
+            name="Association des clubs d’Arvenne",
+            street="",
+            postcode="92300",
+            city="Levallois-Perret",
         )
-    )  # fmt: skip
+    )
     app.meetings.save_meeting(
         assembly(meeting_id=meeting, room="", street="", postcode="", city="", video_link="https://v.example.org/ag")
     )

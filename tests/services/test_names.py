@@ -31,8 +31,16 @@ def known(app: Application, tmp_path: Path) -> Application:
 
 def _finder(app: Application, text: str) -> list[str]:
     electors = [
-        Elector(party_id=row.id, number=row.number, name=row.name, sort_key=row.sort_key, representative="", college="",
-                votes=1, may_vote=True)
+        Elector(
+            party_id=row.id,
+            number=row.number,
+            name=row.name,
+            sort_key=row.sort_key,
+            representative="",
+            college="",
+            votes=1,
+            may_vote=True,
+        )
         for row in app.directory.rows()
     ]
     return [each.name for each in Finder(electors).find(text)]
@@ -89,8 +97,9 @@ def test_a_plural_makes_no_other_category(app: Application, tmp_path: Path) -> N
 def test_the_search_everywhere_finds_a_town_and_a_number_as_people_type_them(app: Application, tmp_path: Path) -> None:
     rows = [
         ["Numéro", "Raison sociale", "Code postal", "Ville"],
-        ["0042", "Quai Libre", "86100", "Châtellerault"], ["A-7", "Abeille IA", "16400", "La Couronne"],
-    ]  # fmt: skip
+        ["0042", "Quai Libre", "86100", "Châtellerault"],
+        ["A-7", "Abeille IA", "16400", "La Couronne"],
+    ]
     app.imports.import_file(csv_file(tmp_path / "towns.csv", rows))
     for typed in ("chatellerault", "Châtellerault", "42", "0042"):
         assert _everywhere(app, typed) == ["Quai Libre"], typed

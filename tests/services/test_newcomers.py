@@ -47,9 +47,10 @@ def test_a_member_whom_the_frozen_roll_lacks_is_added_and_comes_in(app: Applicat
 def test_who_joined_after_the_reference_day_is_added_without_a_vote(app: Application, clock: FixedClock) -> None:
     meeting = prepare(app).meeting_id
     app.association.set_statute(
-        SetStatute(meeting_kind=MeetingKind.ORDINARY, name="reference_day", value="convocation",
-                   effective_on=date(2021, 1, 1))
-    )  # fmt: skip
+        SetStatute(
+            meeting_kind=MeetingKind.ORDINARY, name="reference_day", value="convocation", effective_on=date(2021, 1, 1)
+        )
+    )
     app.meetings.convene(meeting)
     app.meetings.freeze_roll(meeting)
     clock.instant = at(18, 30)

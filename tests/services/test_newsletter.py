@@ -49,9 +49,10 @@ def event(app: Application, title: str, on: date, **hours: time) -> int:
 
 def tender(app: Application, domains: tuple[str, ...] = (SAFETY,)) -> int:
     return app.newsletter.save_tender(
-        SaveTender(title="Audit du CHU", link="https://marches.example/audit", answer_by=date(2027, 6, 15),
-                   domains=domains)
-    )  # fmt: skip
+        SaveTender(
+            title="Audit du CHU", link="https://marches.example/audit", answer_by=date(2027, 6, 15), domains=domains
+        )
+    )
 
 
 def reader(letters: NewsletterLetters, name: str) -> Addressee:
@@ -79,8 +80,10 @@ def test_each_reader_gets_his_own_letter(app: Application, known: dict[str, int]
     tender(app)
     letters = app.newsletter.letters()
     assert [(each.name, letters.version(each)) for each in letters.addressees] == [
-        (WOMAN, "1 offre"), (MAN, "Sans offre"), (PAPER, "Sans offre"),
-    ]  # fmt: skip
+        (WOMAN, "1 offre"),
+        (MAN, "Sans offre"),
+        (PAPER, "Sans offre"),
+    ]
     woman, man = said(letters, WOMAN), said(letters, MAN)
     assert woman.startswith("Bonjour Claire, ")
     assert "jeu. 17 juin Les mots de passe, 8 h 30 · vous êtes inscrite" in woman
@@ -111,8 +114,12 @@ def test_the_page_and_the_paper_say_what_the_text_says(app: Application, known: 
 def test_who_no_longer_wants_the_letter_gets_none(app: Application, known: dict[str, int]) -> None:
     tender(app, (WEB,))
     assert app.newsletter.issue().tenders[0].reader_count == 2
-    ended = assert_undoable(app, lambda: app.newsletter.take_answer(
-        answer("Claire <CLAIRE@abeille.example>", "Re: Ne plus recevoir les appels d'offres")))  # fmt: skip
+    ended = assert_undoable(
+        app,
+        lambda: app.newsletter.take_answer(
+            answer("Claire <CLAIRE@abeille.example>", "Re: Ne plus recevoir les appels d'offres")
+        ),
+    )
     assert (ended.names, ended.purpose, ended.on) == ((WOMAN,), Purpose.TENDERS, date(2027, 5, 30))
     letters = app.newsletter.letters()
     assert [letters.version(each) for each in letters.addressees] == ["Sans offre", "1 offre", "Sans offre"]
@@ -181,10 +188,14 @@ def test_a_call_for_tenders_is_never_told_past_its_deadline(app: Application, cl
 def test_a_member_is_told_the_calls_of_his_domains_the_nearest_first(app: Application, known: dict[str, int]) -> None:
     """TV-NET-13, as far as domains and deadlines go: decision 036 tells what is not done of it."""
     for title, domain, days in (("c", SAFETY, 28), ("a", WEB, 7)):
-        app.newsletter.save_tender(SaveTender(
-            title=title, link=f"https://marches.example/{title}", domains=(domain,),
-            answer_by=app.today + timedelta(days=days),
-        ))  # fmt: skip
+        app.newsletter.save_tender(
+            SaveTender(
+                title=title,
+                link=f"https://marches.example/{title}",
+                domains=(domain,),
+                answer_by=app.today + timedelta(days=days),
+            )
+        )
     letters = app.newsletter.letters()
     told = {each.name: [call.title for call, _own in letters.offers(each)] for each in letters.addressees}
     assert told == {WOMAN: ["a", "c"], MAN: ["a"], PAPER: []}
@@ -211,8 +222,12 @@ def test_the_next_letter_begins_as_the_last_one_was(app: Application, clock: Fix
     letter.set_subject(WEEK, "Une semaine de juin")
     issue = letter.issue()
     assert [(each.kind, each.is_on) for each in issue.blocks] == [
-        ("tenders", False), ("greeting", True), ("programme", True), ("newcomers", False), ("text", True),
-    ]  # fmt: skip
+        ("tenders", False),
+        ("greeting", True),
+        ("programme", True),
+        ("newcomers", False),
+        ("text", True),
+    ]
     assert said(letter.letters(), MAN).startswith("Bonjour. Le café est prêt. ")
     assert not issue.chosen_dates
     assert letter.letters().letter(reader(letter.letters(), MAN), by_email=True).subject == "Une semaine de juin"
@@ -310,8 +325,9 @@ def test_a_picture_stands_in_the_letter_and_a_document_goes_with_it(app: Applica
     assert ([each.name for each in letters.files(woman, names)], letters.files(paper, names)) == (names, ())
     page = web_page(letters.letter(woman, by_email=True))
     files = tuple(Attachment(name=each.name, content=each.content, kind=each.media_type) for each in letters.joined)
-    sent = message_from_bytes(mail_bytes(Mail(name=WOMAN, email=woman.email, subject="", text="", page=page,
-                                              attachments=files)))  # fmt: skip
+    sent = message_from_bytes(
+        mail_bytes(Mail(name=WOMAN, email=woman.email, subject="", text="", page=page, attachments=files))
+    )
     (shown,) = (part for part in sent.walk() if part["Content-ID"])
     assert f"cid:{shown['Content-ID'].strip('<>')}" in page
     assert [part.get_filename() for part in sent.walk() if part.get_content_disposition() == "attachment"] == names[1:]
@@ -340,7 +356,9 @@ def test_a_pasted_address_proposes_title_deadline_and_domains(app: Application, 
         link = f"http://127.0.0.1:{server.server_port}/avis"
         found = app.newsletter.read_link(link)
     assert (found.title, found.answer_by, found.domains) == (
-        "Refonte du site du Val d’Arvenne", date(2027, 6, 29), (WEB,),
-    )  # fmt: skip
+        "Refonte du site du Val d’Arvenne",
+        date(2027, 6, 29),
+        (WEB,),
+    )
     for nowhere in (link, "file:///etc/hostname"):
         assert app.newsletter.read_link(nowhere) == TenderRow(id=0, title="", link=nowhere)

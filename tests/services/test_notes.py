@@ -91,8 +91,10 @@ def test_tasks_are_of_a_member_or_of_none_given_to_a_colleague_and_ticked(app: A
     given = app.notes.save_task(SaveTask(text="Devis", party_id=member, due_on=THURSDAY, assignee="baptiste"))
     app.notes.save_task(SaveTask(text="Courrier", due_on=TODAY))
     assert [(each.text, each.assignee, each.is_for("Camille Morel")) for each in app.notes.tasks()] == [
-        ("Courrier", "", True), ("Devis", "Baptiste Fournier", False), ("Timbres", "Baptiste Fournier", False),
-    ]  # fmt: skip
+        ("Courrier", "", True),
+        ("Devis", "Baptiste Fournier", False),
+        ("Timbres", "Baptiste Fournier", False),
+    ]
     assert_undoable(app, lambda: app.notes.finish_task(given))
     last = app.history(limit=1)
     app.notes.finish_task(given)

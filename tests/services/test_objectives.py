@@ -44,8 +44,9 @@ def test_an_objective_is_voted_by_an_assembly_and_by_nothing_else(app: Applicati
     objective = assert_undoable(app, lambda: app.objectives.save_objective(voted))
     app.objectives.save_objective(SaveObjective(title="Durer", meeting_id=assembly(app, date(2027, 6, 24))))
     assert [" ".join(vote_text(each).split()) for each in app.objectives.plan().objectives] == [
-        "Voté par l’assemblée du 18 juin 2026, résolution 1", "Proposé à l’assemblée du 24 juin 2027",
-    ]  # fmt: skip
+        "Voté par l’assemblée du 18 juin 2026, résolution 1",
+        "Proposé à l’assemblée du 24 juin 2027",
+    ]
     action = app.objectives.save_action(SaveAction(name="Salon", objective_id=objective))
     with pytest.raises(ObjectiveInUse):
         app.objectives.remove_objective(objective)

@@ -79,8 +79,12 @@ def handed_over(app: Application, clock: FixedClock) -> Room:
 def test_a_new_chair_takes_over_at_that_minute(app: Application, clock: FixedClock) -> None:
     room = handed_over(app, clock)
     assert chairs(room, at(15, 0), at(15, 10), at(15, 19), at(15, 20), at(15, 30)) == [
-        "Alix", "Alix", "Alix", "Basile", "Basile",
-    ]  # fmt: skip
+        "Alix",
+        "Alix",
+        "Alix",
+        "Basile",
+        "Basile",
+    ]
     sheet = app.sitting.sheet(room.meeting)
     assert (sheet.chaired_by, sheet.secretary) == ("Basile Cordier", "Inès Carlier")
     assert sheet.officers_at(at(15, 10)).chaired_by == "Alix Renard"
@@ -108,8 +112,9 @@ def test_the_minutes_tell_who_presided_at_each_vote(app: Application, clock: Fix
     assert "signé par le président de séance et le secrétaire." in closing
     signing = app.writing.facts(room.meeting)
     assert [each.text if each else "" for each in (signing.signing_chair, signing.signing_secretary)] == [
-        "M.\u00a0Basile Cordier", "M.\u00a0Hugo Delmas",
-    ]  # fmt: skip
+        "M.\u00a0Basile Cordier",
+        "M.\u00a0Hugo Delmas",
+    ]
 
 
 def test_the_casting_vote_is_that_of_who_chairs_at_that_minute(app: Application, clock: FixedClock) -> None:

@@ -223,8 +223,14 @@ def change_mandates(app: Application, _members: dict[str, int]) -> None:
 
 
 CHANGES: tuple[Callable[[Application, dict[str, int]], None], ...] = (
-    change_statutes, change_dues, change_categories, change_colleges, change_states, change_names, change_mandates,
-)  # fmt: skip
+    change_statutes,
+    change_dues,
+    change_categories,
+    change_colleges,
+    change_states,
+    change_names,
+    change_mandates,
+)
 
 
 @pytest.mark.parametrize("change", CHANGES, ids=lambda change: change.__name__)

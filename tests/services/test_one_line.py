@@ -35,10 +35,13 @@ def test_a_list_pasted_as_a_name_leaves_the_sign_in_sheet_writable(app: Applicat
         unit.add(Association(name="Arvenne\nNumérique"))
     event = app.events.create_event(
         CreateEvent(
-            title="Dîner\nde fin d’année", starts_on=date(2027, 6, 2), starts=time(19), ends_on=date(2027, 6, 2),
+            title="Dîner\nde fin d’année",
+            starts_on=date(2027, 6, 2),
+            starts=time(19),
+            ends_on=date(2027, 6, 2),
             ends=time(22),
         )
-    )  # fmt: skip
+    )
     app.events.register(Register(event_id=event, name=PASTED, organisation_name=PASTED))
     sheet = app.events.sheet(event)
     assert sheet.row.title == "Dîner de fin d’année"
@@ -53,10 +56,17 @@ def test_rows_added_in_bulk_follow_the_same_rule(app: Application) -> None:
     with app.store.write("Two events") as unit:
         now = unit.now
         rows = [
-            {"id": id_, "uid": f"u{id_}", "title": title, "starts_at": now, "ends_at": now, "changed_at": now,
-             "description": "a\nb"}
+            {
+                "id": id_,
+                "uid": f"u{id_}",
+                "title": title,
+                "starts_at": now,
+                "ends_at": now,
+                "changed_at": now,
+                "description": "a\nb",
+            }
             for id_, title in zip(unit.allot_ids(Event, 2), ("A\nB", "C"), strict=True)
-        ]  # fmt: skip
+        ]
         unit.insert_rows(Event, rows)
     with app.store.read() as unit:
         assert set(map(tuple, unit.session.execute(select(Event.title, Event.description)))) == {

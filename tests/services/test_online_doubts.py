@@ -65,9 +65,12 @@ def test_votes_on_a_text_that_changed_wait_for_the_chair(held: Online, are_count
 
 @pytest.mark.parametrize(
     ("method", "are_counted", "left"),
-    [(VoteMethod.SHOW_OF_HANDS, True, Tally(for_count=2, against_count=1)),
-     (VoteMethod.SHOW_OF_HANDS, False, Tally(for_count=1, against_count=1)), (VoteMethod.SECRET, False, Tally())],
-)  # fmt: skip
+    [
+        (VoteMethod.SHOW_OF_HANDS, True, Tally(for_count=2, against_count=1)),
+        (VoteMethod.SHOW_OF_HANDS, False, Tally(for_count=1, against_count=1)),
+        (VoteMethod.SECRET, False, Tally()),
+    ],
+)
 def test_a_pouvoir_that_fell_after_it_voted_waits_for_the_chair(
     held: Online, method: VoteMethod, are_counted: bool, left: Tally
 ) -> None:

@@ -105,9 +105,14 @@ def test_a_list_of_who_voted_never_becomes_a_vote(held: Online, header: str) -> 
 
 @pytest.mark.parametrize(
     "header",
-    ["Émargement résolution 1", "Présent vote 1", "Participation au vote sur le rapport moral", "Bulletin reçu R1",
-     "A voté en ligne sur la résolution 1"],
-)  # fmt: skip
+    [
+        "Émargement résolution 1",
+        "Présent vote 1",
+        "Participation au vote sur le rapport moral",
+        "Bulletin reçu R1",
+        "A voté en ligne sur la résolution 1",
+    ],
+)
 def test_a_column_that_names_a_vote_and_may_tell_who_took_part_is_asked(held: Online, header: str) -> None:
     reading = held.examine(file_of(f"Numéro;{header}", "0001;Oui", "0002;Non"))
     assert (reading.hitch, proposed(reading), counts(reading)) == (Hitch.ASKS, {"column|1": None}, [])
@@ -142,9 +147,14 @@ def test_each_resolution_has_its_own_column(held: Online) -> None:
 
 @pytest.mark.parametrize(
     ("header", "cell"),
-    [("Choix", "Pour"), ("Vote", "Oui"), ("Résolution 7", "Pour"), ("Résolution 1 : comptes 2025", "Pour"),
-     ("Voulez-vous la lettre ?", "Oui")],
-)  # fmt: skip
+    [
+        ("Choix", "Pour"),
+        ("Vote", "Oui"),
+        ("Résolution 7", "Pour"),
+        ("Résolution 1 : comptes 2025", "Pour"),
+        ("Voulez-vous la lettre ?", "Oui"),
+    ],
+)
 def test_a_column_that_names_no_vote_for_sure_is_asked(held: Online, header: str, cell: str) -> None:
     file = file_of(f"Numéro;{header}", f"0001;{cell}")
     reading = held.examine(file)
@@ -253,9 +263,12 @@ def test_titles_that_a_comma_cut_beyond_mending_are_asked(held: Online) -> None:
 def test_names_come_in_one_cell_or_in_a_column_each_and_too_many_void_a_ballot(held: Online) -> None:
     _election, (lucie, hugo, omar) = held.election("Lucie Vannier", "Hugo Pelletan", "Omar Sablier")
     together = file_of(
-        "Numéro,Élection du conseil", "1,Lucie Vannier;Hugo Pelletan", '2,"Pelletan Hugo, Omar Sablier"', "3,Blanc",
+        "Numéro,Élection du conseil",
+        "1,Lucie Vannier;Hugo Pelletan",
+        '2,"Pelletan Hugo, Omar Sablier"',
+        "3,Blanc",
         "4,Lucie Vannier;Hugo Pelletan;Omar Sablier",
-    )  # fmt: skip
+    )
     apart = file_of("Numéro;Lucie Vannier;Hugo Pelletan;Omar Sablier", "1;X;X;", "2;;X;X", "3;Non;Non;Non", "4;1;1;1")
     wanted = {str(lucie): 1, str(hugo): 2, str(omar): 1, "blank_count": 1, "null_count": 1, "ballot_count": 4}
     assert [held.examine(file).boxes[0].whole for file in (together, apart)] == [wanted, wanted]
@@ -302,13 +315,16 @@ def test_the_voters_file_carries_the_pouvoirs_and_comes_back_recognised(held: On
     assert voters_text(Tool.FORM, rows).count("@") == len(voters_text(Tool.BALOTILO, rows).splitlines()) - 1 == 7
 
 
-@pytest.mark.parametrize("lines", [
-    ('{"result": [[3, 1, 1], [1, 2, 2]]}',),
-    ("Numéro,Q1,Q2", "1,AO01,AO02"),
-    ("Numéro,1. Êtes-vous d’accord ?,Point 2", "1,Pour,Contre"),
-    ("Numéro,Question,Réponse", "1,1,Pour", "1,2,Contre"),
-    ("Question,Pour,Contre", "1,3,2", "2,1,4"),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ('{"result": [[3, 1, 1], [1, 2, 2]]}',),
+        ("Numéro,Q1,Q2", "1,AO01,AO02"),
+        ("Numéro,1. Êtes-vous d’accord ?,Point 2", "1,Pour,Contre"),
+        ("Numéro,Question,Réponse", "1,1,Pour", "1,2,Contre"),
+        ("Question,Pour,Contre", "1,3,2", "2,1,4"),
+    ],
+)
 def test_the_rank_of_a_question_in_a_tool_names_no_resolution(held: Online, lines: tuple[str, ...]) -> None:
     add_resolution(held.app, held.meeting)
     reading = held.examine(sample(RECORDS), file_of(*lines))

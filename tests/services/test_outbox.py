@@ -54,8 +54,13 @@ def test_files_come_back_as_they_were_and_what_they_share_is_kept_once(app: Appl
     font = bytes(range(256)) * 130
     files = [pdf(f"Lecteur {rank}", font) for rank in range(50)]
     before = _kept(app)
-    mailing = take(app, *(to(company(app, f"E{rank}", f"e{rank}@asso.example"), f"E{rank}", f"e{rank}@asso.example",
-                             files=[file]) for rank, file in enumerate(files)))  # fmt: skip
+    mailing = take(
+        app,
+        *(
+            to(company(app, f"E{rank}", f"e{rank}@asso.example"), f"E{rank}", f"e{rank}@asso.example", files=[file])
+            for rank, file in enumerate(files)
+        ),
+    )
     rows = sorted(app.outbox.messages(mailing), key=lambda row: row.id)
     assert [app.outbox.content(row.id).files for row in rows] == [(file,) for file in files]
     assert _kept(app) - before < len(font) + 50 * 500
@@ -118,8 +123,11 @@ def test_an_impossible_address_or_file_keeps_nobody_else_here(app: Application) 
     )
     rows = {row.name: row for row in app.outbox.messages(mailing)}
     assert states(rows.values()) == {
-        "Abeille, « et » Cie": "waiting", "Accent": "refused", "Rien": "refused", "Lourd": "refused",
-    }  # fmt: skip
+        "Abeille, « et » Cie": "waiting",
+        "Accent": "refused",
+        "Rien": "refused",
+        "Lourd": "refused",
+    }
     assert (rows["Accent"].trouble, rows["Lourd"].trouble) == (Trouble.UNKNOWN, Trouble.HEAVY)
     with pytest.raises(Refusal):  # the same files are as heavy as before
         app.outbox.send_again([rows["Lourd"].id])
@@ -251,8 +259,9 @@ def test_who_shared_an_address_gets_only_his_own_papers_at_a_new_one(app: Applic
     app.members.edit_member(EditMember(party_id=ids[moved], version=version, email="ailleurs@asso.example"))
     app.outbox.send_again([row.id for row in app.outbox.messages(mailing)], held_s=0)
     assert dict(_leaving(app, MessageState.ACCEPTED)) == {
-        "ailleurs@asso.example": [names[moved]], "siege@asso.example": [names[1 - moved]],
-    }  # fmt: skip
+        "ailleurs@asso.example": [names[moved]],
+        "siege@asso.example": [names[1 - moved]],
+    }
 
 
 def test_members_who_share_an_address_have_one_draft_with_the_papers_of_both(app: Application, tmp_path: Path) -> None:

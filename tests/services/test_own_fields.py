@@ -160,12 +160,19 @@ def test_two_fields_never_have_one_name(app: Application, members: dict[str, int
 @pytest.mark.parametrize(
     ("kind", "text", "value"),
     [
-        (ExtraKind.NUMBER, "1 250,5", 1250.5), (ExtraKind.NUMBER, "0", 0), (ExtraKind.NUMBER, "environ 12", None),
-        (ExtraKind.DATE, "9/3/26", "2026-03-09"), (ExtraKind.DATE, "au printemps", None),
-        (ExtraKind.YES_NO, "Oui", True), (ExtraKind.YES_NO, "non", False), (ExtraKind.YES_NO, "peut-être", None),
-        (ExtraKind.CHOICE, "METAL", "Métal"), (ExtraKind.CHOICE, "Verre", None), (ExtraKind.TEXT, " a  b ", "a b"),
+        (ExtraKind.NUMBER, "1 250,5", 1250.5),
+        (ExtraKind.NUMBER, "0", 0),
+        (ExtraKind.NUMBER, "environ 12", None),
+        (ExtraKind.DATE, "9/3/26", "2026-03-09"),
+        (ExtraKind.DATE, "au printemps", None),
+        (ExtraKind.YES_NO, "Oui", True),
+        (ExtraKind.YES_NO, "non", False),
+        (ExtraKind.YES_NO, "peut-être", None),
+        (ExtraKind.CHOICE, "METAL", "Métal"),
+        (ExtraKind.CHOICE, "Verre", None),
+        (ExtraKind.TEXT, " a  b ", "a b"),
     ],
-)  # fmt: skip
+)
 def test_a_text_is_read_as_what_the_field_holds(kind: ExtraKind, text: str, value: Any) -> None:
     field = ExtraField(name="Essai", kind=kind, choices=("Bois", "Métal"))
     if value is None:

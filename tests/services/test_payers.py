@@ -52,8 +52,9 @@ def test_one_cheque_pays_for_several_companies(app: Application) -> None:
     assert (latest(app).name, latest(app).allocated_to) == ("Nacelle", "COT-2027-0001, COT-2027-0002")
     certified = app.dues_letters.certificates(2027).payers
     assert {each.reader.name: [due.name for due in each.dues] for each in certified.values()} == {
-        "Atelier Brume": ["Atelier Brume"], "Caillou & Fils": ["Caillou & Fils"],
-    }  # fmt: skip
+        "Atelier Brume": ["Atelier Brume"],
+        "Caillou & Fils": ["Caillou & Fils"],
+    }
     (receipt,) = app.dues_letters.receipts([latest(app).id]).payers.values()
     assert (receipt.reader.name, [due.name for due in receipt.dues]) == ("Nacelle", ["Atelier Brume", "Caillou & Fils"])
     before = app.dues.debts()
@@ -165,8 +166,10 @@ def test_lines_are_added_to_a_due_and_taken_off(app: Application) -> None:
     due = due_of(app, members["Brume"])
     assert due.called == 576
     assert [(line.kind, line.amount) for line in due.lines] == [
-        (LineKind.ENTRY_FEE, 100), (LineKind.REDUCTION, -220), (LineKind.VAT, 96),
-    ]  # fmt: skip
+        (LineKind.ENTRY_FEE, 100),
+        (LineKind.REDUCTION, -220),
+        (LineKind.VAT, 96),
+    ]
     pay(app, "500", party_id=members["Brume"])
     due = due_of(app, members["Brume"])
     with pytest.raises(DuePaid):

@@ -108,7 +108,10 @@ def test_one_deposit_of_dues_and_places_is_at_the_bank_once(app: Application, gu
 def test_cheques_for_places_are_found_beside_a_slip_and_before_a_habit() -> None:
     line = Movement(1, DAY, Decimal(390), "REMISE CHEQUES AGENCE NIORT")
     cheque = Ticket("", Decimal(90), "Atelier", ((7, Decimal(90)),), means=PaymentMethod.CHEQUE, since=DAY)
-    known = Known(slips=[Deposit(1, "REM-2027-0001", DAY, Decimal(300), 1)], tickets=[cheque],
-                  lessons=[Lesson(line, heading=Heading.EVENT, label="Gala")])  # fmt: skip
+    known = Known(
+        slips=[Deposit(1, "REM-2027-0001", DAY, Decimal(300), 1)],
+        tickets=[cheque],
+        lessons=[Lesson(line, heading=Heading.EVENT, label="Gala")],
+    )
     shares = [(each.kind, each.amount, each.registration_id) for each in propose([line], known)[1][0].shares]
     assert shares == [(MatchKind.SLIP, 300, None), (MatchKind.CLASSED, 90, 7)]

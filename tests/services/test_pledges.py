@@ -57,10 +57,12 @@ def printed(make: Callable[..., object], pledge_id: int, *more: Any) -> str:
 def test_a_charter_of_184_members_passes_to_its_second_version(app: Application) -> None:
     """TV-NET-09: who signed which, who must be asked, and the letter leaves by the outbox."""
     members(app)
-    app.members.add_members_in_bulk([
-        NewMember(category_id=1, name=f"Société {rank:03}", email=f"a@s{rank}.example", joined_on=date(2020, 1, 1))
-        for rank in range(181)
-    ])  # fmt: skip
+    app.members.add_members_in_bulk(
+        [
+            NewMember(category_id=1, name=f"Société {rank:03}", email=f"a@s{rank}.example", joined_on=date(2020, 1, 1))
+            for rank in range(181)
+        ]
+    )
     charter = write(app)
     ids = tuple(each.id for each in app.pledges.sheet(charter).lines)
     app.pledges.sign_together(SignTogether(pledge_id=charter, line_ids=ids[:150], signed_on=FIRST, is_public=True))
@@ -82,15 +84,19 @@ def test_a_charter_of_184_members_passes_to_its_second_version(app: Application)
     app.outbox.record_left(mailing)
     assert not any(each.is_leaving for each in app.pledges.sheet(charter).lines)
     sent = {row.party_id: row for row in app.outbox.messages(mailing)}
-    assert sent.keys() == {*ids[:40], *ids[161:]} == {each.id
-                                                      for each in app.pledges.sheet(charter).lines if each.asked_on}
+    assert (
+        sent.keys()
+        == {*ids[:40], *ids[161:]}
+        == {each.id for each in app.pledges.sheet(charter).lines if each.asked_on}
+    )
     again, first, posted = (app.outbox.content(sent[each].id) for each in (ids[0], ids[-1], ids[2]))
     assert "Le 10 janvier 2026, vous avez signé la version 1" in plain(again.text)
     assert (plain(first.subject), "vous avez signé" in first.text) == ("À signer : Charte", False)
     assert f"{WOMAN} s’engage à respecter la charte, version 2" in plain(text_of(io.BytesIO(again.files[0].content)))
     assert posted.channel is Channel.PAPER
-    assert f"{PAPER} s’engage" in printed(lambda _id,
-                                          page: letters.write_pages(page, letters.addressees[2:3], ["sheet"]), 0)
+    assert f"{PAPER} s’engage" in printed(
+        lambda _id, page: letters.write_pages(page, letters.addressees[2:3], ["sheet"]), 0
+    )
     assert all(each.aside for each in app.pledge_papers.requests(charter).addressees), "nobody is asked twice"
 
 
@@ -125,8 +131,13 @@ def test_signatories_are_counted_as_they_were_on_a_day(app: Application) -> None
     leave(app, ids[MAN], date(2026, 12, 1))
     write(app, charter)
     days = (date(2025, 12, 31), date(2026, 6, 1), date(2026, 10, 1), date(2026, 12, 31), SECOND)
-    assert [[each.name for each in app.pledges.signatories(on)]
-            for on in days] == [[], [WOMAN], [WOMAN, MAN], [WOMAN], []]
+    assert [[each.name for each in app.pledges.signatories(on)] for on in days] == [
+        [],
+        [WOMAN],
+        [WOMAN, MAN],
+        [WOMAN],
+        [],
+    ]
     assert MAN not in [each.name for each in app.pledges.sheet(charter).to_ask]
 
 
@@ -142,8 +153,9 @@ def test_who_withdrew_is_neither_published_nor_asked_and_may_sign_again(app: App
     with pytest.raises(Invalid, match="donnée après"):
         sign(app, charter, ids[WOMAN], id=line.signatures[0].id, signed_on=TODAY)
     sign(app, charter, ids[WOMAN], signed_on=TODAY)
-    assert [(line.commitment, len(line.signatures))
-            for _text, line in app.pledges.of_party(ids[WOMAN])] == [("signed", 2)]
+    assert [(line.commitment, len(line.signatures)) for _text, line in app.pledges.of_party(ids[WOMAN])] == [
+        ("signed", 2)
+    ]
 
 
 def test_what_cannot_have_happened_is_refused_where_it_was_typed(app: Application) -> None:
@@ -169,23 +181,27 @@ def test_what_cannot_have_happened_is_refused_where_it_was_typed(app: Applicatio
         ("is_signer_public", "les deux", lambda: sign(app, charter, ids[MAN], is_signer_public=True)),
         ("withdrawn_on", "retirée avant", lambda: pledges.withdraw(WithdrawSignature(id=kept, withdrawn_on=FIRST))),
         ("withdrawn_on", "à venir", lambda: pledges.withdraw(WithdrawSignature(id=kept, withdrawn_on=later))),
-        ("made_on", "à venir",
-         lambda: pledges.note_approach(NoteApproach(pledge_id=charter, made_on=later, made_by="A", official="B"))),
+        (
+            "made_on",
+            "à venir",
+            lambda: pledges.note_approach(NoteApproach(pledge_id=charter, made_on=later, made_by="A", official="B")),
+        ),
         ("", "déjà signé", lambda: pledges.sign_together(SignTogether(line_ids=(ids[WOMAN],), **together))),
-        ("", "plus adhérent",
-         lambda: pledges.sign_together(SignTogether(line_ids=(ids[MAN], ids[CANDIDATE]), **together))),
+        (
+            "",
+            "plus adhérent",
+            lambda: pledges.sign_together(SignTogether(line_ids=(ids[MAN], ids[CANDIDATE]), **together)),
+        ),
         ("", "elle reste", lambda: pledges.remove_edition(charter)),
         ("", "Aucun signataire", lambda: app.pledge_papers.write_wall(charter, io.BytesIO())),
         ("", "notez d’abord", lambda: app.pledge_papers.write_certificates(charter, io.BytesIO(), [ids[MAN]])),
         ("", "se termine par", lambda: app.pledge_papers.write_for_site(charter, Path("liste.exe"))),
-    ]  # fmt: skip
+    ]
     before = app.history(limit=1)
     for field, words, do in wrong:
         with pytest.raises(Refusal) as refused:
             do()
-        assert words in plain(
-            str(refused.value.errors[field] if field else refused.value)
-        )  # type: ignore[attr-defined]
+        assert words in plain(str(refused.value.errors[field] if field else refused.value))  # type: ignore[attr-defined]
     assert app.history(limit=1) == before
 
 

@@ -224,10 +224,14 @@ def failed(app: Application, clock: FixedClock) -> int:
     with app.store.write("Votes") as unit:
         unit.add(
             Resolution(
-                meeting_id=meeting, agenda_item_id=item.id, number=1, title=item.title, text="Le texte",
+                meeting_id=meeting,
+                agenda_item_id=item.id,
+                number=1,
+                title=item.title,
+                text="Le texte",
                 state=ResolutionState.NOT_PUT,
             )
-        )  # fmt: skip
+        )
         election = unit.add(Election(meeting_id=meeting, body_id=body_id, title="Conseil", seats=3))
         unit.add(Candidate(election_id=election.id, name="Awa Diallo"))
     clock.instant += timedelta(days=16)
@@ -251,8 +255,10 @@ def test_a_second_meeting_has_the_agenda_of_the_first_and_its_own_day(app: Appli
     with app.store.read() as unit:
         (resolution,) = unit.session.query(Resolution).filter(Resolution.meeting_id == second)
         assert (resolution.text, resolution.state, resolution.agenda_item_id) == (
-            "Le texte", ResolutionState.PENDING, sheet.agenda[0].id,
-        )  # fmt: skip
+            "Le texte",
+            ResolutionState.PENDING,
+            sheet.agenda[0].id,
+        )
         (election,) = unit.session.query(Election).filter(Election.meeting_id == second)
         names = [each.name for each in unit.session.query(Candidate).filter(Candidate.election_id == election.id)]
     assert names == ["Awa Diallo"]
@@ -297,10 +303,13 @@ def test_a_second_convocation_names_no_quorum_and_keeps_its_gap_article(app: App
     prepare(app)
     app.association.set_statute(
         SetStatute(
-            meeting_kind=MeetingKind.ORDINARY, name="second_gap_days", value=20, article="art. 12",
+            meeting_kind=MeetingKind.ORDINARY,
+            name="second_gap_days",
+            value=20,
+            article="art. 12",
             effective_on=date(2020, 1, 1),
         )
-    )  # fmt: skip
+    )
     meeting = add(app, held_on=date(2027, 6, 1))
     app.meetings.convene(meeting)
     app.meetings.end_meeting(meeting, MeetingState.QUORUM_FAILED)

@@ -64,20 +64,28 @@ def test_before_its_embargo_a_release_goes_only_to_who_accepted_and_never_to_who
     contact(app, "Brise")
     contact(app, "Cri", refuses=True, accepts_embargo=True)
     contact(app, "Dune", accepts_embargo=True, heard_on=date(2024, 1, 1))
-    made = release(app, embargo_on=TODAY + timedelta(days=1), embargo_time=time(6), text="Un <b>texte</b> {{ 7*7 }}",
-                   contact="Camille, 06 39 98 00 01")  # fmt: skip
+    made = release(
+        app,
+        embargo_on=TODAY + timedelta(days=1),
+        embargo_time=time(6),
+        text="Un <b>texte</b> {{ 7*7 }}",
+        contact="Camille, 06 39 98 00 01",
+    )
     listed = app.press_papers.letters(made).addressees
-    assert [(not each.aside, each.may_be_included)
-            for each in listed] == [(True, True), *[(False, False)] * 2, (False, True)]
+    assert [(not each.aside, each.may_be_included) for each in listed] == [
+        (True, True),
+        *[(False, False)] * 2,
+        (False, True),
+    ]
     mailing = send(app, made)
     assert [(row.sent, row.waiting) for row in app.press.releases()] == [(0, 1)]
     app.outbox.record_left(mailing)
     (message,) = (app.outbox.content(row.id) for row in app.outbox.messages(mailing))
     assert plain(message.subject) == "Sous embargo : Quarante entreprises testent"
     for said in (plain(message.text), plain(text_of(io.BytesIO(message.files[0].content)))):
-        assert said.index(
-            "jusqu’au mercredi 2 juin 2027 à 6 h, heure de Paris"
-        ) < said.index("Du 9") < said.index("06 39")
+        assert (
+            said.index("jusqu’au mercredi 2 juin 2027 à 6 h, heure de Paris") < said.index("Du 9") < said.index("06 39")
+        )
         assert "{{ 7*7 }}" in said
     assert "ne plus recevoir" in plain(message.text)
     assert ("adhérent" in message.text, "<img" in message.page, "<b>texte" in message.page) == (False, False, False)
@@ -137,13 +145,17 @@ def test_what_is_wrong_is_refused_where_it_was_typed(app: Application) -> None:
         ("email", lambda: contact(app, "Autre", email="DESK@aube.example")),
         ("phone", lambda: contact(app, "Brise", phone="12")),
         ("heard_on", lambda: contact(app, "Brise", heard_on=later)),
-        ("title", lambda: release(app, title="")), ("lead", lambda: release(app, lead="")),
+        ("title", lambda: release(app, title="")),
+        ("lead", lambda: release(app, lead="")),
         ("embargo_time", lambda: release(app, embargo_on=later)),
         ("embargo_on", lambda: release(app, embargo_time=time(6))),
-        ("quoted", lambda: release(app, quote="Oui.")), ("text", lambda: release(app, text="x" * 10_001)),
-        ("title", lambda: article(app)), ("published_on", lambda: article(app, published_on=later)),
-        ("note", lambda: article(app, "Aube", note="mot " * 100)), ("link", lambda: article(app, link="javascript:1")),
-    ]  # fmt: skip
+        ("quoted", lambda: release(app, quote="Oui.")),
+        ("text", lambda: release(app, text="x" * 10_001)),
+        ("title", lambda: article(app)),
+        ("published_on", lambda: article(app, published_on=later)),
+        ("note", lambda: article(app, "Aube", note="mot " * 100)),
+        ("link", lambda: article(app, link="javascript:1")),
+    ]
     before = app.history(limit=1)
     for field, do in wrong:
         with pytest.raises(Invalid) as refused:

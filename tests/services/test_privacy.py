@@ -42,8 +42,12 @@ def test_every_table_is_declared_once() -> None:
     records = {name for name, table in Base.metadata.tables.items() if "version" in table.c}
     assert sorted(each.name for each in HOLDINGS) == sorted(records), _ADD
     assert Base.metadata.tables.keys() - records == {
-        "journal_entry", "journal_change", "counter", "attachment", "attachment_text",
-    }  # fmt: skip
+        "journal_entry",
+        "journal_change",
+        "counter",
+        "attachment",
+        "attachment_text",
+    }
 
 
 def test_every_link_to_a_party_and_every_text_of_somebodys_row_is_accounted_for() -> None:
@@ -72,9 +76,22 @@ def test_everything_held_on_a_former_member_is_on_the_paper_and_in_the_data(
     app.privacy.write_dossier(sample.her, tmp_path / "elle.pdf")
     app.privacy.write_dossier(sample.her, tmp_path / "elle.json")
     pages = " ".join(pages_of((tmp_path / "elle.pdf").read_bytes()).split())
-    for said in ("luthière", "23/04/1971", "Trégarantec", "ancienne@kermesse.example", "Photos", "Parle de son divorce",
-                 "attestation.txt", "sans gluten", "VIR QUILLEVERE", "Virement", "Lettre libre", "à remercier",
-                 "juin 2030", "CNIL"):  # fmt: skip
+    for said in (
+        "luthière",
+        "23/04/1971",
+        "Trégarantec",
+        "ancienne@kermesse.example",
+        "Photos",
+        "Parle de son divorce",
+        "attestation.txt",
+        "sans gluten",
+        "VIR QUILLEVERE",
+        "Virement",
+        "Lettre libre",
+        "à remercier",
+        "juin 2030",
+        "CNIL",
+    ):
         assert said in pages
     assert GUEST not in pages
     data = json.loads((tmp_path / "elle.json").read_bytes())["data"]
@@ -113,8 +130,12 @@ def test_the_clock_runs_from_the_last_dealings_by_what_somebody_was(app: Applica
     app.members.add_consent(AddConsent(party_id=reader, purpose=Purpose.NEWSLETTER, given_on=date(2023, 2, 1)))
     until = {each.name: each.until for each in app.privacy.people()}
     assert until.pop("Anne Urvoy") is not None
-    assert until == {"Anne Ribot": date(2026, 2, 1), "Anne Sorel": date(2028, 3, 4), "Anne Tissot": None,
-                     GUEST: date(2027, 2, 28)}  # fmt: skip
+    assert until == {
+        "Anne Ribot": date(2026, 2, 1),
+        "Anne Sorel": date(2028, 3, 4),
+        "Anne Tissot": None,
+        GUEST: date(2027, 2, 28),
+    }
     lapsed = [each for each in app.privacy.lapsed() if each.tie is not Tie.PROSPECT]
     assert [each.name for each in lapsed] == ["Anne Ribot", GUEST]
     assert app.privacy.waiting().lapsed_count == len(app.privacy.lapsed())
@@ -150,11 +171,14 @@ def test_guests_of_one_name_are_two_when_their_addresses_are(app: Application) -
 
 
 @on_a_file
-@pytest.mark.parametrize(("names", "email", "count"), [
-    (("Anne Martin Durand", "Anne DURAND-MARTIN"), "a@example.org", 1),
-    (("Anne Martin", "Anne Martin Durand"), "accueil@example.org", 2),
-    (("Anne-Marie Roy", "Marie-Anne Roy"), "", 2),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("names", "email", "count"),
+    [
+        (("Anne Martin Durand", "Anne DURAND-MARTIN"), "a@example.org", 1),
+        (("Anne Martin", "Anne Martin Durand"), "accueil@example.org", 2),
+        (("Anne-Marie Roy", "Marie-Anne Roy"), "", 2),
+    ],
+)
 def test_the_same_words_in_another_order_are_one_guest_where_the_address_bears_it_out(
     app: Application, names: tuple[str, str], email: str, count: int
 ) -> None:
@@ -187,7 +211,8 @@ def test_a_refusal_ends_a_consent_or_is_kept_for_who_was_never_asked(app: Applic
         app.members.add_consent(AddConsent(party_id=firm, purpose=purpose, given_on=date(2027, 3, 1), is_refused=True))
     kept = app.members.member(firm).consents
     assert {(each.purpose, each.given_on.month, each.withdrawn_on, each.wording) for each in kept} == {
-        ("image", 1, date(2027, 3, 1), "Sur le site"), ("newsletter", 3, date(2027, 3, 1), ""),
-    }  # fmt: skip
+        ("image", 1, date(2027, 3, 1), "Sur le site"),
+        ("newsletter", 3, date(2027, 3, 1), ""),
+    }
     with pytest.raises(Invalid):
         app.members.add_consent(replace(agreed, given_on=date(2027, 6, 2)))

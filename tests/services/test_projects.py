@@ -29,9 +29,15 @@ from tests.services.meetings_sample import add_company
 from tests.services.projects_sample import GOOD, Committee
 
 RULES = SaveRules(
-    criteria=(("Idée", 3), ("", None), ("Équipe", 1)), labelled_from=Decimal(4), reserves_from=Decimal("3.25"),
-    adjourned_from=Decimal(1), committee_days=14, review_days=7, file_days=21, members_only=False,
-)  # fmt: skip
+    criteria=(("Idée", 3), ("", None), ("Équipe", 1)),
+    labelled_from=Decimal(4),
+    reserves_from=Decimal("3.25"),
+    adjourned_from=Decimal(1),
+    committee_days=14,
+    review_days=7,
+    file_days=21,
+    members_only=False,
+)
 NEWS = SaveFollowUp(project_id=1, noted_on=date(2028, 6, 1), advance=Advance.RUNNING)
 
 
@@ -98,8 +104,9 @@ def test_other_rules_hold_for_the_projects_without_marks(app: Application, commi
 
 
 def test_a_notification_does_not_leave_once_its_label_is_withdrawn(app: Application, committee: Committee) -> None:
-    one, other = (committee.write(committee.schedule(committee.read(*each)))
-                  for each in (("Hydra", "Joran"), ("Lyra", "Khamsin")))  # fmt: skip
+    one, other = (
+        committee.write(committee.schedule(committee.read(*each))) for each in (("Hydra", "Joran"), ("Lyra", "Khamsin"))
+    )
     committee.open()
     committee.vote(one)
     committee.vote(other)
@@ -110,8 +117,10 @@ def test_a_notification_does_not_leave_once_its_label_is_withdrawn(app: Applicat
     app.projects.stop(StopProject(project_id=one, stop=Stop.WITHDRAWN, reason="Porteur en liquidation"))
     with app.store.read() as unit:
         written = unit.get(Mailing, mailing)
-        found = [is_moot(Leaving(unit.session, written, [committee.firms[name]], "", committee.clock.now()))
-                 for name in ("Joran", "Khamsin")]  # fmt: skip
+        found = [
+            is_moot(Leaving(unit.session, written, [committee.firms[name]], "", committee.clock.now()))
+            for name in ("Joran", "Khamsin")
+        ]
     assert found == [Moot.PROJECT, None]
 
 
@@ -178,30 +187,41 @@ def test_a_project_that_was_ended_takes_no_step(app: Application, committee: Com
         committee.schedule(project)
 
 
-@pytest.mark.parametrize(("field", "changes"), [
-    ("title", {"title": " "}), ("carrier_id", {"carrier_id": None}), ("call_title", {"call_title": ""}),
-    ("closes_on", {"closes_on": None}), ("budget", {"budget": Decimal(-1)}),
-    ("asked", {"budget": Decimal(10), "asked": Decimal(11)}),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("field", "changes"),
+    [
+        ("title", {"title": " "}),
+        ("carrier_id", {"carrier_id": None}),
+        ("call_title", {"call_title": ""}),
+        ("closes_on", {"closes_on": None}),
+        ("budget", {"budget": Decimal(-1)}),
+        ("asked", {"budget": Decimal(10), "asked": Decimal(11)}),
+    ],
+)
 def test_a_file_is_refused_where_it_is_wrong(field: str, changes: dict[str, Any]) -> None:
     with pytest.raises(Invalid) as refused:
         Committee(None, None, 0, {"Joran": 1}, {}).command(**changes)  # type: ignore[arg-type]
     assert set(refused.value.errors) == {field}
 
 
-@pytest.mark.parametrize(("field", "make"), [
-    ("second_id", lambda: NameRapporteurs(project_id=1, first_id=2, second_id=2)),
-    ("first_id", lambda: NameRapporteurs(project_id=1, first_id=None, second_id=2)),
-    ("mark_1", lambda: GiveMarks(review_id=1, marks=(0, 6))),
-    ("reasons", lambda: WriteOpinion(project_id=1, opinion=Opinion.REFUSED, reasons="")),
-    ("advice", lambda: WriteOpinion(project_id=1, opinion=Opinion.RESERVES, reasons="Oui")),
-    ("reason", lambda: StopProject(project_id=1, stop=Stop.GIVEN_UP, reason="")),
-    ("aid_on", lambda: replace(NEWS, aid=Decimal(1))), ("aid", lambda: replace(NEWS, aid_on=NEWS.noted_on)),
-    ("weight_0", lambda: replace(RULES, criteria=(("Idée", None),))), ("name_0", lambda: replace(RULES, criteria=())),
-    ("name_1", lambda: replace(RULES, criteria=(("Idée", 1), ("idee", 2)))),
-    ("name_1", lambda: replace(RULES, criteria=(("Idée", 1), ("", 2)))),
-    ("reserves_from", lambda: replace(RULES, reserves_from=Decimal("4.5"))),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("field", "make"),
+    [
+        ("second_id", lambda: NameRapporteurs(project_id=1, first_id=2, second_id=2)),
+        ("first_id", lambda: NameRapporteurs(project_id=1, first_id=None, second_id=2)),
+        ("mark_1", lambda: GiveMarks(review_id=1, marks=(0, 6))),
+        ("reasons", lambda: WriteOpinion(project_id=1, opinion=Opinion.REFUSED, reasons="")),
+        ("advice", lambda: WriteOpinion(project_id=1, opinion=Opinion.RESERVES, reasons="Oui")),
+        ("reason", lambda: StopProject(project_id=1, stop=Stop.GIVEN_UP, reason="")),
+        ("aid_on", lambda: replace(NEWS, aid=Decimal(1))),
+        ("aid", lambda: replace(NEWS, aid_on=NEWS.noted_on)),
+        ("weight_0", lambda: replace(RULES, criteria=(("Idée", None),))),
+        ("name_0", lambda: replace(RULES, criteria=())),
+        ("name_1", lambda: replace(RULES, criteria=(("Idée", 1), ("idee", 2)))),
+        ("name_1", lambda: replace(RULES, criteria=(("Idée", 1), ("", 2)))),
+        ("reserves_from", lambda: replace(RULES, reserves_from=Decimal("4.5"))),
+    ],
+)
 def test_a_request_is_refused_where_it_is_wrong(field: str, make: Any) -> None:
     with pytest.raises(Invalid) as refused:
         make()

@@ -44,10 +44,12 @@ def plain(text: str) -> str:
 
 def test_five_projects_a_recusal_and_the_papers_that_say_so(app: Application, committee: Committee) -> None:
     told = (
-        ("Hydra", "Joran", Opinion.LABELLED, ""), ("Ibis", "Cierzo", Opinion.RESERVES, "Le calendrier."),
-        ("Jade", "Khamsin", Opinion.RESERVES, "Le budget."), ("Koala", "Levante", Opinion.ADJOURNED, "Un associé."),
+        ("Hydra", "Joran", Opinion.LABELLED, ""),
+        ("Ibis", "Cierzo", Opinion.RESERVES, "Le calendrier."),
+        ("Jade", "Khamsin", Opinion.RESERVES, "Le budget."),
+        ("Koala", "Levante", Opinion.ADJOURNED, "Un associé."),
         ("Lynx", "Mistral", Opinion.REFUSED, ""),
-    )  # fmt: skip
+    )
     ids = [committee.write(committee.schedule(committee.read(title, firm)), *opinion) for title, firm, *opinion in told]
     committee.open()
     for project, yes in zip(ids, (7, 6, 7, 7, 7), strict=True):
@@ -75,8 +77,13 @@ def test_five_projects_a_recusal_and_the_papers_that_say_so(app: Application, co
     minutes = plain(app.writing.draft_minutes(meeting))
     assert minutes.count("Rapporteurs : ") == 5
     assert (minutes.count("labellise avec réserves le projet"), minutes.count("se déporte")) == (2, 1)
-    for each in ("labellise le projet « Hydra »", "ajourne le projet « Koala »", "refuse le label au projet « Lynx »",
-                 "lien avec Cierzo, porteur du projet", "6 présents ou représentés sur 8, pour 4 requis"):  # fmt: skip
+    for each in (
+        "labellise le projet « Hydra »",
+        "ajourne le projet « Koala »",
+        "refuse le label au projet « Lynx »",
+        "lien avec Cierzo, porteur du projet",
+        "6 présents ou représentés sur 8, pour 4 requis",
+    ):
         assert each in minutes
     assert [app.projects.project(each).stage for each in ids] == [*[Stage.FOLLOWED] * 3, Stage.READY, Stage.CLOSED]
     with app.store.read() as unit:
@@ -137,16 +144,22 @@ def test_a_text_amended_in_the_sitting_gives_no_label_unasked(app: Application, 
     project = committee.write(committee.schedule(committee.read()))
     committee.open()
     put = committee.current(project)
-    app.voting.save_resolution(SaveResolution(
-        meeting_id=put.meeting_id, resolution_id=put.resolution_id, title="Hydra", text="Le comité ajourne le projet.",
-    ))  # fmt: skip
+    app.voting.save_resolution(
+        SaveResolution(
+            meeting_id=put.meeting_id,
+            resolution_id=put.resolution_id,
+            title="Hydra",
+            text="Le comité ajourne le projet.",
+        )
+    )
     committee.vote(project)
     assert app.projects.project(project).label is None
     assert [each.may_be_included for each in app.projects.notifications(put.meeting_id).addressees] == [False]
     committee.write(project, Opinion.ADJOURNED)
     assert (committee.current(project).is_complete, committee.current(project).voted_text) == (
-        True, "Le comité ajourne le projet.",
-    )  # fmt: skip
+        True,
+        "Le comité ajourne le projet.",
+    )
 
 
 def test_what_was_voted_gets_its_reasons_but_no_other_opinion(app: Application, committee: Committee) -> None:
@@ -257,8 +270,9 @@ def test_the_reasons_and_reserves_of_an_amended_text_are_those_that_were_voted(c
     project = committee.write(committee.schedule(committee.read()), Opinion.RESERVES, "Revoir le RGPD.")
     amended = committee.current(project).voted_text + "\nUn client pilote : à trouver."
     assert voted_parts(amended) == {
-        "reasons": f"Motif {project}.", "advice": "Revoir le RGPD.\nUn client pilote : à trouver.",
-    }  # fmt: skip
+        "reasons": f"Motif {project}.",
+        "advice": "Revoir le RGPD.\nUn client pilote : à trouver.",
+    }
     assert voted_parts("Le comité ajourne le projet.") == {"reasons": "", "advice": ""}
 
 
@@ -328,7 +342,13 @@ def test_a_label_rejected_in_the_minutes_is_sent_to_another_sitting(app: Applica
     current, at, told = committee.current(project), committee.clock.now(), list[str]()
     app.sitting.close_sitting(current.meeting_id)
     app.changes.subscribe(lambda changes: told.extend(changes.entailed))
-    app.writing.correct_vote(CorrectVote(meeting_id=current.meeting_id, resolution_id=current.resolution_id, at=at,
-                                         counts=(Counted(tally=Tally(against_count=7)),)))  # fmt: skip
+    app.writing.correct_vote(
+        CorrectVote(
+            meeting_id=current.meeting_id,
+            resolution_id=current.resolution_id,
+            at=at,
+            counts=(Counted(tally=Tally(against_count=7)),),
+        )
+    )
     assert ["une autre séance" in each for each in told if "sans avis" in each] == [True]
     assert app.projects.project(project).stage is Stage.READY

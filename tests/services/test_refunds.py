@@ -74,10 +74,16 @@ def test_a_refund_leaves_by_its_own_means_and_the_slip_stays_whole(app: Applicat
     assert moves(app, Account.CHEQUES) == [(MARCH, 580), (app.today, -580)]
 
 
-@pytest.mark.parametrize(("amount", "on", "field"), [
-    (281, APRIL, "amount"), (0, APRIL, "amount"), ("0.5", APRIL, "amount"),
-    (10, date(2027, 2, 28), "refunded_on"), (10, date(2028, 1, 1), "refunded_on"),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("amount", "on", "field"),
+    [
+        (281, APRIL, "amount"),
+        (0, APRIL, "amount"),
+        ("0.5", APRIL, "amount"),
+        (10, date(2027, 2, 28), "refunded_on"),
+        (10, date(2028, 1, 1), "refunded_on"),
+    ],
+)
 def test_what_cannot_have_been_refunded_is_refused_at_its_field(
     app: Application, amount: object, on: date, field: str
 ) -> None:

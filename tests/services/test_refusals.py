@@ -59,8 +59,9 @@ def serve(app: Application, monkeypatch: pytest.MonkeyPatch) -> Iterator[Serve]:
 
 def sent(app: Application, *names: str) -> tuple[int, dict[str, str]]:
     """An e-mail to each company was accepted; the mailing, and their numbers by name."""
-    mailing = take(app, *(to(company(app, name, f"{name}@asso.example"), name, f"{name}@asso.example")
-                          for name in names))  # fmt: skip
+    mailing = take(
+        app, *(to(company(app, name, f"{name}@asso.example"), name, f"{name}@asso.example") for name in names)
+    )
     numbers = {}
     while (due := app.outbox.next_message(USER)) is not None:
         app.outbox.end(due.number, MessageState.ACCEPTED)
@@ -71,19 +72,24 @@ def sent(app: Application, *names: str) -> tuple[int, dict[str, str]]:
 @on_a_file
 def test_refusals_end_at_their_messages_and_everything_else_stays_closed(app: Application, serve: Serve) -> None:
     mailing, numbers = sent(app, "Abeille", "Bourdon", "Cigale", "Fourmi")
-    box = serve(messages={
-        3: LETTER,
-        4: arrived(reports.EXCHANGE, numbers["Abeille"]),
-        7: arrived(reports.OUT_OF_OFFICE, numbers["Bourdon"]),
-        8: arrived(reports.POSTFIX_DELAY, numbers["Cigale"]),
-        9: arrived(reports.POSTFIX, "<another@program.example>"),
-        11: arrived(reports.QMAIL, numbers["Fourmi"]),
-    })  # fmt: skip
+    box = serve(
+        messages={
+            3: LETTER,
+            4: arrived(reports.EXCHANGE, numbers["Abeille"]),
+            7: arrived(reports.OUT_OF_OFFICE, numbers["Bourdon"]),
+            8: arrived(reports.POSTFIX_DELAY, numbers["Cigale"]),
+            9: arrived(reports.POSTFIX, "<another@program.example>"),
+            11: arrived(reports.QMAIL, numbers["Fourmi"]),
+        }
+    )
     found = app.mail_reader.read()
     assert {row.name: row.trouble for row in found.messages} == {"Abeille": Trouble.FULL, "Fourmi": Trouble.UNKNOWN}
     assert states(app.outbox.messages(mailing)) == {
-        "Abeille": "refused", "Bourdon": "accepted", "Cigale": "accepted", "Fourmi": "refused",
-    }  # fmt: skip
+        "Abeille": "refused",
+        "Bourdon": "accepted",
+        "Cigale": "accepted",
+        "Fourmi": "refused",
+    }
     assert box.opened == [4, 8, 9, 11]
     assert found.troubles == {}
 
@@ -164,16 +170,24 @@ def test_only_a_mailbox_whose_owner_allows_it_is_looked_at(app: Application, ser
 
 @on_a_file
 def test_who_wants_no_more_letters_gets_none_and_that_is_nobodys_to_undo(app: Application, serve: Serve) -> None:
-    mailing = app.outbox.take(TakeMailing(
-        kind="newsletter", title="La lettre", sender=USER, held_s=0, stamp=app.newsletter.letters().stamp,
-        messages=[to(company(app, "Abeille", "abeille@asso.example"), "Abeille", "abeille@asso.example")],
-    ))  # fmt: skip
+    mailing = app.outbox.take(
+        TakeMailing(
+            kind="newsletter",
+            title="La lettre",
+            sender=USER,
+            held_s=0,
+            stamp=app.newsletter.letters().stamp,
+            messages=[to(company(app, "Abeille", "abeille@asso.example"), "Abeille", "abeille@asso.example")],
+        )
+    )
     leaving = b"Subject: =?utf-8?Q?Re_:_Ne_plus_recevoir_la_lettre?=\r\n\r\n"
-    box = serve(messages={
-        1: b"From: Abeille <abeille@asso.example>\r\n" + leaving,
-        2: b"From: nobody@x.example\r\n" + leaving,
-        3: b"From: ami@x.example\r\nSubject: =?utf-99?Q?Ne?=\r\n\r\n",
-    })  # fmt: skip
+    box = serve(
+        messages={
+            1: b"From: Abeille <abeille@asso.example>\r\n" + leaving,
+            2: b"From: nobody@x.example\r\n" + leaving,
+            3: b"From: ami@x.example\r\nSubject: =?utf-99?Q?Ne?=\r\n\r\n",
+        }
+    )
     found = app.mail_reader.read()
     assert [each.names for each in found.ended] == [("Abeille",)]
     assert (found.troubles, box.opened) == ({}, [1, 2])

@@ -130,8 +130,10 @@ def test_signed_papers_bear_their_fingerprint_and_are_numbered_and_chained(app: 
     app.register.erratum(meeting, "Page 3, lire « mardi ».")
     first, second, third = app.register.entries()
     assert [(row.number, row.kind) for row in (first, second, third)] == [
-        (1, SealKind.MINUTES), (2, SealKind.ERRATUM), (3, SealKind.ERRATUM),
-    ]  # fmt: skip
+        (1, SealKind.MINUTES),
+        (2, SealKind.ERRATUM),
+        (3, SealKind.ERRATUM),
+    ]
     assert (first.previous, second.previous) == ("", first.fingerprint)
     with app.store.read() as unit:
         contents = list(unit.session.scalars(select(Seal.content).order_by(Seal.number)))
@@ -200,8 +202,10 @@ def test_an_erratum_needs_signed_minutes_and_words(app: Application, clock: Fixe
     ("statement", "words"),
     [
         ("UPDATE seal SET content = replace(content, '2027', '2026') WHERE number = 1", "n'a plus son empreinte"),
-        ("UPDATE signed_paper SET content = replace(content, 'Budget', 'Budgey') WHERE kind = 'minutes'",
-         "n'a plus son empreinte"),
+        (
+            "UPDATE signed_paper SET content = replace(content, 'Budget', 'Budgey') WHERE kind = 'minutes'",
+            "n'a plus son empreinte",
+        ),
         ("UPDATE signed_paper SET signed_on = '2027-06-30' WHERE kind = 'minutes'", "sa date"),
         ("DELETE FROM signed_paper WHERE kind = 'erratum'", "cite une pièce qui n'est plus dans le fichier"),
         ("UPDATE minutes SET approved_on = '2027-10-01'", "a été enregistré"),
@@ -215,14 +219,20 @@ def test_an_erratum_needs_signed_minutes_and_words(app: Application, clock: Fixe
         ("DELETE FROM sitting_note WHERE id = (SELECT min(id) FROM sitting_note)", "a été enregistré"),
         ("DELETE FROM seal WHERE number = 1", "Le n° 1 du registre manque"),
         ("DELETE FROM seal WHERE number = 2", "Le n° 2 du registre manque"),
-        ("UPDATE meeting SET minutes_state = 'signed' WHERE id = (SELECT meeting_id FROM seal WHERE number = 1)",
-         "n'est plus marquée comme signée ou scellée"),
-        ("DELETE FROM attachment WHERE digest = (SELECT pdf_digest FROM seal WHERE number = 1)",
-         "PDF archivé a disparu"),
-        ("UPDATE seal SET pdf_digest = (SELECT pdf_digest FROM seal WHERE number = 2) WHERE number = 1",
-         "le PDF archivé a été modifié"),
+        (
+            "UPDATE meeting SET minutes_state = 'signed' WHERE id = (SELECT meeting_id FROM seal WHERE number = 1)",
+            "n'est plus marquée comme signée ou scellée",
+        ),
+        (
+            "DELETE FROM attachment WHERE digest = (SELECT pdf_digest FROM seal WHERE number = 1)",
+            "PDF archivé a disparu",
+        ),
+        (
+            "UPDATE seal SET pdf_digest = (SELECT pdf_digest FROM seal WHERE number = 2) WHERE number = 1",
+            "le PDF archivé a été modifié",
+        ),
     ],
-)  # fmt: skip
+)
 def test_any_change_of_what_is_sealed_is_found_and_named(
     app: Application, clock: FixedClock, statement: str, words: str
 ) -> None:
@@ -242,8 +252,12 @@ def test_one_byte_of_the_archived_pdf_is_found(app: Application, clock: FixedClo
     (row,) = app.register.entries()
     pdf = bytearray(app.register.archived_pdf(row.id))
     pdf[len(pdf) // 2] ^= 1
-    change(app, "UPDATE attachment SET content = :content WHERE digest = :digest", content=bytes(pdf),
-           digest=row.pdf_digest)  # fmt: skip
+    change(
+        app,
+        "UPDATE attachment SET content = :content WHERE digest = :digest",
+        content=bytes(pdf),
+        digest=row.pdf_digest,
+    )
     broken = app.register.verify()
     assert broken is not None
     assert broken.number == 1
@@ -270,8 +284,12 @@ def test_a_seal_made_before_each_handing_on_was_kept_still_holds(app: Applicatio
     (paper,) = content["facts"]["proxy"]
     assert paper["assigned_id"] == paper["giver_id"] + 2
     old = canonical(content)
-    change(app, "UPDATE seal SET content = :content, fingerprint = :fingerprint", content=old,
-           fingerprint=fingerprint_of("", old))  # fmt: skip
+    change(
+        app,
+        "UPDATE seal SET content = :content, fingerprint = :fingerprint",
+        content=old,
+        fingerprint=fingerprint_of("", old),
+    )
     assert app.register.verify() is None
     change(app, "UPDATE proxy_handing SET holder_id = 1 WHERE holder_id = :holder", holder=paper["assigned_id"])
     assert "a été enregistré" in str(app.register.verify())

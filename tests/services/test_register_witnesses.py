@@ -265,11 +265,17 @@ def test_pages_that_nobody_signed_are_found_though_their_seal_follows_the_last_o
         content = canonical(json.loads(last.content) | changed)
         unit.add(
             Seal(
-                number=number, meeting_id=meeting, kind=kind, title=last.title, content=content, pdf_digest=digest,
-                previous=last.fingerprint, fingerprint=fingerprint_of(last.fingerprint, content),
+                number=number,
+                meeting_id=meeting,
+                kind=kind,
+                title=last.title,
+                content=content,
+                pdf_digest=digest,
+                previous=last.fingerprint,
+                fingerprint=fingerprint_of(last.fingerprint, content),
                 sealed_at=last.sealed_at,
             )
-        )  # fmt: skip
+        )
     broken = app.register.verify()
     assert broken is not None
     assert broken.number == number

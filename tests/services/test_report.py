@@ -60,15 +60,21 @@ def _french() -> Iterator[None]:
 
 
 def found(app: Application, *members: dict[str, Any], **settings: Any) -> list[int]:
-    app.association.create_association(CreateAssociation(
-        name="Arvenne Numérique", street="8, place des Ateliers", postcode="79000", city="Niort",
-        departements=("16", "17", "79", "86"), **settings,
-    ))  # fmt: skip
+    app.association.create_association(
+        CreateAssociation(
+            name="Arvenne Numérique",
+            street="8, place des Ateliers",
+            postcode="79000",
+            city="Niort",
+            departements=("16", "17", "79", "86"),
+            **settings,
+        )
+    )
     category = app.members.save_category(SaveCategory(name="Entreprises"))
     usual = {"category_id": category, "joined_on": LONG_AGO, "street": "1, rue Haute", "postcode": "79000", "city": "X"}
-    return app.members.add_members_in_bulk([
-        NewMember(**{"name": f"Firme {rank}", **usual, **each}) for rank, each in enumerate(members)
-    ])  # fmt: skip
+    return app.members.add_members_in_bulk(
+        [NewMember(**{"name": f"Firme {rank}", **usual, **each}) for rank, each in enumerate(members)]
+    )
 
 
 def person(name: str, firm: int | None = None, state: RegistrationState = PRESENT, **more: Any) -> BulkRegistration:
@@ -76,9 +82,12 @@ def person(name: str, firm: int | None = None, state: RegistrationState = PRESEN
 
 
 def hold(
-    app: Application, on: date, people: Sequence[BulkRegistration], kind: EventKind = EventKind.WEBINAR,
+    app: Application,
+    on: date,
+    people: Sequence[BulkRegistration],
+    kind: EventKind = EventKind.WEBINAR,
     state: EventState = EventState.OPEN,
-) -> int:  # fmt: skip
+) -> int:
     details = EventDetails(title=f"Le {on}", kind=kind, starts_on=on, starts=time(9), ends_on=on, ends=time(10))
     return app.events.add_events_in_bulk([BulkEvent(details=details, state=state, registrations=tuple(people))])[0]
 
@@ -96,8 +105,12 @@ def sentence(report: Report, card: Card) -> str:
 @pytest.fixture
 def firms(app: Application) -> list[int]:
     """Abeille came to a webinar and a club in 2026; in 2025 to two clubs, with Brume. Mona Roy is a sole trader."""
-    made = found(app, {"name": "Abeille", "headcount": 12, "headcount_on": LONG_AGO},
-                 {"name": "Brume", "postcode": "86000"}, {"name": "Mona Roy", "legal_form": "EI"})  # fmt: skip
+    made = found(
+        app,
+        {"name": "Abeille", "headcount": 12, "headcount_on": LONG_AGO},
+        {"name": "Brume", "postcode": "86000"},
+        {"name": "Mona Roy", "legal_form": "EI"},
+    )
     abeille, brume, mona = made
     hold(app, date(2026, 3, 5), [person("Ana", abeille), person("Bob", abeille), person("Mona", mona), person("Gil")])
     hold(app, date(2026, 9, 5), [person("Ana", abeille)], EventKind.CLUB)
@@ -110,12 +123,16 @@ def firms(app: Application) -> list[int]:
 def test_a_year_of_arrivals_departures_and_presences(app: Application) -> None:
     """TV-NET-01."""
     places = ["79000"] * 71 + ["86000"] * 52 + ["17000"] * 34 + ["16000"] * 27
-    stay = [{"postcode": code, "joined_on": date(2026, 5, 4) if rank < 23 else LONG_AGO}
-            for rank, code in enumerate(places)]  # fmt: skip
+    stay = [
+        {"postcode": code, "joined_on": date(2026, 5, 4) if rank < 23 else LONG_AGO} for rank, code in enumerate(places)
+    ]
     gone = {"state": State.RESIGNED, "left_on": date(2026, 7, 1), "state_since": date(2026, 7, 1)}
     found(app, *stay, *[gone] * 15)
-    hold(app, date(2026, 3, 5), [person(f"P{rank}", state=PRESENT if rank < 2619 else RegistrationState.ABSENT)
-                                 for rank in range(3274)])  # fmt: skip
+    hold(
+        app,
+        date(2026, 3, 5),
+        [person(f"P{rank}", state=PRESENT if rank < 2619 else RegistrationState.ABSENT) for rank in range(3274)],
+    )
     report = app.reports.report(2026)
     keys = ("first_members", "left", "joined", "members", "balance", "loyalty", "presence")
     assert [said(report, key) for key in keys] == ["176", "15", "23", "184", "+ 8", "91,5 %", "80 %"]
@@ -130,17 +147,25 @@ def test_jobs_are_told_with_what_is_known_of_them(app: Application) -> None:
     found(app, *({"postcode": code, "headcount": jobs, "headcount_on": LONG_AGO} for code, jobs in told))
     report = app.reports.report(2026)
     assert [report.value(key) for key in ("members", "jobs", "jobs_known", "areas")] == [5, 267, 4, 3]
-    places = {area: (report.value(f"place:{area}"), *((it.value, it.aside) for it in [report.get(f"job:{area}")] if it))
-              for area in ("79", "86", "16", "outside", "17")}  # fmt: skip
-    assert places == {"79": (2, (262, 2)), "86": (1, (0, 1)), "16": (1, (0, 0)), "outside": (1, (5, 1)),
-                      "17": (0, (0, 0))}  # fmt: skip
+    places = {
+        area: (report.value(f"place:{area}"), *((it.value, it.aside) for it in [report.get(f"job:{area}")] if it))
+        for area in ("79", "86", "16", "outside", "17")
+    }
+    assert places == {
+        "79": (2, (262, 2)),
+        "86": (1, (0, 1)),
+        "16": (1, (0, 0)),
+        "outside": (1, (5, 1)),
+        "17": (0, (0, 0)),
+    }
     app.reports.set_options(2026, counts_managers=True)
     assert app.reports.report(2026).value("jobs") == 268
 
 
 def test_a_headcount_is_that_of_the_last_day_else_the_next_one_known(app: Application) -> None:
-    early, _late = found(app, {"headcount": 10, "headcount_on": LONG_AGO},
-                         {"headcount": 3, "headcount_on": date(2027, 3, 1)})  # fmt: skip
+    early, _late = found(
+        app, {"headcount": 10, "headcount_on": LONG_AGO}, {"headcount": 3, "headcount_on": date(2027, 3, 1)}
+    )
     app.members.set_headcount(SetHeadcount(party_id=early, count=99, counted_on=date(2027, 1, 1)))
     assert [app.reports.report(year).value("jobs") for year in (2026, 2027)] == [13, 102]
 
@@ -148,14 +173,18 @@ def test_a_headcount_is_that_of_the_last_day_else_the_next_one_known(app: Applic
 def test_members_are_those_of_the_day_whatever_became_of_them(app: Application) -> None:
     paused, left, applied = found(app, {}, {}, {"state": State.CANDIDATE, "joined_on": None, "state_since": LONG_AGO})
     for party, state, since in (
-        (paused, State.SUSPENDED, date(2025, 11, 1)), (paused, State.ACTIVE, date(2026, 2, 1)),
-        (left, State.RESIGNED, date(2027, 1, 1)), (applied, State.RESIGNED, date(2027, 2, 1)),
-    ):  # fmt: skip
+        (paused, State.SUSPENDED, date(2025, 11, 1)),
+        (paused, State.ACTIVE, date(2026, 2, 1)),
+        (left, State.RESIGNED, date(2027, 1, 1)),
+        (applied, State.RESIGNED, date(2027, 2, 1)),
+    ):
         app.members.change_state(ChangeState(party_id=party, state=state, since=since, decided_by="CA", reason="Dit"))
     lines = app.reports.sheet(2027).lines
     assert [[each.lead_id for each in lines[f"year:{year}"]] for year in (2025, 2026, 2027)] == [
-        [left], [paused, left], [paused],
-    ]  # fmt: skip
+        [left],
+        [paused, left],
+        [paused],
+    ]
     assert [each.lead_id for each in lines["left"]] == [left]
 
 
@@ -242,20 +271,23 @@ def test_what_cannot_be_is_refused(app: Application, firms: list[int]) -> None:
     reports = app.reports
     board = app.meetings.save_meeting(assembly(kind=MeetingKind.EXTRAORDINARY))
     for words, call in (
-        ("n’a pas commencé", lambda: reports.sheet(2028)), ("n’a pas commencé", lambda: reports.freeze(2028)),
+        ("n’a pas commencé", lambda: reports.sheet(2028)),
+        ("n’a pas commencé", lambda: reports.freeze(2028)),
         ("une précédente", lambda: reports.sheet(2026, compared_year=2026)),
-        ("est un brouillon", lambda: reports.make_again(2026)), ("ordinaire", lambda: reports.join(2026, board)),
-    ):  # fmt: skip
+        ("est un brouillon", lambda: reports.make_again(2026)),
+        ("ordinaire", lambda: reports.join(2026, board)),
+    ):
         with pytest.raises(Refusal, match=words):
             call()
     with pytest.raises(NotFound):
         reports.sheet(2026, number=2)
     reports.freeze(2026)
     for change in (
-        lambda: reports.freeze(2026), lambda: reports.set_options(2026, names_firms=True),
+        lambda: reports.freeze(2026),
+        lambda: reports.set_options(2026, names_firms=True),
         lambda: reports.save_sentence(SaveSentence(year=2026, card=Card.KINDS, text="Non.")),
         lambda: reports.propose_again(2026, Card.KINDS),
-    ):  # fmt: skip
+    ):
         with pytest.raises(Frozen):
             change()
 
@@ -328,11 +360,20 @@ def test_a_report_keeps_the_assembly_that_approved_it(app: Application, clock: F
     assert app.reports.report(2026).approved_on == date(2027, 2, 1)
 
 
-@pytest.mark.parametrize(("title", "month", "year"), [
-    ("Rapport", 1, None), ("Rapport 2027", 1, 2027), ("Rapport 2026 et projets 2027", 1, 2026),
-    ("Rapport et perspectives 2027", 1, None), ("Rapport moral et rapport d’activité 2027", 1, 2027),
-    ("Rapport 2027", 9, 2026), ("Rapport 2026", 9, 2026), ("Rapport 2027-2028", 9, 2027), ("Rapport 2027/28", 9, 2027),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("title", "month", "year"),
+    [
+        ("Rapport", 1, None),
+        ("Rapport 2027", 1, 2027),
+        ("Rapport 2026 et projets 2027", 1, 2026),
+        ("Rapport et perspectives 2027", 1, None),
+        ("Rapport moral et rapport d’activité 2027", 1, 2027),
+        ("Rapport 2027", 9, 2026),
+        ("Rapport 2026", 9, 2026),
+        ("Rapport 2027-2028", 9, 2027),
+        ("Rapport 2027/28", 9, 2027),
+    ],
+)
 def test_the_title_of_an_item_names_its_year(title: str, month: int, year: int | None) -> None:
     assert year_named(title, date(2026, month, 1)) == year
 
@@ -368,8 +409,9 @@ def test_the_workbook_has_numbers_days_and_a_row_for_each_participation(
     assert kinds[1:] == [("Webinaires", 4, 2, 100), ("Clubs", 1, 4, -75)]
     rows = book.get_sheet_by_name("Données").to_python()[1:]
     assert [(row[0], row[3], *row[5:]) for row in rows[2:4]] == [
-        (date(2026, 3, 5), "Mona", "Mona Roy", "Deux-Sèvres"), (date(2026, 3, 5), "Gil", "", "Invités"),
-    ]  # fmt: skip
+        (date(2026, 3, 5), "Mona", "Mona Roy", "Deux-Sèvres"),
+        (date(2026, 3, 5), "Gil", "", "Invités"),
+    ]
     assert len(rows) == 5
     assert all(book.get_sheet_by_index(0).to_python()[0])
 

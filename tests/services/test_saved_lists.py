@@ -50,18 +50,26 @@ def test_texts_numbers_and_days_are_compared_as_people_type_them(app: Applicatio
     edit(app, members["Brume"], city="Saint-Étienne", phone="04 77 00 00 51", founded_on=date(2027, 5, 1))
     app.members.change_state(ChangeState(party_id=members["Amie"], state=State.RESIGNED, since=app.today))
     for criterion in (
-        ("city", "contains", "etienne"), ("phone", "begins", "04 77"), ("balance", "at_least", "299,50"),
-        ("founded_on", "last_days", "31"), ("founded_on", "from", "1/5/2027"), ("founded_on", "filled"),
+        ("city", "contains", "etienne"),
+        ("phone", "begins", "04 77"),
+        ("balance", "at_least", "299,50"),
+        ("founded_on", "last_days", "31"),
+        ("founded_on", "from", "1/5/2027"),
+        ("founded_on", "filled"),
         ("search", "contains", "pauline"),
-    ):  # fmt: skip
+    ):
         assert answering(app, typed(app, *criterion)) == ["Atelier Brume"], criterion
     assert answering(app, typed(app, "founded_on", "last_days", "30")) == []
     either = (typed(app, "name", "is", name) for name in ("doyenne", "ATELIER BRUME"))
     assert answering(app, *either) == ["Atelier Brume", "Doyenne"]
     assert answering(app, typed(app, "name", "contains", "amie")) == []
     assert answering(app, typed(app, "left_on", "last_days", "7")) == ["L’Amie du numérique"]
-    for wrong in (("balance", "at_least", "beaucoup"), ("born_on", "last_days", "-1"), ("city", "at_least", "3"),
-                  ("city", "is", " ")):  # fmt: skip
+    for wrong in (
+        ("balance", "at_least", "beaucoup"),
+        ("born_on", "last_days", "-1"),
+        ("city", "at_least", "3"),
+        ("city", "is", " "),
+    ):
         with pytest.raises(Refusal):
             typed(app, *wrong)
 

@@ -136,8 +136,10 @@ def test_sentences_come_whole_words_first_then_the_latest_then_their_synonyms(ap
     minutes(app, date(2027, 3, 2), "Il faut espacer les relances.")
     april = minutes(app, date(2027, 4, 13), "## 2. Cotisations\n\nOn attend. Une **relance** partira.\n\nD’accord.")
     assert lines(app, "relancer") == [
-        "Une relance partira.", "Il faut espacer les relances.", "Un rappel suffit.",
-    ]  # fmt: skip
+        "Une relance partira.",
+        "Il faut espacer les relances.",
+        "Un rappel suffit.",
+    ]
     first, _second, begun, near = app.search.find("relance").answers
     assert (begun.sentence, near.fit) == ("Le relanceur est en panne.", Fit.NEAR)
     assert [each.text for each in first.around] == ["On attend.", "Une relance partira.", "D’accord."]
@@ -224,8 +226,10 @@ def test_a_caller_hears_what_was_promised_and_whose_registration_it_is(app: Appl
         event = app.events.create_event(CreateEvent(title=f"Atelier {day}", **when))
         app.events.register(Register(event_id=event, organisation_id=caillou, **who))
     assert [" ".join(each.text.split()) for each in app.search.to_know(caillou, caller)] == [
-        "À faire : Envoyer le plan", "Inscrit à « Atelier 20 »", "Élodie Jarry vient à « Atelier 10 »"
-    ]  # fmt: skip
+        "À faire : Envoyer le plan",
+        "Inscrit à « Atelier 20 »",
+        "Élodie Jarry vient à « Atelier 10 »",
+    ]
 
 
 def test_words_beside_a_day_find_what_is_held_that_day(app: Application, caillou: int) -> None:

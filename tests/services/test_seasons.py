@@ -52,9 +52,18 @@ def test_a_copy_has_what_the_event_offers_and_nothing_of_its_people(app: Applica
     club = app.bodies.save_body(SaveBody(kind=BodyKind.CLUB, name="Club RH"))
     app.events.save_kind(SaveKind(name="Matinale"))
     model = app.events.create_event(
-        details(date(2027, 6, 10), "Paie", mode=EventMode.HYBRID, link="https://visio.example/a", host="Léa",
-                description="Café", member_price=Decimal(25), body_id=club, kind_id=app.events.kinds()[0].kind_id)
-    )  # fmt: skip
+        details(
+            date(2027, 6, 10),
+            "Paie",
+            mode=EventMode.HYBRID,
+            link="https://visio.example/a",
+            host="Léa",
+            description="Café",
+            member_price=Decimal(25),
+            body_id=club,
+            kind_id=app.events.kinds()[0].kind_id,
+        )
+    )
     app.events.register(Register(event_id=model, name="Hugo Delmas"))
     with app.store.write("Parts") as unit:
         unit.add(EventOption(event_id=model, name="Repas", price=Decimal(18)))
@@ -68,8 +77,9 @@ def test_a_copy_has_what_the_event_offers_and_nothing_of_its_people(app: Applica
     assert (copy.link, copy.registrations, app.outbox.mailings()) == ("", (), ())
     assert copy.uid != app.events.sheet(model).uid
     with app.store.read() as read:
-        option, session = (read.session.scalars(select(kind).filter_by(event_id=row.id)).one()
-                           for kind in (EventOption, HalfDay))  # fmt: skip
+        option, session = (
+            read.session.scalars(select(kind).filter_by(event_id=row.id)).one() for kind in (EventOption, HalfDay)
+        )
         assert (option.name, option.price, session.starts, session.ends) == ("Repas", 18, time(9, 30), time(11))
     assert_undoable(app, lambda: app.events.delete_event(row.id))
 
@@ -91,8 +101,9 @@ def test_a_season_is_one_step_and_twice_changes_nothing(app: Application) -> Non
     titles = ["Petit déjeuner"] * 4 + ["Conseil d’administration"] * 2 + ["Dîner de gala"]
     assert [each.title for each in made] == titles
     assert [row.state for row in app.events.rows(date(2027, 9, 1), date(2028, 8, 31))] == [
-        *[EventState.DRAFT] * 4, EventState.OPEN,
-    ]  # fmt: skip
+        *[EventState.DRAFT] * 4,
+        EventState.OPEN,
+    ]
     assert [each.reference for each in app.meetings.meetings()[:2]] == ["2028-CA-01", "2028-CA-02"], "none was burnt"
     assert not any(line.is_ticked for line in next_season(app))
     before = tables_of(app.store)
@@ -148,8 +159,9 @@ def test_events_follow_the_name_and_the_family_of_their_kind(app: Application) -
     assert_undoable(app, lambda: app.events.save_kind(SaveKind(key=key, name="Stage", family=EventGroup.TRAINING)))
     app.events.save_kind(SaveKind(key="breakfast", name="Café", family=EventGroup.CLUB, is_offered=False))
     assert [(row.kind_name, row.kind, row.group) for row in app.events.rows(MAY, MAY)] == [
-        ("Stage", EventKind.TRAINING, EventGroup.TRAINING), ("Café", EventKind.BREAKFAST, EventGroup.GATHERING),
-    ]  # fmt: skip
+        ("Stage", EventKind.TRAINING, EventGroup.TRAINING),
+        ("Café", EventKind.BREAKFAST, EventGroup.GATHERING),
+    ]
     assert [each.name for each in app.events.kinds() if not each.is_offered] == ["Café"]
     for kept in (key, "fair"):
         with pytest.raises(KindInUse):

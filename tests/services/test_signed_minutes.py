@@ -131,9 +131,7 @@ def every_write(app: Application, clock: FixedClock) -> tuple[int, Writes]:
         "a result": lambda: app.voting.proclaim(running),
         "a new election": lambda: app.voting.save_election(SaveElection(meeting_id=meeting, body_id=body, seats=1)),
         "an election less": lambda: app.voting.remove_election(election),
-        "a candidate": lambda: app.voting.save_candidate(
-            SaveCandidate(election_id=election, person_id=people["Paul"])
-        ),
+        "a candidate": lambda: app.voting.save_candidate(SaveCandidate(election_id=election, person_id=people["Paul"])),
         "a candidate less": lambda: app.voting.withdraw_candidate(candidate),
         "a round": lambda: app.voting.open_round(election),
         "the end of an election": lambda: app.voting.close_election(election),

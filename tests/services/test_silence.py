@@ -197,10 +197,13 @@ def test_who_came_by_the_link_is_added_to_the_minutes_afterwards(
     app.sitting.close_sitting(bare.meeting_id)
     app.writing.correct_movement(
         CorrectMovement(
-            meeting_id=bare.meeting_id, party_id=bare.members["Tramontane"], kind=MovementKind.ARRIVED,
-            mode=Mode.REMOTE, at=at(19, 0),
+            meeting_id=bare.meeting_id,
+            party_id=bare.members["Tramontane"],
+            kind=MovementKind.ARRIVED,
+            mode=Mode.REMOTE,
+            at=at(19, 0),
         )
-    )  # fmt: skip
+    )
     assert [each.mode for each in app.sitting.sheet(bare.meeting_id).movements].count(Mode.REMOTE) == 1
 
 
@@ -266,10 +269,13 @@ def test_a_resolution_takes_the_majority_of_the_subject_that_its_item_is_given(a
     for subject, fraction in ((Subject.STATUTES, Fraction(2, 3)), (Subject.OTHER, before.rule.fraction)):
         app.meetings.save_agenda_item(
             SaveAgendaItem(
-                meeting_id=bare.meeting_id, item_id=before.agenda_item_id, title="Changement de nom", subject=subject,
+                meeting_id=bare.meeting_id,
+                item_id=before.agenda_item_id,
+                title="Changement de nom",
+                subject=subject,
                 ballot=Ballot.OPEN,
             )
-        )  # fmt: skip
+        )
         assert app.voting.resolutions(bare.meeting_id)[0].rule.fraction == fraction
     assert before.rule.fraction != Fraction(2, 3)
 

@@ -226,8 +226,11 @@ def test_a_card_or_a_number_names_its_member(app: Application, clock: FixedClock
     clock.instant = at(18, 0)
     number = next(e.number for e in app.sitting.sheet(sample.meeting_id).electors if e.name == "Abeille Data")
     key, meeting = app.association.sheet().card_key, sample.meeting_id
-    for refused in (card_code(key, number, date(2026, 12, 31)), card_code("forged", number, date(2027, 12, 31)),
-                    proxy_code(key, "2026-AGO-01", number)):  # fmt: skip
+    for refused in (
+        card_code(key, number, date(2026, 12, 31)),
+        card_code("forged", number, date(2027, 12, 31)),
+        proxy_code(key, "2026-AGO-01", number),
+    ):
         with pytest.raises(CodeRefused):
             app.sitting.party_of(meeting, refused)
     card = card_code(key, f"{number}-02", date(2027, 12, 31))
@@ -237,9 +240,7 @@ def test_a_card_or_a_number_names_its_member(app: Application, clock: FixedClock
         app.sitting.party_of(meeting, "9999")
 
 
-def test_last_years_card_names_nobody_in_january_and_that_of_the_year_does(
-    app: Application, clock: FixedClock
-) -> None:
+def test_last_years_card_names_nobody_in_january_and_that_of_the_year_does(app: Application, clock: FixedClock) -> None:
     """Its cards are printed in December, before the dues are called."""
     sample = prepare(app)
     number = next(e.number for e in app.sitting.sheet(sample.meeting_id).electors if e.name == "Abeille Data")
@@ -249,6 +250,7 @@ def test_last_years_card_names_nobody_in_january_and_that_of_the_year_does(
         app.sitting.party_of(sample.meeting_id, card_code(key, number, date(2026, 12, 31)))
     card = card_code(key, number, date(2027, 12, 31))
     assert app.sitting.party_of(sample.meeting_id, card) == sample.members["Abeille"]
+
 
 def test_the_pouvoir_of_a_first_meeting_holds_for_the_second_on_the_same_agenda(
     app: Application, clock: FixedClock

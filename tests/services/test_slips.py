@@ -39,8 +39,10 @@ def three(app: Application) -> list[int]:
     """The cheques of TV-COT-05."""
     members = called(app)
     typed = (("Nacelle", "480.00"), ("Brume", "235.50"), ("Caillou", "120.00"))
-    return [app.dues.record_payment(cheque(members[name], amount, f"100{rank}"))
-            for rank, (name, amount) in enumerate(typed)]  # fmt: skip
+    return [
+        app.dues.record_payment(cheque(members[name], amount, f"100{rank}"))
+        for rank, (name, amount) in enumerate(typed)
+    ]
 
 
 def credit(app: Application, **what: Any) -> None:
@@ -86,8 +88,9 @@ def test_a_slip_that_is_undone_keeps_its_number_and_its_cheques_wait_again(app: 
             refused()
     assert app.dues.pile().number == app.dues.make_slip(ids).number == "REM-2027-002"
     assert [(row.number, row.cancelled_on) for row in app.dues.slips()] == [
-        ("REM-2027-002", None), ("REM-2027-001", TODAY),
-    ]  # fmt: skip
+        ("REM-2027-002", None),
+        ("REM-2027-001", TODAY),
+    ]
 
 
 def test_a_slip_that_the_bank_has_credited_is_no_longer_undone(app: Application) -> None:
@@ -134,8 +137,11 @@ def test_a_cheque_on_a_slip_may_come_back_and_is_neither_corrected_nor_taken_awa
     slip = app.dues.make_slip([last])
     row = app.dues.payments()[0]
     corrected = CorrectPayment(id=last, version=row.version, payment=cheque(row.party_id, "10", "1"))
-    for refused in (lambda: app.undo(entry), lambda: app.dues.withdraw_payment(last),
-                    lambda: app.dues.correct_payment(corrected)):  # fmt: skip
+    for refused in (
+        lambda: app.undo(entry),
+        lambda: app.dues.withdraw_payment(last),
+        lambda: app.dues.correct_payment(corrected),
+    ):
         with pytest.raises(NotAtHand):
             refused()
     app.dues.cancel_payment(CancelPayment(id=last, version=row.version, reason="Sans provision"))
@@ -234,8 +240,9 @@ def test_a_line_that_is_corrected_keeps_its_number_and_its_place(app: Applicatio
     right = CorrectPayment(id=ids[0], version=1, payment=cheque(members["Nacelle"], "1200", "Caillou"))
     assert_undoable(app, lambda: app.dues.correct_payment(right))
     assert [(line.name, line.shares[0].left) for line in app.dues.pile(ids).lines] == [
-        ("Nacelle", 0), ("Atelier Brume", 300),
-    ]  # fmt: skip
+        ("Nacelle", 0),
+        ("Atelier Brume", 300),
+    ]
     assert (due_of(app, members["Caillou"]).balance, len(app.dues.payments())) == (300, 2)
 
 

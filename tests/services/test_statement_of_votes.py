@@ -93,9 +93,11 @@ def test_candidates_are_held_with_their_yes_and_their_no(app: Application, clock
     app.voting.record_round(RecordRound(round_id=round_, ballot_count=17, votes={hugo: 5, léa: 15}, against={hugo: 11}))
     app.voting.close_round(round_)
     assert sorted(("Léa" in option, *rest) for _round, option, *rest in counted(room)) == [
-        (False, "Contre", "11", ""), (False, "Pour", "5", ""), (False, "Total des bulletins", "17", ""),
+        (False, "Contre", "11", ""),
+        (False, "Pour", "5", ""),
+        (False, "Total des bulletins", "17", ""),
         (True, "Pour", "15", "Obtient un siège"),
-    ]  # fmt: skip
+    ]
 
 
 def test_minutes_without_a_vote_hold_nothing(app: Application, clock: FixedClock) -> None:

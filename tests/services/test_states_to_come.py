@@ -24,8 +24,9 @@ TODAY, LAST_DAY = date(2027, 6, 1), date(2027, 12, 31)
 @pytest.fixture
 def member(app: Application) -> int:
     category = app.members.save_category(SaveCategory(name="Membre"))
-    person = AddMember(kind=PartyKind.PERSON, first_name="Awa", last_name="Roy", category_id=category,
-                       joined_on=date(2020, 1, 1))  # fmt: skip
+    person = AddMember(
+        kind=PartyKind.PERSON, first_name="Awa", last_name="Roy", category_id=category, joined_on=date(2020, 1, 1)
+    )
     return app.members.add_member(person)
 
 
@@ -40,9 +41,13 @@ def leave(app: Application, member: int, **changes: object) -> None:
 
 @pytest.mark.parametrize(
     "record",
-    [leave, lambda app, member: app.members.bulk_change(
-        BulkChange(party_ids=(member,), state=State.RESIGNED, since=LAST_DAY))],
-)  # fmt: skip
+    [
+        leave,
+        lambda app, member: app.members.bulk_change(
+            BulkChange(party_ids=(member,), state=State.RESIGNED, since=LAST_DAY)
+        ),
+    ],
+)
 def test_a_resignation_for_the_end_of_the_year_takes_effect_on_its_day(
     app: Application, member: int, clock: FixedClock, record: Callable[[Application, int], object]
 ) -> None:
@@ -88,9 +93,15 @@ def call(app: Application, year: int) -> int:
     line = ScaleLineRow(category_id=category, amount=Decimal(50))
     scale = app.dues.save_scale(SaveScale(name=str(year), effective_on=date(year, 1, 1), lines=(line,)))
     return app.dues.call_dues(
-        CallDues(year=year, starts_on=date(year, 1, 1), ends_on=date(year, 12, 31), called_on=TODAY, due_on=LAST_DAY,
-                 scale_id=scale)
-    )  # fmt: skip
+        CallDues(
+            year=year,
+            starts_on=date(year, 1, 1),
+            ends_on=date(year, 12, 31),
+            called_on=TODAY,
+            due_on=LAST_DAY,
+            scale_id=scale,
+        )
+    )
 
 
 def test_who_leaves_before_a_year_is_not_called_for_it(app: Application, member: int) -> None:

@@ -102,9 +102,13 @@ def test_the_usual_election_is_as_secret_as_the_statutes_say(app: Application, i
     """MEETINGS-19."""
     prepare(app)
     app.association.set_statute(
-        SetStatute(meeting_kind=MeetingKind.ORDINARY, name="elections_are_secret", value=is_secret,
-                   effective_on=date(2021, 1, 1))
-    )  # fmt: skip
+        SetStatute(
+            meeting_kind=MeetingKind.ORDINARY,
+            name="elections_are_secret",
+            value=is_secret,
+            effective_on=date(2021, 1, 1),
+        )
+    )
     agenda = app.meetings.sheet(app.meetings.save_meeting(assembly(with_typical_agenda=True))).agenda
     assert [item.ballot for item in agenda if item.subject is Subject.ELECTION] == [ballot]
 

@@ -60,8 +60,11 @@ NOTIFIED, PAID_ON, TODAY = date(2026, 1, 12), date(2026, 4, 3), date(2027, 6, 1)
 @pytest.fixture(autouse=True)
 def _association(app: Application) -> None:
     with app.store.write("Sample") as unit:
-        unit.add(Association(id=1, name="Arvenne Numérique", city="Niort", siret="91234567500017",
-                             iban="FR7699999000010001234567809"))  # fmt: skip
+        unit.add(
+            Association(
+                id=1, name="Arvenne Numérique", city="Niort", siret="91234567500017", iban="FR7699999000010001234567809"
+            )
+        )
 
 
 def settings(app: Application, **values: object) -> None:
@@ -171,8 +174,10 @@ _REFUSED: dict[str, tuple[Callable[[Application, int], object], str]] = {
     "a long name": (lambda app, _id: asked(app, action="x" * 201), "action"),
     "nothing asked": (lambda app, _id: asked(app, 0), "asked"),
     "years backwards": (lambda app, _id: asked(app, year_to=2025), "year_to"),
-    "granted and refused": (lambda _app, id_: RecordDecision(subsidy_id=id_, granted=Decimal(1), refusal="x"),
-                            "refusal"),
+    "granted and refused": (
+        lambda _app, id_: RecordDecision(subsidy_id=id_, granted=Decimal(1), refusal="x"),
+        "refusal",
+    ),
     "no day": (lambda _app, id_: RecordDecision(subsidy_id=id_, granted=Decimal(1)), "done_on"),
     "no answer": (lambda _app, id_: RecordDecision(subsidy_id=id_, done_on=TODAY), "granted"),
     "refused once paid": (lambda app, id_: app.subsidies.record_decision(RecordDecision(subsidy_id=id_)), "granted"),
@@ -197,9 +202,11 @@ _REFUSED: dict[str, tuple[Callable[[Application, int], object], str]] = {
     "nothing to carry": (lambda app, id_: app.subsidies.carry_key(id_), ""),
     "a payment that is gone": (lambda app, id_: pay(app, id_, 1, id=99), ""),
     "two conventions": (
-        lambda app, id_: app.subsidies.keep(id_, StepKind.REPORT, Paper.CONVENTION, [("a", b"1"), ("b", b"2")]), ""),
+        lambda app, id_: app.subsidies.keep(id_, StepKind.REPORT, Paper.CONVENTION, [("a", b"1"), ("b", b"2")]),
+        "",
+    ),
     "a foreign paper": (lambda app, id_: app.subsidies.keep(id_, StepKind.REQUEST, Paper.STORY, [("a", b"1")]), ""),
-}  # fmt: skip
+}
 
 
 def test_what_cannot_be_is_refused_at_its_field_and_changes_nothing(app: Application) -> None:
@@ -288,8 +295,9 @@ def test_shares_above_a_hundred_are_asked_twice_and_named(app: Application) -> N
     shares = (("Animation", 60), ("Salon", 30), ("Siège", 20))
     cost_id = assert_undoable(app, lambda: spend(app, id_, "Salles", 30_500, shares=shares))
     for each in (id_, fair):
-        assert cautions(app,
-                        each).startswith("3 050 € sont demandés deux fois Salles : 3 050 € de trop (Animation 60 %")
+        assert cautions(app, each).startswith(
+            "3 050 € sont demandés deux fois Salles : 3 050 € de trop (Animation 60 %"
+        )
     spend(app, id_, "Salles", 30_500, id=cost_id, shares=(*shares[:2], ("Siège", 10)))
     assert (cautions(app, id_), app.subsidies.sheet(id_).kept, app.subsidies.sheet(fair).kept) == ("", 18_300, 9150)
     assert_undoable(app, lambda: app.subsidies.remove_expense(id_, cost_id))
@@ -299,18 +307,24 @@ def test_shares_above_a_hundred_are_asked_twice_and_named(app: Application) -> N
 def test_expenses_are_imported_from_a_table_and_keep_their_shares(app: Application, tmp_path: Path) -> None:
     id_, file = granted(app), tmp_path / "balance.csv"
     spend(app, id_, "Salaires", 1, 7, shares=(("Animation", 60), ("Salon", 40)))
-    file.write_text("Compte;Libellé;Montant\n641;SALAIRES;1 000,50\n6132;Loyer;300\n756;Cotisations;9\n;Total;1",
-                    "utf-8")
+    file.write_text(
+        "Compte;Libellé;Montant\n641;SALAIRES;1 000,50\n6132;Loyer;300\n756;Cotisations;9\n;Total;1", "utf-8"
+    )
     assert assert_undoable(app, lambda: app.subsidies.import_expenses(id_, file)) == 2
     found = [(each.label, each.nature, each.own.kept, each.own.planned) for each in app.subsidies.sheet(id_).costs]
     assert found == [("Salaires", "64", Decimal("600.30"), 7), ("Loyer", "61", 300, 0)]
     assert "Salaires (payé : 1,00 € → 1 000,50 €)" in plain(" ".join(each.label for each in app.history(limit=3)))
     before = tables_of(app.store)
-    for text, said in (("Nom;Ville\na;b", "colonne"), ("Libellé;Payé\nEau;1\nGaz;beaucoup", "Gaz"),
-                       ("Libellé;Payé\nEau;1\neau;2", "deux fois"), ("Libellé;Payé\nEau;-1", "moins"),
-                       ("Libellé;Payé;Année\nEau;1;2020", "Année"), ("Libellé;Payé\nTotal;1", "aucune"),
-                       ("Balance 2024\n\nCompte;Libellé;Payé\n606;Eau;1\n606;Gaz;2", "Balance 2024"),
-                       ("Libellé;Payé" + "\nEau;1" * 1001, "lignes")):
+    for text, said in (
+        ("Nom;Ville\na;b", "colonne"),
+        ("Libellé;Payé\nEau;1\nGaz;beaucoup", "Gaz"),
+        ("Libellé;Payé\nEau;1\neau;2", "deux fois"),
+        ("Libellé;Payé\nEau;-1", "moins"),
+        ("Libellé;Payé;Année\nEau;1;2020", "Année"),
+        ("Libellé;Payé\nTotal;1", "aucune"),
+        ("Balance 2024\n\nCompte;Libellé;Payé\n606;Eau;1\n606;Gaz;2", "Balance 2024"),
+        ("Libellé;Payé" + "\nEau;1" * 1001, "lignes"),
+    ):
         file.write_text(text, "utf-8")
         with pytest.raises(Refusal, match=said):
             app.subsidies.import_expenses(id_, file)
@@ -320,8 +334,9 @@ def test_expenses_are_imported_from_a_table_and_keep_their_shares(app: Applicati
 def test_a_euro_covered_by_two_funders_is_found(app: Application) -> None:
     id_, _other = granted(app, 8000), granted(app, 6000, funder="État", year_to=2027)
     spend(app, id_, "Salles", 10_000)
-    assert cautions(app,
-                    id_) == "1 000 € sont demandés deux fois Région 8 000 € + État 3 000 €, pour un coût de 10 000 €"
+    assert (
+        cautions(app, id_) == "1 000 € sont demandés deux fois Région 8 000 € + État 3 000 €, pour un coût de 10 000 €"
+    )
 
 
 def test_above_the_ceiling_the_subsidy_falls(app: Application) -> None:
@@ -345,8 +360,14 @@ def test_while_the_year_runs_the_share_says_that_it_rests_on_the_forecast(app: A
 
 
 def test_only_public_money_counts_for_the_thresholds_tv_net_03(app: Application) -> None:
-    given = (("État", 60_000, Aid.MONEY), ("Région", 80_000, Aid.MONEY), ("Agglo", 13_000, Aid.MONEY),
-             ("Ville", 9000, Aid.IN_KIND), ("Fondation", 20_000, Aid.PRIVATE), ("Région", 12_000, Aid.SERVICE))
+    given = (
+        ("État", 60_000, Aid.MONEY),
+        ("Région", 80_000, Aid.MONEY),
+        ("Agglo", 13_000, Aid.MONEY),
+        ("Ville", 9000, Aid.IN_KIND),
+        ("Fondation", 20_000, Aid.PRIVATE),
+        ("Région", 12_000, Aid.SERVICE),
+    )
     for funder, amount, aid in given:
         pay(app, granted(app, amount, funder=funder, aid=aid), amount)
     found = app.subsidies.overview()
@@ -364,14 +385,24 @@ def test_de_minimis_aid_is_added_up_over_three_years(app: Application) -> None:
 def test_the_account_gives_its_gaps_and_the_share_of_the_subsidy_tv_net_04(app: Application) -> None:
     id_ = granted(app, 15_000)
     app.subsidies.record_convention(RecordConvention(subsidy_id=id_, volunteering=Decimal(1231)))
-    for label, nature, planned, paid in (("Personnel", "64", 18_000, 19_350), ("Locations", "61", 3000, 3000),
-                                         ("Honoraires", "62", 9000, 7200), ("Siège", "indirect", 3000, 3150)):
+    for label, nature, planned, paid in (
+        ("Personnel", "64", 18_000, 19_350),
+        ("Locations", "61", 3000, 3000),
+        ("Honoraires", "62", 9000, 7200),
+        ("Siège", "indirect", 3000, 3150),
+    ):
         spend(app, id_, label, paid, planned, nature=nature)
     dossier = app.subsidies.dossier(id_)
     text = plain(pages_of(app.subsidies.gather(dossier)[0].content))
-    for line in ("61 · Locations 3 000 € 3 000 € 100 % 0 € · 0 %", "9 000 € 7 200 € 80 % −1 800 € · −20 %",
-                 "18 000 € 19 350 € 108 % +1 350 € · +7,5 %", "3 000 € 3 150 € 105 % +150 € · +5 %",
-                 "33 000 € 32 700 € 99 % −300 € · −0,9 %", "Total 33 931 €", "15 000 € représente 44,2 % du total"):
+    for line in (
+        "61 · Locations 3 000 € 3 000 € 100 % 0 € · 0 %",
+        "9 000 € 7 200 € 80 % −1 800 € · −20 %",
+        "18 000 € 19 350 € 108 % +1 350 € · +7,5 %",
+        "3 000 € 3 150 € 105 % +150 € · +5 %",
+        "33 000 € 32 700 € 99 % −300 € · −0,9 %",
+        "Total 33 931 €",
+        "15 000 € représente 44,2 % du total",
+    ):
         assert line in text
     assert [each.label for each in dossier.sheet.gaps] == ["Honoraires"]
 
@@ -385,8 +416,13 @@ def test_the_account_is_counted_back_and_stands_on_the_first_page(app: Applicati
     tones = []
     for month, day in ((4, 30), (5, 1), (5, 30), (5, 31)):
         app.store.clock = FixedClock(now := datetime(2027, month, day, 10, tzinfo=UTC))
-        facts = Facts(now=now, period=app.association.period(), members=MemberFigures(), recipient_counts={},
-                      subsidies=app.subsidies.deadlines())  # fmt: skip
+        facts = Facts(
+            now=now,
+            period=app.association.period(),
+            members=MemberFigures(),
+            recipient_counts={},
+            subsidies=app.subsidies.deadlines(),
+        )
         tones.append([each.tone for each in subsidy_lines(facts)])
     assert tones == [[], ["warn"], ["warn"], ["bad"]]
 
@@ -396,8 +432,11 @@ def test_asking_again_keeps_the_key_and_the_answers_but_nothing_that_was_paid(ap
     spend(app, id_, "Salaires", 900, 500, shares=(("Animation", 60), ("Salon", 40)))
     app.subsidies.save_answers(SaveAnswers(subsidy_id=id_, answers={"aims": "Aider", "staff": "3", "story": "Fait"}))
     sheet = app.subsidies.sheet(assert_undoable(app, lambda: app.subsidies.repeat(id_)))
-    assert (sheet.row.title, sheet.row.granted, sheet.answers) == ("Animation 2027", None,
-                                                                   {"aims": "Aider", "staff": "3"})
+    assert (sheet.row.title, sheet.row.granted, sheet.answers) == (
+        "Animation 2027",
+        None,
+        {"aims": "Aider", "staff": "3"},
+    )
     assert ([each.percent for each in sheet.costs[0].shares], sheet.kept, sheet.planned) == ([60, 40], 0, 500)
     with pytest.raises(Refusal, match="2027"):
         app.subsidies.repeat(id_)
@@ -410,18 +449,36 @@ def test_the_request_holds_the_papers_of_the_file_and_names_what_is_missing(app:
     app.subsidies.save_dossier(id_, target)
     missing = plain(ZipFile(target).read("00-a-fournir.txt").decode("utf-8-sig"))
     assert ZipFile(target).namelist() == ["00-a-fournir.txt", "01-demande.pdf", "08-rib.pdf", "09-pouvoir.pdf"]
-    for name in ("02 · Statuts", "03 · Liste des personnes", "04 · Comptes", "05 · Rapport du commissaire",
-                 "06 · Rapport d’activité 2026 : bilan à figer", "07 · Budget", "Objectifs de l’action", "à signer"):
+    for name in (
+        "02 · Statuts",
+        "03 · Liste des personnes",
+        "04 · Comptes",
+        "05 · Rapport du commissaire",
+        "06 · Rapport d’activité 2026 : bilan à figer",
+        "07 · Budget",
+        "Objectifs de l’action",
+        "à signer",
+    ):
         assert name in missing
     with app.store.write("Sample") as unit:
         digest = keep(unit.session, statutes := statutes_pdf(), file_name="s.pdf", media_type="application/pdf")
         unit.add(StatuteText(effective_on=NOTIFIED, file_name="s.pdf", digest=digest))
-        person = unit.add(Party(kind="person", name="Inès Roy", first_name="Inès", last_name="Roy", sort_key="roy",
-                                folded_name="inesroy", street="3, rue Privée"))  # fmt: skip
+        person = unit.add(
+            Party(
+                kind="person",
+                name="Inès Roy",
+                first_name="Inès",
+                last_name="Roy",
+                sort_key="roy",
+                folded_name="inesroy",
+                street="3, rue Privée",
+            )
+        )
         board = unit.add(Body(kind=BodyKind.BOARD, name="Conseil"))
         unit.add(Mandate(body_id=board.id, person_id=person.id, function=Function.PRESIDENT, starts_on=NOTIFIED))
-    assembly(app, date(2027, 5, 20), "Comptes 2026", "Rapport du commissaire aux comptes", "Budget 2027",
-             "Rapport moral")
+    assembly(
+        app, date(2027, 5, 20), "Comptes 2026", "Rapport du commissaire aux comptes", "Budget 2027", "Rapport moral"
+    )
     app.reports.freeze(2026)
     left = app.subsidies.save_dossier(id_, target)
     assert " ".join(ZipFile(target).namelist()).replace(".pdf", "") == (
@@ -455,7 +512,8 @@ def test_vouchers_are_numbered_as_the_table_and_a_dossier_that_was_sent_stays(ap
     assert row(app, id_).current is StepKind.REPORT
     sent = target.read_bytes()
     assert [name for name in ZipFile(BytesIO(sent)).namelist() if "justif" in name] == [
-        "03-justificatif-02-facture-ete.jpg", "03-justificatif-02-facture-ete-2.jpg"
+        "03-justificatif-02-facture-ete.jpg",
+        "03-justificatif-02-facture-ete-2.jpg",
     ]
     render(app, id_)
     spend(app, id_, "Loyer", 5)
@@ -489,8 +547,11 @@ def test_what_an_account_told_is_not_changed_from_another_subsidy(app: Applicati
 
 def test_a_supplier_is_no_total(app: Application, tmp_path: Path) -> None:
     id_, file = granted(app), tmp_path / "balance.csv"
-    file.write_text("Compte;Libellé;Payé\n;TotalEnergies;1\n6061;Total Direct Énergie;2\n60;Total des achats;3\n"
-                    ";Sous-total;3\n;TOTAUX;3\n600000;Total général;3", "utf-8")  # fmt: skip
+    file.write_text(
+        "Compte;Libellé;Payé\n;TotalEnergies;1\n6061;Total Direct Énergie;2\n60;Total des achats;3\n"
+        ";Sous-total;3\n;TOTAUX;3\n600000;Total général;3",
+        "utf-8",
+    )
     app.subsidies.import_expenses(id_, file)
     assert [each.label for each in app.subsidies.sheet(id_).costs] == ["TotalEnergies", "Total Direct Énergie"]
 
@@ -499,8 +560,10 @@ def test_an_account_counts_no_money_that_is_only_asked_for(app: Application) -> 
     id_, _waiting = granted(app, 5000), asked(app, 3000, funder="Ville")
     granted(app, 1000, funder="Agglo", aid=Aid.SERVICE)
     spend(app, id_, "Salles", 10_000, 10_000)
-    account, request = (plain(pages_of(app.subsidies.gather(app.subsidies.dossier(id_, step))[0].content))
-                        for step in (StepKind.REPORT, StepKind.REQUEST))  # fmt: skip
+    account, request = (
+        plain(pages_of(app.subsidies.gather(app.subsidies.dossier(id_, step))[0].content))
+        for step in (StepKind.REPORT, StepKind.REQUEST)
+    )
     assert "74 · Région 5 000 € 70 · Agglo 1 000 € Ressources propres 4 000 €" in account
     assert "74 · Ville 3 000 €" in request
 

@@ -130,9 +130,13 @@ def test_what_to_look_at_before_the_assembly_is_said(app: Application) -> None:
     with app.store.write("Pouvoirs") as unit:
         for giver in ("Tramontane", "Perdue"):
             unit.add(
-                Proxy(meeting_id=sample.meeting_id, giver_id=ids[giver], holder_id=ids["Abeille"],
-                      received_at=app.clock.now())
-            )  # fmt: skip
+                Proxy(
+                    meeting_id=sample.meeting_id,
+                    giver_id=ids[giver],
+                    holder_id=ids["Abeille"],
+                    received_at=app.clock.now(),
+                )
+            )
     found = app.meetings.watch(sample.meeting_id)
     assert len(found) == before + 1
     assert found[-1][1] == {"name": "Claire Aubert", "count": 2, "votes": 2, "total": 4}
@@ -152,15 +156,18 @@ def test_one_decision_admits_many_in_one_step_that_is_undone_at_once(app: Applic
         membership = app.members.member(party_id).membership
         assert membership is not None
         assert (membership.state, membership.admitted_by, membership.admitted_on) == (
-            State.ACTIVE, "CA du 1er juin", TODAY,
-        )  # fmt: skip
+            State.ACTIVE,
+            "CA du 1er juin",
+            TODAY,
+        )
     later = AdmitMembers(party_ids=(first, bare), admitted_on=TODAY, admitted_by="AG")
     assert app.members.describe_admission(later).known_count == 2
     assert app.members.admit_members(later) == 0
     app.undo()
     assert [app.members.member(each).membership.state for each in (first, second)] == [  # type: ignore[union-attr]
-        State.CANDIDATE, State.PROSPECT,
-    ]  # fmt: skip
+        State.CANDIDATE,
+        State.PROSPECT,
+    ]
 
 
 def test_nobody_is_admitted_after_leaving_or_before_the_candidacy(app: Application) -> None:

@@ -127,11 +127,16 @@ def test_who_is_made_anonymous_is_in_no_file_of_a_site(
     assert not left_in_tables(app, ("Ombeline", "Dratzkow", "od@ailleurs", "casher"))
 
 
-@pytest.mark.parametrize(("price", "more", "paid"), [
-    ("45,00", {"promo": "15,00"}, 30), ("45,00", {"promo": "15,00", "lunch": "18,00"}, 48),
-    ("30,00", {"promo": "15,00", "tariff": "Étudiant"}, 15), ("45,00", {"promo": "-15,00"}, 30),
-    ("45,00", {"lunch": "-10,00"}, 35),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("price", "more", "paid"),
+    [
+        ("45,00", {"promo": "15,00"}, 30),
+        ("45,00", {"promo": "15,00", "lunch": "18,00"}, 48),
+        ("30,00", {"promo": "15,00", "tariff": "Étudiant"}, 15),
+        ("45,00", {"promo": "-15,00"}, 30),
+        ("45,00", {"lunch": "-10,00"}, 35),
+    ],
+)
 def test_a_line_is_what_was_paid_for_its_ticket(app: Application, price: str, more: dict[str, str], paid: int) -> None:
     """With its options, less its promo code, which is taken off once; and so is its refund."""
     event_id, sold = workshop(app), ticket(7, "Karim Khelifi", "karim@courriel.example", price, **more)

@@ -13,8 +13,18 @@ from secretariat.subsidies.transfer import listed_expenses
 from tests.services.test_subsidies import granted, row
 from tests.services.tickets_sample import of_file, planned, workshop
 
-TOTALS = ("TOTAL :", "Grand total", "Montant total", "Subtotal", "Sous-total Niort", "Total des achats", "Total TTC",
-          "Total membres", "Total charges de personnel", "Total 2027")  # fmt: skip
+TOTALS = (
+    "TOTAL :",
+    "Grand total",
+    "Montant total",
+    "Subtotal",
+    "Sous-total Niort",
+    "Total des achats",
+    "Total TTC",
+    "Total membres",
+    "Total charges de personnel",
+    "Total 2027",
+)
 FIRMS = ("Total Énergies", "TotalEnergies SE", "Total Direct Énergie", "Station Total", "Total SA")
 
 
@@ -25,8 +35,11 @@ def test_a_total_is_told_from_a_firm(name: str) -> None:
 
 def test_a_supplier_stays_among_the_expenses_unless_its_line_sums_others_up(app: Application) -> None:
     app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
-    lines = [*zip(FIRMS, (1, 20, 300, 4000, 50_000), strict=True), ("Total carburant", 54_321),
-             *((name, 7) for name in TOTALS)]  # fmt: skip
+    lines = [
+        *zip(FIRMS, (1, 20, 300, 4000, 50_000), strict=True),
+        ("Total carburant", 54_321),
+        *((name, 7) for name in TOTALS),
+    ]
     found = listed_expenses(("Libellé", "Payé"), lines, row(app, granted(app)))
     assert tuple(each.label for each in found) == FIRMS
 
@@ -37,8 +50,10 @@ def expenses(app: Application, table: str) -> list[str]:
     return [each.label for each in listed_expenses(("Compte", "Libellé", "Payé"), lines, row(app, granted(app)))]
 
 
-@pytest.mark.parametrize("foot", ["6132;Total compte 6132;300", ";Coût total;300", ";Dépenses totales;300",
-                                  "74;Région;900|;Total subventions;900"])  # fmt: skip
+@pytest.mark.parametrize(
+    "foot",
+    ["6132;Total compte 6132;300", ";Coût total;300", ";Dépenses totales;300", "74;Région;900|;Total subventions;900"],
+)
 def test_a_sum_is_no_expense_however_it_is_called(app: Application, foot: str) -> None:
     assert expenses(app, f"6132;Loyer;200|6132;Salle;100|{foot}") == ["Loyer", "Salle"]
 

@@ -62,7 +62,7 @@ def test_a_block_is_taken_back_and_made_again_after_a_change_that_was_itself_und
 
 def test_values_that_all_rows_share_are_written_as_they_are(app: Application) -> None:
     for count in (1, 2, 400):
-        name = f"L'été, \"100 %\" ; -- ? :x {count}"
+        name = f'L\'été, "100 %" ; -- ? :x {count}'
         with app.store.write("Imported") as unit:
             ids = unit.allot_ids(CompetenceDomain, count)
             rows = [{"id": id_, "name": f"{name} {id_}", "folded_name": name} for id_ in ids]

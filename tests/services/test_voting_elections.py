@@ -373,9 +373,14 @@ def test_who_is_elected_again_some_weeks_early_ends_the_former_mandate(app: Appl
     election = add_election(room)
     (hugo,) = stand(room, election, "Hugo")
     body, day = app.voting.election(election).body_id, app.today
-    app.bodies.save_mandate(SaveMandate(
-        body_id=body, person_id=room.people["Hugo"], starts_on=date(2025, 1, 1), planned_end_on=day + timedelta(days=20)
-    ))  # fmt: skip
+    app.bodies.save_mandate(
+        SaveMandate(
+            body_id=body,
+            person_id=room.people["Hugo"],
+            starts_on=date(2025, 1, 1),
+            planned_end_on=day + timedelta(days=20),
+        )
+    )
     round_ = app.voting.open_round(election)
     count(room, round_, {hugo: 17})
     app.voting.close_round(round_)

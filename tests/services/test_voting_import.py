@@ -215,9 +215,11 @@ def test_after_the_sitting_the_file_decides(app: Application, clock: FixedClock)
     app.sitting.close_sitting(held.meeting)
     clock.instant += timedelta(days=7)
     file = file_of(
-        "Heure,Numéro,Rapport moral,Comptes 2025,Élection du conseil", "21/05/2026 10:00,1,Pour,Contre,Lucie Vannier",
-        "22/05/2026 10:00,2,Pour,Contre,Lucie Vannier;Hugo Pelletan", "26/05/2026 10:00,3,Contre,Pour,Omar Sablier",
-    )  # fmt: skip
+        "Heure,Numéro,Rapport moral,Comptes 2025,Élection du conseil",
+        "21/05/2026 10:00,1,Pour,Contre,Lucie Vannier",
+        "22/05/2026 10:00,2,Pour,Contre,Lucie Vannier;Hugo Pelletan",
+        "26/05/2026 10:00,3,Contre,Pour,Omar Sablier",
+    )
     assert held.examine(file).hitch is Hitch.ASKS
     assert_undoable(app, lambda: held.take(file, meanings={f"tie|e{election}": "lot"}))
     rows = app.voting.resolutions(held.meeting)

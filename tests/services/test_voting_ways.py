@@ -235,8 +235,9 @@ def test_a_list_that_is_rejected_or_parted_is_voted_one_by_one(app: Application,
 def test_rival_lists_are_told_by_their_names(app: Application, clock: FixedClock) -> None:
     room = board_in_session(app, clock)
     election = add_election(room, kind=ElectionKind.LIST)
-    (hugo,), (léa, _noé) = stand(room, election, "Hugo", list_name="Élan"), stand(
-        room, election, "Léa", "Noé", list_name="Cap"
+    (hugo,), (léa, _noé) = (
+        stand(room, election, "Hugo", list_name="Élan"),
+        stand(room, election, "Léa", "Noé", list_name="Cap"),
     )
     round_ = app.voting.open_round(election)
     app.voting.record_round(RecordRound(round_id=round_, ballot_count=17, votes={hugo: 5, léa: 12}))

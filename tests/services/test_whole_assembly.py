@@ -166,9 +166,14 @@ def elect(app: Application, clock: FixedClock, election: int, candidates: list[i
     clock.instant = at(19, 50)
     first = app.voting.open_round(election)
     app.voting.record_round(
-        RecordRound(round_id=first, ballot_count=120, blank_count=3, null_count=1,
-                    votes=dict(zip(candidates, (90, 50, 40), strict=True)))
-    )  # fmt: skip
+        RecordRound(
+            round_id=first,
+            ballot_count=120,
+            blank_count=3,
+            null_count=1,
+            votes=dict(zip(candidates, (90, 50, 40), strict=True)),
+        )
+    )
     app.voting.close_round(first)
     clock.instant = at(20, 5)
     second = app.voting.open_round(election)

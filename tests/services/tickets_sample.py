@@ -49,14 +49,44 @@ _PEOPLE = (
 
 def ticket(order: int, name: str, email: str, amount: str = "45,00", **more: Any) -> str:
     """A line of HelloAsso; its ticket has the number of its order unless told."""
-    said = {"status": "Validé", "payer": name, "firm": "", "number": order, "tariff": "Adhérent", "promo": "",
-            "meal": "", "lunch": "", "day": "27/05/2027"} | more  # fmt: skip
+    said = {
+        "status": "Validé",
+        "payer": name,
+        "firm": "",
+        "number": order,
+        "tariff": "Adhérent",
+        "promo": "",
+        "meal": "",
+        "lunch": "",
+        "day": "27/05/2027",
+    } | more
     (first, last), (payer_first, payer_last) = name.split(" ", 1), said["payer"].split(" ", 1)
-    return ";".join(map(str, (
-        order, f"{said['day']} 14:25", said["status"], last.upper(), first, payer_last.upper(), payer_first, email,
-        said["firm"], "Carte bancaire", "https://billets.example/1", said["number"], said["tariff"], amount,
-        "AMI" if said["promo"] else "", said["promo"], said["meal"], "Oui" if said["lunch"] else "", said["lunch"],
-    )))  # fmt: skip
+    return ";".join(
+        map(
+            str,
+            (
+                order,
+                f"{said['day']} 14:25",
+                said["status"],
+                last.upper(),
+                first,
+                payer_last.upper(),
+                payer_first,
+                email,
+                said["firm"],
+                "Carte bancaire",
+                "https://billets.example/1",
+                said["number"],
+                said["tariff"],
+                amount,
+                "AMI" if said["promo"] else "",
+                said["promo"],
+                said["meal"],
+                "Oui" if said["lunch"] else "",
+                said["lunch"],
+            ),
+        )
+    )
 
 
 TWELVE = (
@@ -83,8 +113,17 @@ def workshop(app: Application, *, capacity: int | None = 24) -> int:
     with app.store.write("People") as unit:
         for firm, civility, first, last, email in _PEOPLE:
             name = f"{first} {last}"
-            person = unit.add(Party(kind=PartyKind.PERSON, name=name, sort_key=last, folded_name=name,
-                                    civility=civility, first_name=first, last_name=last))  # fmt: skip
+            person = unit.add(
+                Party(
+                    kind=PartyKind.PERSON,
+                    name=name,
+                    sort_key=last,
+                    folded_name=name,
+                    civility=civility,
+                    first_name=first,
+                    last_name=last,
+                )
+            )
             unit.add(Contact(organisation_id=firms[firm], person_id=person.id, email=email, function="Direction"))
     prices = {"member_price": Decimal(45), "guest_price": Decimal(90), "capacity": capacity}
     return app.events.create_event(draft("Atelier Facture électronique", date(2027, 6, 15), **prices))

@@ -34,17 +34,32 @@ def twins(app: Application) -> Twins:
     sample = meetings_sample.prepare(app)
     old = sample.members["Tramontane"]
     edit(app, old, name="Tramontane I.A.", siret=SIRET, phone="04 71 00 00 51")
-    karim = NewContact(first_name="Karim", last_name="Khelifi", email="karim@tramontane.example.org",
-                       mobile="0612345678", roles=(Role.INVOICING,))  # fmt: skip
-    elodie = NewContact(first_name="Élodie", last_name="Lambert", email="e.lambert@tramontane.example.org",
-                        roles=(Role.REPRESENTATIVE,))  # fmt: skip
+    karim = NewContact(
+        first_name="Karim",
+        last_name="Khelifi",
+        email="karim@tramontane.example.org",
+        mobile="0612345678",
+        roles=(Role.INVOICING,),
+    )
+    elodie = NewContact(
+        first_name="Élodie", last_name="Lambert", email="e.lambert@tramontane.example.org", roles=(Role.REPRESENTATIVE,)
+    )
     new = app.members.add_member(
         AddMember(
-            name="Tramontane IA", siret=SIRET, category_id=meetings_sample.COMPANIES, joined_on=date(2027, 3, 2),
-            street="3 bis, quai des Lavandières", postcode="63000", city="Clermont-Ferrand", email=elodie.email,
-            headcount=38, headcount_on=date(2027, 1, 1), contacts=(karim, elodie), notes="Vu au salon",
+            name="Tramontane IA",
+            siret=SIRET,
+            category_id=meetings_sample.COMPANIES,
+            joined_on=date(2027, 3, 2),
+            street="3 bis, quai des Lavandières",
+            postcode="63000",
+            city="Clermont-Ferrand",
+            email=elodie.email,
+            headcount=38,
+            headcount_on=date(2027, 1, 1),
+            contacts=(karim, elodie),
+            notes="Vu au salon",
         )
-    )  # fmt: skip
+    )
     call_too(app, new, like=old)
     with app.store.write("Counted last year") as unit:
         unit.session.query(Headcount).filter_by(party_id=old).one().counted_on = date(2026, 1, 1)

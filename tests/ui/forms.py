@@ -130,8 +130,11 @@ def functions() -> dict[str, ast.FunctionDef]:
     for file, text in sources().items():
         for node in ast.parse(text).body:
             prefix, parts = (f"{node.name}.", node.body) if isinstance(node, ast.ClassDef) else ("", [node])
-            found |= {f"{file}:{prefix}{each.name}".removesuffix(".__init__"): each
-                      for each in parts if isinstance(each, ast.FunctionDef)}  # fmt: skip
+            found |= {
+                f"{file}:{prefix}{each.name}".removesuffix(".__init__"): each
+                for each in parts
+                if isinstance(each, ast.FunctionDef)
+            }
     return found
 
 

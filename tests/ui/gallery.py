@@ -23,12 +23,19 @@ def gallery() -> QWidget:
     """The page of components."""
     page = Panel("window", margins=(24, 20), spacing=12)
     rail = Card(margins=(16, 12))
-    rail.add(label("Rail d’étapes", "strong"), StepsRail([
-        Step(key="a", name="Préparer", detail="le 24 mai", state="done"),
-        Step(key="b", name="Convoquer", detail="avant ce soir", state="current"),
-        Step(key="c", name="Pouvoirs", detail="à ouvrir"), Step(key="d", name="Émarger", detail="le 17 juin"),
-        Step(key="e", name="Voter", detail="9 résolutions"), Step(key="f", name="PV", detail="sous 15 jours"),
-    ]))
+    rail.add(
+        label("Rail d’étapes", "strong"),
+        StepsRail(
+            [
+                Step(key="a", name="Préparer", detail="le 24 mai", state="done"),
+                Step(key="b", name="Convoquer", detail="avant ce soir", state="current"),
+                Step(key="c", name="Pouvoirs", detail="à ouvrir"),
+                Step(key="d", name="Émarger", detail="le 17 juin"),
+                Step(key="e", name="Voter", detail="9 résolutions"),
+                Step(key="f", name="PV", detail="sous 15 jours"),
+            ]
+        ),
+    )
     page.add(rail)
     left = column(_buttons(), _fields(), _filters(), _notices(), None, spacing=12)
     right = column(_pills(), _type(), _bars(), _empty(), None, spacing=12)
@@ -54,11 +61,23 @@ def _buttons() -> Card:
     off.setEnabled(False)
     return _card(
         "Boutons",
-        row(button("Enregistrer", "primary", icon="check"), primary, off_primary, button("Modifier", icon="edit"),
-            secondary, off, None),
-        row(button("Discret", "quiet", icon="more"), button("Lien d’action", "link"),
-            button("Supprimer", "danger", icon="trash"), button("Petit", icon="mail", compact=True),
-            button("Proclamer", "primary", icon="right", large=True), None),
+        row(
+            button("Enregistrer", "primary", icon="check"),
+            primary,
+            off_primary,
+            button("Modifier", icon="edit"),
+            secondary,
+            off,
+            None,
+        ),
+        row(
+            button("Discret", "quiet", icon="more"),
+            button("Lien d’action", "link"),
+            button("Supprimer", "danger", icon="trash"),
+            button("Petit", icon="mail", compact=True),
+            button("Proclamer", "primary", icon="right", large=True),
+            None,
+        ),
     )
 
 
@@ -68,9 +87,14 @@ def _fields() -> Card:
     search = SearchField("Nom, SIRET, ville…", key="Ctrl+F")
     read_only = QLineEdit("Lecture seule")
     read_only.setReadOnly(True)
-    fields = [FieldRow("Normal", search), FieldRow("Focus", QLineEdit("Focus clavier")),
-              FieldRow("Lecture seule", read_only), FieldRow("SIRET", QLineEdit("812 345 678 00012")),
-              FieldRow("Raison sociale", QLineEdit("Tramontane IA")), FieldRow("Code postal", QLineEdit("43100"))]
+    fields = [
+        FieldRow("Normal", search),
+        FieldRow("Focus", QLineEdit("Focus clavier")),
+        FieldRow("Lecture seule", read_only),
+        FieldRow("SIRET", QLineEdit("812 345 678 00012")),
+        FieldRow("Raison sociale", QLineEdit("Tramontane IA")),
+        FieldRow("Code postal", QLineEdit("43100")),
+    ]
     fields[3].set_state("error", "Clé de contrôle fausse.")
     fields[4].set_state("warning", "Fiche proche\u00a0: n°\u00a00151.")
     fields[5].set_state("ok", "Haute-Loire (43)")
@@ -108,49 +132,94 @@ def _notices() -> Card:
     done, warned = NoticeBar(), NoticeBar()
     card = _card("Avis avec annulation et barre d’actions groupées", done, warned)
     done.say("Paiement de 300,00\u00a0€ enregistré pour Caillou & Fils", undo=True)
-    warned.say("Le relevé a été importé, sauf 2 lignes illisibles", kind="warning", action="Voir les lignes",
-               on_action=warned.dismiss)
+    warned.say(
+        "Le relevé a été importé, sauf 2 lignes illisibles",
+        kind="warning",
+        action="Voir les lignes",
+        on_action=warned.dismiss,
+    )
     return card
 
 
 def _pills() -> Card:
-    return _card("Pastilles d’état\u00a0: couleur, signe et mot", row(
-        Pill("À jour", "ok", "done"), Pill("Partiel", "warn", "part"), Pill("En retard", "bad", "act"),
-        Pill("À échoir", "info", "wait"), Pill("Candidat", "plum", "wait"), Pill("Honneur", "neutral", "none"),
-        Pill("Titulaire", "accent", small=True), None))
+    return _card(
+        "Pastilles d’état\u00a0: couleur, signe et mot",
+        row(
+            Pill("À jour", "ok", "done"),
+            Pill("Partiel", "warn", "part"),
+            Pill("En retard", "bad", "act"),
+            Pill("À échoir", "info", "wait"),
+            Pill("Candidat", "plum", "wait"),
+            Pill("Honneur", "neutral", "none"),
+            Pill("Titulaire", "accent", small=True),
+            None,
+        ),
+    )
 
 
 def _type() -> Card:
-    return _card("Typographie", row(
-        label("32", "hero"), label("24", "fig"), label("18 titre", "title"), label("15 section", "sub"),
-        label("13 texte courant"), label("13 appui", "strong"), label("12 secondaire", "small"),
-        label("11 repère", "caption"), None, spacing=14,
-    ), row(label("1\u202f250,00\u00a0€"), label("98\u202f111,00\u00a0€"),
-           label("«\u00a0Bon pour pouvoir\u00a0»\u00a0: oui ou non\u202f? Œuvres, Île, Ça"), None, spacing=16))
+    return _card(
+        "Typographie",
+        row(
+            label("32", "hero"),
+            label("24", "fig"),
+            label("18 titre", "title"),
+            label("15 section", "sub"),
+            label("13 texte courant"),
+            label("13 appui", "strong"),
+            label("12 secondaire", "small"),
+            label("11 repère", "caption"),
+            None,
+            spacing=14,
+        ),
+        row(
+            label("1\u202f250,00\u00a0€"),
+            label("98\u202f111,00\u00a0€"),
+            label("«\u00a0Bon pour pouvoir\u00a0»\u00a0: oui ou non\u202f? Œuvres, Île, Ça"),
+            None,
+            spacing=16,
+        ),
+    )
 
 
 def _bars() -> Card:
     gauge = Gauge(152)
     gauge.set_gauge(
         [BarPart(value=38, token="ok_fill"), BarPart(value=10, token="info_fill"), BarPart(value=8, token="plum_fill")],
-        total=178, threshold=45, figure="56", caption="voix, 45 requises",
+        total=178,
+        threshold=45,
+        figure="56",
+        caption="voix, 45 requises",
         sentence="Quorum\u00a0: 56 voix sur 45 requises, atteint",
     )
-    money = StackBar([BarPart(value=81, token="ok_fill"), BarPart(value=8, token="info_fill"),
-                      BarPart(value=11, token="bad_fill")], sentence="81\u00a0% encaissés")
+    money = StackBar(
+        [BarPart(value=81, token="ok_fill"), BarPart(value=8, token="info_fill"), BarPart(value=11, token="bad_fill")],
+        sentence="81\u00a0% encaissés",
+    )
     export = StackBar([BarPart(value=97, token="accent")], total=186, thickness=8, sentence="97 sur 186")
-    bars = column(None, label("Encaissé, à échoir, en retard", "small"), money,
-                  label("Export en cours\u00a0: 97 sur 186", "small"), export, None)
+    bars = column(
+        None,
+        label("Encaissé, à échoir, en retard", "small"),
+        money,
+        label("Export en cours\u00a0: 97 sur 186", "small"),
+        export,
+        None,
+    )
     both = row(gauge, 16)
     both.addLayout(bars, 1)
     return _card("Jauge et barres", both)
 
 
 def _empty() -> Card:
-    return _card("Liste vide\u00a0: ce qui se passe et quoi faire", EmptyState(
-        "search", "Aucun adhérent ne correspond à «\u00a0tramontagne\u00a0»",
-        "2 filtres sont actifs\u00a0: Entreprises, En retard.",
-        [button("Retirer les filtres", icon="x"), button("Créer «\u00a0tramontagne\u00a0»", icon="plus")]))
+    return _card(
+        "Liste vide\u00a0: ce qui se passe et quoi faire",
+        EmptyState(
+            "search",
+            "Aucun adhérent ne correspond à «\u00a0tramontagne\u00a0»",
+            "2 filtres sont actifs\u00a0: Entreprises, En retard.",
+            [button("Retirer les filtres", icon="x"), button("Créer «\u00a0tramontagne\u00a0»", icon="plus")],
+        ),
+    )
 
 
 def main(folder: Path) -> None:

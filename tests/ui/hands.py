@@ -81,8 +81,14 @@ class Hands:
         QTest.mouseMove(*self._aim(to, at))
         self.wait(next(self._gaps))
 
-    def click(self, on: QWidget, at: QPoint | None = None, *, button: Qt.MouseButton = _LEFT,
-              with_key: Qt.KeyboardModifier = _PLAIN) -> None:
+    def click(
+        self,
+        on: QWidget,
+        at: QPoint | None = None,
+        *,
+        button: Qt.MouseButton = _LEFT,
+        with_key: Qt.KeyboardModifier = _PLAIN,
+    ) -> None:
         """Click on a widget, in its middle unless told."""
         self.move(on, at)
         self._strike(on, at, button, with_key)

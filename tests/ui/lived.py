@@ -152,9 +152,14 @@ class Office:
             contact = NewContact(**who, roles=(Role.REPRESENTATIVE, Role.CONVOCATIONS))
             own = {"name": name, "contacts": (contact,)} if name else who | {"kind": PartyKind.PERSON}
             made.append(
-                NewMember(category_id=category, channel=Channel.EMAIL, email=f"membre{rank}@example.org",
-                          joined_on=date(2026, 3, 1), **own)
-            )  # fmt: skip
+                NewMember(
+                    category_id=category,
+                    channel=Channel.EMAIL,
+                    email=f"membre{rank}@example.org",
+                    joined_on=date(2026, 3, 1),
+                    **own,
+                )
+            )
         self.app.members.add_members_in_bulk(made)
         first = members[0].partition(", ")[0].removeprefix("Madame ")
         self.app.association.save_signatory(SaveSignatory(name=first, title="La présidente"))

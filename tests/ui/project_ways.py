@@ -35,9 +35,11 @@ def _asking(begins: str, ask: Ask) -> Callable[[MainWindow], None]:
 
 
 FORMS: dict[str, Callable[[MainWindow], None]] = {
-    "file": lambda window: window.new_record(), "opinion": _asking("Réemploi", Ask.OPINION),
-    "news": _asking("Jumeau", Ask.NEWS), "stop": lambda window: project(window, "Données").end(),
-}  # fmt: skip
+    "file": lambda window: window.new_record(),
+    "opinion": _asking("Réemploi", Ask.OPINION),
+    "news": _asking("Jumeau", Ask.NEWS),
+    "stop": lambda window: project(window, "Données").end(),
+}
 """Those that take anything; the others are in ``rare_ways``."""
 
 

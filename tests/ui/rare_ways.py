@@ -85,9 +85,14 @@ def _of_a_member(open_it: Callable[..., object], is_fit: Callable[[Any], bool]) 
 
 def _a_new_contact(window: MainWindow) -> None:
     page = members(window)
-    page.app.members.add_member(AddMember(
-        kind=PartyKind.PERSON, last_name="Lenoir", category_id=page.setting.categories[0].id, joined_on=page.app.today
-    ))  # fmt: skip
+    page.app.members.add_member(
+        AddMember(
+            kind=PartyKind.PERSON,
+            last_name="Lenoir",
+            category_id=page.setting.categories[0].id,
+            joined_on=page.app.today,
+        )
+    )
     settle(window)
     _of_a_member(open_becoming, lambda row: row.kind is PartyKind.PERSON)(window)
 
@@ -180,11 +185,13 @@ RARE: dict[str, list[tuple[str, Way]]] = {
         ("events/place_forms.py:note_payment", _given(_a_refund, amount=Decimal(10))),
         ("meetings/decision_editors.py:OutcomeEditor", _an_outcome),
         ("pledges/forms.py:together_form", _signatures),
-        ("pledges/forms.py:withdrawal_form",
-         lambda window: (page := pledges(window)).withdraw(page.sheet.signatories[0])),
+        (
+            "pledges/forms.py:withdrawal_form",
+            lambda window: (page := pledges(window)).withdraw(page.sheet.signatories[0]),
+        ),
         ("projects/forms.py:Forms.rapporteurs", _another_rapporteur),
         ("projects/forms.py:Forms.marks", _given(lambda window: project(window, "Réemploi").ask(Ask.MARKS), mark_0=1)),
         ("projects/forms.py:Forms.schedule", _a_committee),
         ("projects/forms.py:Forms.rules", _given(lambda window: project(window, "Jumeau").edit_rules(), name_0="Élan")),
     ],
-}  # fmt: skip
+}

@@ -124,10 +124,18 @@ SCREENS: dict[str, Way] = {
     "headcounts": lambda window: window.go_to(Headcounts()),
     "bank": _bank,
     "scales": lambda window: window.go_to(Scales()),
-    **{step.value: _at(step) for step in (
-        MeetingStep.PREPARE, MeetingStep.ROLL, MeetingStep.PROXIES, MeetingStep.REGISTER, MeetingStep.ATTEND,
-        MeetingStep.MINUTES, MeetingStep.DECISIONS,
-    )},
+    **{
+        step.value: _at(step)
+        for step in (
+            MeetingStep.PREPARE,
+            MeetingStep.ROLL,
+            MeetingStep.PROXIES,
+            MeetingStep.REGISTER,
+            MeetingStep.ATTEND,
+            MeetingStep.MINUTES,
+            MeetingStep.DECISIONS,
+        )
+    },
     "desk": lambda window: window.go_to(Convening(assembly(an_app(window)))),
     "bodies": lambda window: window.go_to(Bodies()),
     "hours": lambda window: window.go_to(Bodies(hours=True)),
@@ -135,8 +143,10 @@ SCREENS: dict[str, Way] = {
     "mail": lambda window: window.go_to(Mail()),
     "letter": lambda window: window.go_to(WeeklyLetter()),
     "pledges": lambda window: window.go_to(Pledges()),
-    **{f"press {part}": lambda window, part=part: window.go_to(Press(part))
-       for part in ("releases", "contacts", "coverage")},
+    **{
+        f"press {part}": lambda window, part=part: window.go_to(Press(part))
+        for part in ("releases", "contacts", "coverage")
+    },
     "seals": lambda window: window.go_to(MinutesRegister()),
     "signed minutes": _signed_minutes,
     "projects": lambda window: window.go_to(Projects()),
@@ -147,7 +157,7 @@ SCREENS: dict[str, Way] = {
     **{name: lambda window, name=name: open_settings(window, window.context, name) for name in SECTIONS},
     **{name: _in_privacy(key) for name, key in PRIVACY.items()},
     "your statutes": lambda window: window.go_to(YourStatutes()),
-}  # fmt: skip
+}
 
 
 def show(window: MainWindow, name: str) -> QWidget:

@@ -50,17 +50,26 @@ class SomeText(Correspondence):
         return Letter(
             subject=self.subject,
             parts=(
-                Words(paragraphs=("Monsieur, cher adhérent,", "Vous êtes convoqué à l’assemblée générale ordinaire de "
-                      "l’association Arvenne Numérique, qui se tiendra le <b>jeudi 7 janvier 2027 à 18 h 30</b>, "
-                      "Amphi Cassin, 2, allée des Tilleuls, Niort.", *self.body.split("\n\n"))),
+                Words(
+                    paragraphs=(
+                        "Monsieur, cher adhérent,",
+                        "Vous êtes convoqué à l’assemblée générale ordinaire de "
+                        "l’association Arvenne Numérique, qui se tiendra le <b>jeudi 7 janvier 2027 à 18 h 30</b>, "
+                        "Amphi Cassin, 2, allée des Tilleuls, Niort.",
+                        *self.body.split("\n\n"),
+                    )
+                ),
                 Points(title="Ordre du jour", points=tuple(AgendaItem(title=each) for each in _AGENDA)),
                 Words(paragraphs=("<b>Majorité.</b> Plus de la moitié des suffrages exprimés.",)),
             ),
-        )  # fmt: skip
+        )
 
     def enclosed(self, addressee: Addressee, keys: Collection[str]) -> tuple[File, ...]:
-        return tuple(File(name=f"{key}.pdf", content=blank(2 if key == "own" else 6)) for key in keys
-                     if any(each.key == key for each in self.enclosures))
+        return tuple(
+            File(name=f"{key}.pdf", content=blank(2 if key == "own" else 6))
+            for key in keys
+            if any(each.key == key for each in self.enclosures)
+        )
 
     def write_pages(
         self, target: Target, addressees: Sequence[Addressee], keys: Collection[str], progress: Progress | None = None
@@ -91,21 +100,29 @@ def read_text(app: Application, _added: tuple[int, ...] = ()) -> SomeText:
     }
     readers = tuple(
         Addressee(
-            party_id=row.id, name=row.name, sort_key=row.sort_key, number=row.number, person=row.representative,
-            email=row.email, address_lines=(row.name, "1 rue des Tilleuls", "79000 NIORT"),
+            party_id=row.id,
+            name=row.name,
+            sort_key=row.sort_key,
+            number=row.number,
+            person=row.representative,
+            email=row.email,
+            address_lines=(row.name, "1 rue des Tilleuls", "79000 NIORT"),
             channel=Channel.PAPER if at % 6 == 1 else Channel.EMAIL,
             aside=aside[row.id][0] if row.id in aside else None,
             may_be_included=row.id not in aside or aside[row.id][1],
         )
         for at, row in enumerate(rows)
-    )  # fmt: skip
+    )
     return SomeText(
-        wording=LETTER, subject="Convocation à l’assemblée générale ordinaire, jeudi 7 janvier 2027",
-        body="À bientôt.", title="Convoquer à l’assemblée générale ordinaire 2027",
-        subtitle="jeudi 7 janvier 2027 à 18 h 30 · dernier jour d’envoi : mardi 22 décembre", addressees=readers,
+        wording=LETTER,
+        subject="Convocation à l’assemblée générale ordinaire, jeudi 7 janvier 2027",
+        body="À bientôt.",
+        title="Convoquer à l’assemblée générale ordinaire 2027",
+        subtitle="jeudi 7 janvier 2027 à 18 h 30 · dernier jour d’envoi : mardi 22 décembre",
+        addressees=readers,
         enclosures=(
             Enclosure(key="own", label="Convocation et pouvoir"),
             Enclosure(key="accounts", label="Comptes 2026", is_own=False),
             Enclosure(key="card", label="Carte de membre 2027", is_on=False),
         ),
-    )  # fmt: skip
+    )

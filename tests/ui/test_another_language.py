@@ -45,9 +45,11 @@ def test_a_language_that_is_one_new_file_is_offered_and_spoken(
         said = [each.text() for kind in (QAbstractButton, QLabel) for each in page.findChildren(kind)]
         assert sum(text.startswith("⟦") for text in said) > 30
         silent = [
-            action.text() for menu in opened.menuBar().actions() for action in menu.menu().actions()  # type: ignore[attr-defined]
+            action.text()
+            for menu in opened.menuBar().actions()
+            for action in menu.menu().actions()  # type: ignore[attr-defined]
             if action.text() and "⟦" not in action.text()
-        ]  # fmt: skip
+        ]
         assert not silent, "said in no language"
     finally:
         opened.choose_language("fr")

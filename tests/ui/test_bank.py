@@ -51,10 +51,9 @@ def statement(app: Application, folder: Path) -> Path:
         (f"VIR INST RECU {dues[3].name.upper()} COTISATION", dues[3].balance),
         (f"VIR SEPA RECU {dues[4].name.upper()} ADHESION+REPAS", dues[4].balance + 48),
         ("VIR SEPA RECU CASSIN PARTICIPATIONS FILIALES", dues[5].balance + dues[6].balance),
-        (
-            "VIR SEPA RECU REGION ARVENNE SUBV 2027-0418", Decimal(8_000)
-        ), ("PRLV SEPA SCI DES ATELIERS MAI", Decimal(-820)),
-    ]  # fmt: skip
+        ("VIR SEPA RECU REGION ARVENNE SUBV 2027-0418", Decimal(8_000)),
+        ("PRLV SEPA SCI DES ATELIERS MAI", Decimal(-820)),
+    ]
     for text, amount in lines:
         balance += amount
         rows.append(f"{app.today};{text};{amount:.2f};{balance:.2f}".replace(".", ","))

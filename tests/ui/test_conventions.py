@@ -56,11 +56,17 @@ def listed(opened: MainWindow, request: pytest.FixtureRequest) -> RowsView:
 # Keys
 
 
-@pytest.mark.parametrize(("key", "in_menus", "on_caps"), [
-    ("Shift+F6", "Maj+F6", "Maj F6"), ("Del", "Suppr", "Suppr"), ("Esc", "Échap", "Échap"),
-    ("Space", "Espace", "Espace"), ("Ctrl+Shift+N", "Ctrl+Maj+N", "Ctrl Maj N"),
-    ("Ctrl+Enter", "Ctrl+Entrée", "Ctrl ↵"),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("key", "in_menus", "on_caps"),
+    [
+        ("Shift+F6", "Maj+F6", "Maj F6"),
+        ("Del", "Suppr", "Suppr"),
+        ("Esc", "Échap", "Échap"),
+        ("Space", "Espace", "Espace"),
+        ("Ctrl+Shift+N", "Ctrl+Maj+N", "Ctrl Maj N"),
+        ("Ctrl+Enter", "Ctrl+Entrée", "Ctrl ↵"),
+    ],
+)
 def test_keys_have_their_french_names(window: MainWindow, key: str, in_menus: str, on_caps: str) -> None:
     assert QKeySequence(key).toString(QKeySequence.SequenceFormat.NativeText) == in_menus
     assert key_text(key) == on_caps
@@ -102,7 +108,9 @@ def test_every_control_of_a_tab_is_reached_with_the_keyboard_and_has_a_name(open
     mouse_only = [
         f"{type(each).__name__} {each.accessibleName() or each.toolTip()}"
         for each in controls
-        if each.isVisible() and each.isEnabled() and not isinstance(each.parentWidget(), QLineEdit)
+        if each.isVisible()
+        and each.isEnabled()
+        and not isinstance(each.parentWidget(), QLineEdit)
         and not each.focusPolicy() & Qt.FocusPolicy.TabFocus
     ]
     assert not mouse_only

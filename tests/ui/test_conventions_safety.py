@@ -50,10 +50,23 @@ def test_nothing_is_cut_when_the_screen_is_scaled(tmp_path: Path) -> None:
         pytest.skip("this is the scaled program")
     wanted = f"{__file__}::test_nothing_is_cut_at_any_size_or_in_the_dark[members]"
     done = subprocess.run(
-        [sys.executable, "-m", "pytest", "-q", "-n0", "-p", "no:cacheprovider",
-         f"--basetemp={tmp_path / 'scaled'}", wanted],
-        env={**os.environ, "QT_SCALE_FACTOR": "1.75"}, capture_output=True, text=True, check=False, timeout=120,
-    )  # fmt: skip
+        [
+            sys.executable,
+            "-m",
+            "pytest",
+            "-q",
+            "-n0",
+            "-p",
+            "no:cacheprovider",
+            f"--basetemp={tmp_path / 'scaled'}",
+            wanted,
+        ],
+        env={**os.environ, "QT_SCALE_FACTOR": "1.75"},
+        capture_output=True,
+        text=True,
+        check=False,
+        timeout=120,
+    )
     assert done.returncode == 0, done.stdout[-2000:]
 
 

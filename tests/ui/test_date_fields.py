@@ -40,18 +40,33 @@ MEANING = {
     **dict.fromkeys(("received_on", "answered_on"), Tense.PAST),
     **dict.fromkeys(("dated_on", "signed_on", "made_on", "heard_on", "published_on"), Tense.PAST),
     **dict.fromkeys(("embargo_on",), Tense.COMING),
-    "noted_on": Tense.PAST, "aid_on": Tense.PAST, "voted_on": Tense.PAST, "closes_on": Tense.COMING,
-    "done_on": Tense.PAST, "died_on": Tense.PAST, "withdrawn_on": Tense.PAST,
+    "noted_on": Tense.PAST,
+    "aid_on": Tense.PAST,
+    "voted_on": Tense.PAST,
+    "closes_on": Tense.COMING,
+    "done_on": Tense.PAST,
+    "died_on": Tense.PAST,
+    "withdrawn_on": Tense.PAST,
     **dict.fromkeys(("born_on", "founded_on", "admitted_on"), Tense.ORIGIN),
     **dict.fromkeys(
-        ("held_on", "ends_on", "due_on", "answer_by", "promised_on", "planned_end_on", "proxies_due_on", "roll_on",
-         "candidacies_due_on", "debited_on"),
+        (
+            "held_on",
+            "ends_on",
+            "due_on",
+            "answer_by",
+            "promised_on",
+            "planned_end_on",
+            "proxies_due_on",
+            "roll_on",
+            "candidacies_due_on",
+            "debited_on",
+        ),
         Tense.COMING,
     ),
     **dict.fromkeys(("since", "starts_on", "ended_on", "released_on", "called_on"), Tense.EITHER),
     **dict.fromkeys(("joined_on", "effective_on"), Tense.ENTRY),
     "dues/side.py:cancel_payment_form ended_on": Tense.PAST,
-}  # fmt: skip
+}
 
 
 def _calls(name: str, within: str = "*.py") -> Iterator[tuple[str, ast.Call, Tense | None]]:
@@ -134,7 +149,9 @@ def test_a_form_and_an_import_read_the_same_day_alike() -> None:
     unlike = [
         f"{place} {node.args[0].value}"
         for place, node, _tense in _calls("add")
-        if node.args and isinstance(node.args[0], ast.Constant) and str(node.args[0].value) in DATES
+        if node.args
+        and isinstance(node.args[0], ast.Constant)
+        and str(node.args[0].value) in DATES
         and ast.unparse(node.args[2]).startswith("DateEdit(")
         and not ast.unparse(node.args[2]).startswith(f"DateEdit({DATES[str(node.args[0].value)]}")
     ]

@@ -44,8 +44,10 @@ def test_what_is_late_comes_first_and_each_chip_counts_its_own(
     assert shown(page) == ["Relancer la mairie", "Envoyer le barème"]
     assert view.header.subtitle.text() == "1\u00a0décision est en retard"
     assert [view.chips.chip(key).text() for key in ("open", "late", "all")] == [
-        "Ouvertes 2", "En retard 1", "Toutes 3",
-    ]  # fmt: skip
+        "Ouvertes 2",
+        "En retard 1",
+        "Toutes 3",
+    ]
     assert_accessible(view)
     assert_no_cut_text(view, allow_elided=True)
     view.chips.choose("late")

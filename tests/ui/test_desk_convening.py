@@ -123,9 +123,7 @@ def test_of_a_cancelled_meeting_only_that_is_written_to_those_who_were_convened(
     assert desk.text.kind == "cancellation"
 
 
-def test_who_will_have_left_by_then_is_named(
-    desk: WritingPage, app: Application, sample: Sample, hands: Hands
-) -> None:
+def test_who_will_have_left_by_then_is_named(desk: WritingPage, app: Application, sample: Sample, hands: Hands) -> None:
     leave = ChangeState(party_id=sample.members["Abeille"], state=State.RESIGNED, since=date(2027, 6, 16))
     app.members.change_state(leave)
     hands.wait(200)

@@ -19,8 +19,11 @@ def test_the_versions_are_read_whole_at_any_width(opened: MainWindow, hands: Han
     versions = desk.message.versions
     for width in (911, 1100, 1280, 1366):
         opened.resize(width, 600)
-        for names in (("Votants", "Sans voix"), ("Première relance", "Deuxième relance", "Dernière relance"),
-                      ("Première relance, sans paiement", "Deuxième relance, paiement partiel")):  # fmt: skip
+        for names in (
+            ("Votants", "Sans voix"),
+            ("Première relance", "Deuxième relance", "Dernière relance"),
+            ("Première relance, sans paiement", "Deuxième relance, paiement partiel"),
+        ):
             versions.show_versions(dict.fromkeys(names, 12), "")
             hands.wait()
             assert versions.isVisible()

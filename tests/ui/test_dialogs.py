@@ -62,6 +62,7 @@ def opened_by(make: Callable[[MainWindow], QDialog]) -> Callable[[MainWindow], N
 
 def on_members(do: Callable[[Any, Any], Any]) -> Callable[[MainWindow], None]:
     """An action of the members' page, which is given those that are shown."""
+
     def call(window: MainWindow) -> None:
         window.show_tab("members")
         settle(window)
@@ -73,6 +74,7 @@ def on_members(do: Callable[[Any, Any], Any]) -> Callable[[MainWindow], None]:
 
 def on_meeting(call: Callable[[Any, Any], Any]) -> Callable[[MainWindow], None]:
     """Something on the next assembly."""
+
     def do(window: MainWindow) -> None:
         window.show_tab("meetings")
         settle(window)
@@ -86,6 +88,7 @@ def on_meeting(call: Callable[[Any, Any], Any]) -> Callable[[MainWindow], None]:
 
 def on_mail(make: Callable[[Any, Any], QDialog]) -> Callable[[MainWindow], None]:
     """A dialog over Courrier, with a letter that was printed."""
+
     def do(window: MainWindow) -> None:
         app = window.context.opened
         if not app.outbox.mailings():
@@ -99,6 +102,7 @@ def on_mail(make: Callable[[Any, Any], QDialog]) -> Callable[[MainWindow], None]
 
 def on_letter(call: Callable[[Any], Any]) -> Callable[[MainWindow], None]:
     """Something on the letter of the week."""
+
     def do(window: MainWindow) -> None:
         window.go_to(WeeklyLetter())
         settle(window)
@@ -110,6 +114,7 @@ def on_letter(call: Callable[[Any], Any]) -> Callable[[MainWindow], None]:
 
 def on_event(call: Callable[[Any, Any], Any]) -> Callable[[MainWindow], None]:
     """Something on a training of the demonstration."""
+
     def do(window: MainWindow) -> None:
         call(*a_training(window))
 
@@ -183,8 +188,11 @@ WAYS: dict[str, Callable[[MainWindow], None]] = {
     "ConflictDialog": conflict,
     "DossierDialog": lambda window: subsidies(window, 5).open_dossier(),
     "FilesDialog": lambda window: subsidies(window, 1).open_files(),
-    "LineReader": on_members(lambda acts, rows: acts.page.noting.open(
-        next(line for row in rows for line in acts.page.app.directory.record(row.id).journal if line.note))),
+    "LineReader": on_members(
+        lambda acts, rows: acts.page.noting.open(
+            next(line for row in rows for line in acts.page.app.directory.record(row.id).journal if line.note)
+        )
+    ),
     "MergeDialog": on_members(lambda acts, rows: open_merge(acts.page, *(each.id for each in firms_of(rows)[:2]))),
     "TwinPicker": on_members(lambda acts, rows: acts.merge_with(rows[0])),
     "SeparationDialog": on_members(separation),

@@ -146,8 +146,11 @@ def test_a_payment_is_typed_and_recorded_from_the_keyboard(screen: Screen, app: 
     screen.settle()
     (payment,) = app.dues.payments()
     assert (payment.name, payment.amount, payment.method, payment.cheque_number) == (
-        "Caillou & Fils", Decimal("100.00"), PaymentMethod.CHEQUE, "4471208",
-    )  # fmt: skip
+        "Caillou & Fils",
+        Decimal("100.00"),
+        PaymentMethod.CHEQUE,
+        "4471208",
+    )
     row = view.list.table.current_row()
     assert row is not None
     assert (row.name, row.balance) == ("Caillou & Fils", Decimal("200.00"))
@@ -233,9 +236,7 @@ def test_what_was_typed_for_a_member_is_found_again(screen: Screen) -> None:
 
 def paid(app: Application, members: dict[str, int], name: str, amount: int, day: int = 28) -> None:
     """What another seat records."""
-    app.dues.record_payment(
-        RecordPayment(party_id=members[name], paid_on=date(2027, 5, day), amount=Decimal(amount))
-    )
+    app.dues.record_payment(RecordPayment(party_id=members[name], paid_on=date(2027, 5, day), amount=Decimal(amount)))
 
 
 def test_an_open_payment_follows_what_was_paid_elsewhere_and_keeps_what_was_typed(
@@ -436,9 +437,10 @@ def test_the_chips_of_the_payments_stay_whole_when_there_is_no_room_for_all(
     """« Chèque 129 » was read as « Chèque 12 »."""
     for method in PaymentMethod:
         app.dues.record_payment(
-            RecordPayment(party_id=members["Nacelle"], paid_on=date(2027, 5, 1), amount=Decimal(1), method=method,
-                          is_another=True)
-        )  # fmt: skip
+            RecordPayment(
+                party_id=members["Nacelle"], paid_on=date(2027, 5, 1), amount=Decimal(1), method=method, is_another=True
+            )
+        )
     screen.page.tabs.choose("payments")
     screen.settle()
     screen.page.payments.list.setFixedWidth(600)
@@ -512,9 +514,15 @@ def test_a_scale_is_typed_with_its_faults_beside_the_brackets(qtbot: QtBot, look
 
 @pytest.mark.parametrize(
     ("row", "box", "typed", "wrong_row", "wrong_box"),
-    [(1, "to_edit", "20", 2, "from_edit"), (1, "to_edit", "30", 2, "from_edit"), (0, "from_edit", "1", 0, "from_edit"),
-     (1, "to_edit", "5", 1, "to_edit"), (3, "to_edit", "90", 3, "to_edit"), (2, "amount", "", 2, "amount"),
-     (2, "amount", "-5", 2, "amount")],
+    [
+        (1, "to_edit", "20", 2, "from_edit"),
+        (1, "to_edit", "30", 2, "from_edit"),
+        (0, "from_edit", "1", 0, "from_edit"),
+        (1, "to_edit", "5", 1, "to_edit"),
+        (3, "to_edit", "90", 3, "to_edit"),
+        (2, "amount", "", 2, "amount"),
+        (2, "amount", "-5", 2, "amount"),
+    ],
 )
 def test_the_box_to_correct_is_the_one_that_is_framed_and_has_the_keyboard(
     screen: Screen, row: int, box: str, typed: str, wrong_row: int, wrong_box: str
@@ -580,8 +588,9 @@ def test_a_printed_list_says_what_it_leaves_out_and_what_it_adds_up_to(screen: S
     view.list.search.setText("caillou")
     screen.settle()
     assert [each.replace("\u00a0", " ") for each in list_of(view.list.table).notes] == [
-        "Un filtre est actif : En retard, « caillou ».", "appelé 300,00 € · reçu 0,00 € · reste 300,00 €"
-    ]  # fmt: skip
+        "Un filtre est actif : En retard, « caillou ».",
+        "appelé 300,00 € · reçu 0,00 € · reste 300,00 €",
+    ]
 
 
 def test_the_list_is_printed(screen: Screen, tmp_path: Path) -> None:
@@ -712,9 +721,7 @@ def test_the_letters_that_come_next_are_one_click_away(screen: Screen, members: 
     assert screen.went == [Reminding(), Reminding((members["Brume"], members["Caillou"])), CallingDues(2027)]
 
 
-def test_calls_are_written_until_they_left_or_their_day_has_passed(
-    qtbot: QtBot, look: Theme, app: Application
-) -> None:
+def test_calls_are_written_until_they_left_or_their_day_has_passed(qtbot: QtBot, look: Theme, app: Application) -> None:
     prepare(app)
     app.dues.call_dues(replace(terms(save_scale(app)), called_on=date(2027, 6, 1), due_on=date(2027, 7, 1)))
     screen = Screen(qtbot, look, app)

@@ -80,9 +80,7 @@ def scan(hands: Hands, text: str) -> None:
     hands.press("Return")
 
 
-def test_the_card_that_the_program_prints_checks_its_bearer_in(
-    screen: Screen, hands: Hands, app: Application
-) -> None:
+def test_the_card_that_the_program_prints_checks_its_bearer_in(screen: Screen, hands: Hands, app: Application) -> None:
     """EVENTS-02"""
     door = screen.page.panel.door
     hands.click(door.field)
@@ -220,8 +218,11 @@ def test_a_list_pasted_on_the_day_registers_people_and_lets_nobody_arrive(screen
     hands.press("Ctrl+V", "Ctrl+Return")
     assert screen.page.panel.sheet is not None
     assert [each.name for each in screen.page.panel.sheet.registrations] == [
-        "Accompagnant de Paul Martin", "Hugo Delmas", "Paul Martin", "Yasmine Toumi"
-    ]  # fmt: skip
+        "Accompagnant de Paul Martin",
+        "Hugo Delmas",
+        "Paul Martin",
+        "Yasmine Toumi",
+    ]
     counts = screen.page.panel.sheet.row.counts
     assert (counts.present, counts.expected) == (0, 4)
 
@@ -277,8 +278,9 @@ def test_somebody_else_may_bear_the_name_of_who_is_here(screen: Screen, hands: H
     hands.click(door.result.next)
     (menu,) = (menu for menu in door.findChildren(QMenu) if menu.isVisible())
     assert [action.text() for action in menu.actions() if action.text()] == [
-        "Yasmine Toumi · Quai Libre", "Ajouter l’invité « toumi »"
-    ]  # fmt: skip
+        "Yasmine Toumi · Quai Libre",
+        "Ajouter l’invité « toumi »",
+    ]
 
 
 def test_the_door_names_who_is_registered_under_a_near_name(screen: Screen, hands: Hands) -> None:
@@ -306,9 +308,7 @@ def test_a_name_that_is_typed_over_the_people_is_not_taken_for_the_chosen_one(
 def test_a_signed_sheet_is_gone_down_with_the_space_bar_in_its_own_order(
     qtbot: QtBot, look: Theme, hands: Hands, app: Application
 ) -> None:
-    past = app.events.create_event(
-        CreateEvent(title="Tôt", starts_on=DAY, starts=time(6), ends_on=DAY, ends=time(7))
-    )
+    past = app.events.create_event(CreateEvent(title="Tôt", starts_on=DAY, starts=time(6), ends_on=DAY, ends=time(7)))
     for name in ("Alice Zeller", "Bruno Martin", "Zoé Aubert"):
         app.events.register(Register(event_id=past, name=name))
     page = show(qtbot, look, app).page
@@ -317,8 +317,10 @@ def test_a_signed_sheet_is_gone_down_with_the_space_bar_in_its_own_order(
     hands.click(page.panel.door.field)
     hands.press("Down", "Space", "Down", "Space")
     assert [(each.name, each.state is RegistrationState.PRESENT) for each in page.panel.door.model.shown_rows()] == [
-        ("Zoé Aubert", True), ("Bruno Martin", False), ("Alice Zeller", True)
-    ]  # fmt: skip
+        ("Zoé Aubert", True),
+        ("Bruno Martin", False),
+        ("Alice Zeller", True),
+    ]
     hands.press("Home", "Space", "Space", "Space")
     assert app.events.sheet(past).row.counts.present == 3, "who was present stays so"
 

@@ -97,8 +97,9 @@ def test_a_dropped_file_is_registered_in_two_keys_and_brings_nothing_the_second_
     assert gone_to == [WritingToGuests(1, "registration", tuple(sorted(row.id for row in rows.values())))]
     again = drop(file, screen.page.panel.door.field, hands)
     assert (again.empty.title.text().split()[:5], again.record.isEnabled()) == (
-        ["Rien", "de", "nouveau", "depuis", "le"], False
-    )  # fmt: skip
+        ["Rien", "de", "nouveau", "depuis", "le"],
+        False,
+    )
     hands.press("Esc")
 
 
@@ -142,9 +143,13 @@ def test_the_text_stays_in_sight_of_who_chooses_a_namesake(screen: Screen, hands
 
 @pytest.mark.parametrize(
     ("name", "is_told"),
-    [("export-soiree-des-voeux", True), ("billets-2027-06-22", False), ("liste-des-inscrits", False),
-     ("atelier-facture-electronique-et-soiree-des-voeux", False)],
-)  # fmt: skip
+    [
+        ("export-soiree-des-voeux", True),
+        ("billets-2027-06-22", False),
+        ("liste-des-inscrits", False),
+        ("atelier-facture-electronique-et-soiree-des-voeux", False),
+    ],
+)
 def test_a_file_that_names_another_event_is_told(app: Application, name: str, is_told: bool) -> None:
     app.events.create_event(draft("Soirée des vœux", date(2027, 6, 22)))
     asked = of_file(1, HELLOASSO, TWELVE[2])

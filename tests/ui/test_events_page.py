@@ -36,9 +36,14 @@ def event(on: date, title: str, kind: EventKind, *people: str, hour: int = 14, *
     end = start + changes.pop("length", timedelta(hours=2))
     state = changes.pop("state", EventState.OPEN)
     details = CreateEvent(
-        title=title, kind=kind, starts_on=start.date(), starts=start.time(), ends_on=end.date(), ends=end.time(),
+        title=title,
+        kind=kind,
+        starts_on=start.date(),
+        starts=start.time(),
+        ends_on=end.date(),
+        ends=end.time(),
         **{"place": "Salle Lavande", "city": "Clairvent", **changes},
-    )  # fmt: skip
+    )
     registrations = tuple(
         BulkRegistration(name=name, organisation_name="Quai Libre", registered_at=MORNING) for name in people
     )
@@ -63,8 +68,16 @@ def filled(app: Application) -> Application:
     """Six events of June, one of May: today's runs, with three people."""
     app.events.add_events_in_bulk(
         [
-            event(date(2027, 6, 1), "Petit déjeuner IA", EventKind.BREAKFAST, "Yasmine Toumi", "Hugo Delmas",
-                  "Hugo Perrin", hour=8, capacity=10),
+            event(
+                date(2027, 6, 1),
+                "Petit déjeuner IA",
+                EventKind.BREAKFAST,
+                "Yasmine Toumi",
+                "Hugo Delmas",
+                "Hugo Perrin",
+                hour=8,
+                capacity=10,
+            ),
             event(date(2027, 6, 4), "Club Cyber", EventKind.CLUB, "Marc Fontanel", capacity=1),
             event(date(2027, 6, 8), "Formation RGPD", EventKind.TRAINING, hour=9),
             event(date(2027, 6, 8), "Afterwork d’été", EventKind.AFTERWORK, hour=18),
@@ -72,7 +85,7 @@ def filled(app: Application) -> Application:
             event(date(2027, 6, 30), "Commission annulée", EventKind.COMMISSION, state=EventState.CANCELLED),
             event(date(2027, 5, 12), "Visite Galerne", EventKind.VISIT),
         ]
-    )  # fmt: skip
+    )
     return app
 
 
@@ -568,7 +581,7 @@ def test_a_meeting_shares_the_month_and_opens_on_its_own_tab(screen: Screen, app
 
     command = SaveMeeting(
         kind=MeetingKind.ORDINARY, title="AG ordinaire", held_on=date(2027, 6, 17), starts=time(18, 30)
-    )  # fmt: skip
+    )
     screen.context.runner.submit(lambda _progress: app.meetings.save_meeting(command))
     screen.settle()
     (entry,) = screen.page.month.entries_on(date(2027, 6, 17))

@@ -265,52 +265,174 @@ def edit_press_contact(window: MainWindow) -> int:
 
 
 EDITORS = (
-    Edited(made_in="pledges/forms.py", tab="pledges", kind=Signature, typed="signer", other="capacity",
-           open_it=edit_signature),
-    Edited(made_in="press/forms.py", tab="mail", kind=PressContact, typed="subjects", other="rhythm",
-           open_it=edit_press_contact),
-    Edited(made_in="members/editor_values.py", tab="members", kind=Party, typed="city", other="website",
-           open_it=edit_member),
-    Edited(made_in="members/contact.py", tab="members", kind=Contact, typed="function", other="since",
-           open_it=edit_contact),
+    Edited(
+        made_in="pledges/forms.py",
+        tab="pledges",
+        kind=Signature,
+        typed="signer",
+        other="capacity",
+        open_it=edit_signature,
+    ),
+    Edited(
+        made_in="press/forms.py",
+        tab="mail",
+        kind=PressContact,
+        typed="subjects",
+        other="rhythm",
+        open_it=edit_press_contact,
+    ),
+    Edited(
+        made_in="members/editor_values.py",
+        tab="members",
+        kind=Party,
+        typed="city",
+        other="website",
+        open_it=edit_member,
+    ),
+    Edited(
+        made_in="members/contact.py", tab="members", kind=Contact, typed="function", other="since", open_it=edit_contact
+    ),
     Edited(made_in="events/editor.py", tab="events", kind=Event, typed="place", other="host", open_it=edit_event),
-    Edited(made_in="events/place_forms.py", tab="events", kind=Registration, typed="note", other="organisation_name",
-           open_it=edit_registration),
+    Edited(
+        made_in="events/place_forms.py",
+        tab="events",
+        kind=Registration,
+        typed="note",
+        other="organisation_name",
+        open_it=edit_registration,
+    ),
     Edited(made_in="dues/scale.py", tab="dues", kind=Scale, typed="name", other="effective_on", open_it=edit_scale),
-    Edited(made_in="meetings/editors.py", tab="meetings", kind=Meeting, typed="room", other="convened_by",
-           open_it=edit_meeting),
-    Edited(made_in="meetings/editors.py", tab="meetings", kind=AgendaItem, typed="title", other="presenter",
-           open_it=edit_item),
-    Edited(made_in="meetings/editors.py", tab="meetings", kind=MeetingDocument, typed="title", other="file_name",
-           open_it=edit_document),
-    Edited(made_in="meetings/resolution_editor.py", tab="meetings", kind=Resolution, typed="title", other="text",
-           open_it=edit_resolution),
-    Edited(made_in="meetings/candidates.py", tab="meetings", kind=Election, typed="seats", other="lot",
-           open_it=edit_election, letter="1"),
-    Edited(made_in="meetings/decision_editors.py", tab="meetings", kind=Decision, typed="text", other="due_on",
-           open_it=edit_decision),
-    Edited(made_in="projects/forms.py", tab="projects", kind=Project, typed="title", other="call_title",
-           open_it=project_ways.edit_project),
-    Edited(made_in="objectives/forms.py", tab="objectives", kind=Action, typed="name", other="standing",
-           open_it=project_ways.edit_action),
-    Edited(made_in="bodies/editors.py", tab="meetings", kind=Body, typed="name", other="seats",
-           open_it=edit_in_bodies("bodies")),
-    Edited(made_in="bodies/editors.py", tab="meetings", kind=Mandate, typed="title", other="planned_end_on",
-           open_it=edit_in_bodies("mandates")),
-    Edited(made_in="bodies/hours.py", tab="meetings", kind=HoursGiven, typed="task", other="minutes",
-           open_it=edit_in_bodies("hours")),
+    Edited(
+        made_in="meetings/editors.py",
+        tab="meetings",
+        kind=Meeting,
+        typed="room",
+        other="convened_by",
+        open_it=edit_meeting,
+    ),
+    Edited(
+        made_in="meetings/editors.py",
+        tab="meetings",
+        kind=AgendaItem,
+        typed="title",
+        other="presenter",
+        open_it=edit_item,
+    ),
+    Edited(
+        made_in="meetings/editors.py",
+        tab="meetings",
+        kind=MeetingDocument,
+        typed="title",
+        other="file_name",
+        open_it=edit_document,
+    ),
+    Edited(
+        made_in="meetings/resolution_editor.py",
+        tab="meetings",
+        kind=Resolution,
+        typed="title",
+        other="text",
+        open_it=edit_resolution,
+    ),
+    Edited(
+        made_in="meetings/candidates.py",
+        tab="meetings",
+        kind=Election,
+        typed="seats",
+        other="lot",
+        open_it=edit_election,
+        letter="1",
+    ),
+    Edited(
+        made_in="meetings/decision_editors.py",
+        tab="meetings",
+        kind=Decision,
+        typed="text",
+        other="due_on",
+        open_it=edit_decision,
+    ),
+    Edited(
+        made_in="projects/forms.py",
+        tab="projects",
+        kind=Project,
+        typed="title",
+        other="call_title",
+        open_it=project_ways.edit_project,
+    ),
+    Edited(
+        made_in="objectives/forms.py",
+        tab="objectives",
+        kind=Action,
+        typed="name",
+        other="standing",
+        open_it=project_ways.edit_action,
+    ),
+    Edited(
+        made_in="bodies/editors.py",
+        tab="meetings",
+        kind=Body,
+        typed="name",
+        other="seats",
+        open_it=edit_in_bodies("bodies"),
+    ),
+    Edited(
+        made_in="bodies/editors.py",
+        tab="meetings",
+        kind=Mandate,
+        typed="title",
+        other="planned_end_on",
+        open_it=edit_in_bodies("mandates"),
+    ),
+    Edited(
+        made_in="bodies/hours.py",
+        tab="meetings",
+        kind=HoursGiven,
+        typed="task",
+        other="minutes",
+        open_it=edit_in_bodies("hours"),
+    ),
     Edited(made_in="newsletter/tenders.py", tab="mail", kind=Tender, typed="title", other="link", open_it=edit_tender),
-    Edited(made_in="settings/association.py", tab="home", kind=Association, typed="tagline", other="website",
-           open_it=edit_settings("association", Association)),
-    Edited(made_in="settings/categories.py", tab="home", kind=Category, typed="name", other="votes",
-           open_it=edit_settings("categories", Category)),
-    Edited(made_in="settings/categories.py", tab="home", kind=College, typed="name", other="position",
-           open_it=edit_settings("categories", College)),
-    Edited(made_in="settings/own_fields.py", tab="home", kind=OwnField, typed="name", other="position",
-           open_it=edit_own_field),
-    Edited(made_in="settings/signatories.py", tab="home", kind=Signatory, typed="name", other="title",
-           open_it=edit_settings("signatories", Signatory)),
-)  # fmt: skip
+    Edited(
+        made_in="settings/association.py",
+        tab="home",
+        kind=Association,
+        typed="tagline",
+        other="website",
+        open_it=edit_settings("association", Association),
+    ),
+    Edited(
+        made_in="settings/categories.py",
+        tab="home",
+        kind=Category,
+        typed="name",
+        other="votes",
+        open_it=edit_settings("categories", Category),
+    ),
+    Edited(
+        made_in="settings/categories.py",
+        tab="home",
+        kind=College,
+        typed="name",
+        other="position",
+        open_it=edit_settings("categories", College),
+    ),
+    Edited(
+        made_in="settings/own_fields.py",
+        tab="home",
+        kind=OwnField,
+        typed="name",
+        other="position",
+        open_it=edit_own_field,
+    ),
+    Edited(
+        made_in="settings/signatories.py",
+        tab="home",
+        kind=Signatory,
+        typed="name",
+        other="title",
+        open_it=edit_settings("signatories", Signatory),
+    ),
+)
 
 
 def change(app: Application, edited: Edited, row_id: int) -> Any:
@@ -435,8 +557,12 @@ OVERTAKEN: tuple[tuple[str, Way, dict[str, Any], dict[str, Any]], ...] = (
     ("subsidies/forms.py", rare_ways.a_step("convention"), {"reference": "C-1"}, {"gap_percent": "33"}),
     ("subsidies/forms.py", _an_advance, {"due_on": "demain"}, {"amount": "70000"}),
     ("subsidies/expense.py", _an_expense, {"label": "Paies"}, {"planned": "1234"}),
-    ("subsidies/answers.py", lambda window: open_answers(view := granted(window), view.dossier),
-     {"places": "Niort"}, {"reached": "Trente élus"}),
+    (
+        "subsidies/answers.py",
+        lambda window: open_answers(view := granted(window), view.dossier),
+        {"places": "Niort"},
+        {"reached": "Trente élus"},
+    ),
     ("books/forms.py", rare_ways.numbers, {"512000": "512100"}, {"530000": "531000"}),
     ("meetings/ties.py", the_limits, {"days": "33"}, {"sponsored": "9"}),
     ("privacy/years.py", _years, {list(YEARS)[1]: "7"}, {list(YEARS)[2]: "8"}),
@@ -444,7 +570,7 @@ OVERTAKEN: tuple[tuple[str, Way, dict[str, Any], dict[str, Any]], ...] = (
     ("projects/forms.py", project_ways.FORMS["news"], {"text": "Va bien"}, {"aid": "1234", "aid_on": "hier"}),
     ("meetings/minutes_facts.py", _a_fact(ask_opening), {"room": "Salle B"}, {"secretary": "Zoé Lenoir"}),
     ("meetings/minutes_votes.py", _a_fact(_an_amendment), {"text": "Voté."}, {"presented_text": "Présenté."}),
-)  # fmt: skip
+)
 
 
 def _type(window: MainWindow, form: Form, values: dict[str, Any]) -> None:
@@ -550,9 +676,11 @@ def test_every_command_of_the_window_says_what_it_was_typed_over() -> None:
     told = {"version": r"\bversion=|\*\*naming\(", "versions": r"\bversions=", "over": r"\bover="}
     blind = {name for name, fields in commands().items() if not fields & told.keys()}
     blind |= {
-        f"{place.partition(':')[0]}:{name}" for place, name, call in calls()
-        for field in commands().get(name, set()) & told.keys() if not re.search(told[field], ast.unparse(call))
-    }  # fmt: skip
+        f"{place.partition(':')[0]}:{name}"
+        for place, name, call in calls()
+        for field in commands().get(name, set()) & told.keys()
+        if not re.search(told[field], ast.unparse(call))
+    }
     assert blind == set(" ".join(BLIND.values()).split())
 
 

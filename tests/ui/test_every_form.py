@@ -110,6 +110,7 @@ from tests.ui.windows import settle
 
 pytestmark = [pytest.mark.usefixtures("keyboard_kept"), pytest.mark.leaves_home]
 
+
 def the_limits(window: MainWindow) -> None:
     window.go_to(VotersTies())
     settle(window)
@@ -252,6 +253,7 @@ def an_election(window: MainWindow) -> None:
 
 def minutes(reference: str, step: Callable[[MinutesCourse], Any]) -> Way:
     """A step on the way to the register, from minutes of the demonstration that have come that far."""
+
     def open_it(window: MainWindow) -> None:
         page = meetings(window)
         page.show_record(next(row.id for row in page.app.meetings.meetings() if row.reference.endswith(reference)))
@@ -402,12 +404,18 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
     ],
     "meetings": [
         ("meetings/editors.py:MeetingForm", lambda window: window.new_record()),
-        ("meetings/editors.py:ItemEditor",
-         lambda window: on_agenda(window, lambda page, _item: page.editing.edit_item(None))),
-        ("meetings/editors.py:DocumentEditor",
-         lambda window: on_agenda(window, lambda page, _item: page.editing.edit_document(None))),
-        ("meetings/resolution_editor.py", lambda window: on_agenda(
-            window, lambda page, item: page.actions_of.edit_resolution(item))),
+        (
+            "meetings/editors.py:ItemEditor",
+            lambda window: on_agenda(window, lambda page, _item: page.editing.edit_item(None)),
+        ),
+        (
+            "meetings/editors.py:DocumentEditor",
+            lambda window: on_agenda(window, lambda page, _item: page.editing.edit_document(None)),
+        ),
+        (
+            "meetings/resolution_editor.py",
+            lambda window: on_agenda(window, lambda page, item: page.actions_of.edit_resolution(item)),
+        ),
         ("meetings/decision_editors.py:DecisionEditor", in_decisions),
         ("bodies/editors.py:BodyEditor", lambda window: in_bodies(window, lambda view: view._open_body(None))),
         ("bodies/editors.py:MandateEditor", lambda window: in_bodies(window, lambda view: view.new_mandate())),
@@ -432,9 +440,13 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
     "meetings, versions": [("meetings/question.py", the_versions)],
     "home, personal data": [
         ("privacy/request_form.py", in_personal_data(lambda part: part.new_request(), lambda _window: DataRequests())),
-        ("members/consents.py", in_personal_data(
-            lambda part: part.note_consent("image", False),
-            lambda window: PersonalData(window.context.opened.directory.rows()[0].id))),
+        (
+            "members/consents.py",
+            in_personal_data(
+                lambda part: part.note_consent("image", False),
+                lambda window: PersonalData(window.context.opened.directory.rows()[0].id),
+            ),
+        ),
     ],
     "mail": [("mailing/redo.py", a_refused_address)],
     "pledges": [
@@ -454,12 +466,14 @@ WAYS: dict[str, list[tuple[str, Way]]] = {
         ("settings/section.py", in_identity),
         ("settings/statutes.py", lambda window: open_settings(window, window.context, "statutes")),
     ],
-}  # fmt: skip
+}
 ALL_WAYS = WAYS | RARE
 ELSEWHERE = {
     "books/periods.py": "test_accountant.py: chooses what is shown, and records nothing",
-    **{f"home/assistant_steps.py:{name}Step": "below: there is no association yet"
-       for name in ("Identity", "Year", "File")},
+    **{
+        f"home/assistant_steps.py:{name}Step": "below: there is no association yet"
+        for name in ("Identity", "Year", "File")
+    },
     "mailing/account.py": "test_mail_account.py: kept by this computer, in no association",
     "mailing/account_drafts.py": "test_desk_drafts.py: kept by this computer, in no association",
     "meetings/meeting_papers.py": "below: gives a paper, and records nothing",
@@ -505,9 +519,11 @@ def money_fields(tab: str) -> set[tuple[str, str]]:
     """Those that the sources give, in whichever branch, to the forms that this tab is the last to walk."""
     last = {made_in: each for each, ways in ALL_WAYS.items() for made_in, _way in ways}
     return {
-        (made_in, key) for made_in in last if last[made_in] == tab
+        (made_in, key)
+        for made_in in last
+        if last[made_in] == tab
         for key in re.findall(r"\.add\('(\w+)'.*(?:MoneyEdit|_money)\(", ast.unparse(functions()[makers()[made_in]]))
-    }  # fmt: skip
+    }
 
 
 def fill(control: QWidget, today: date, member: int) -> None:
@@ -611,9 +627,7 @@ def refused(window: MainWindow, hands: Hands, form: Form) -> None:
 
 @pytest.mark.parametrize("is_refused", [False, True], ids=["", "refused"])
 @pytest.mark.parametrize("tab", WAYS)
-def test_what_is_typed_in_a_form_outlives_echap(
-    opened: MainWindow, hands: Hands, tab: str, is_refused: bool
-) -> None:
+def test_what_is_typed_in_a_form_outlives_echap(opened: MainWindow, hands: Hands, tab: str, is_refused: bool) -> None:
     """Of every form: what was typed is there again, or whoever leaves is asked; also after it was sent in vain."""
     questions: list[str] = []
     opened.context.ask = lambda _parent, title, *_more, **_options: not questions.append(title)

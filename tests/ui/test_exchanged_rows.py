@@ -28,8 +28,12 @@ def seen(shown: ListCard) -> object:
 
 
 @settings(max_examples=25)
-@given(st.lists(STATES, min_size=5, max_size=5), st.lists(st.tuples(st.integers(0, 4), STATES), min_size=1),
-       st.sampled_from(("all", "owing")), st.sampled_from(("", "na")))  # fmt: skip
+@given(
+    st.lists(STATES, min_size=5, max_size=5),
+    st.lists(st.tuples(st.integers(0, 4), STATES), min_size=1),
+    st.sampled_from(("all", "owing")),
+    st.sampled_from(("", "na")),
+)
 def test_rows_and_counts_are_those_of_a_fresh_list(
     states: list[tuple[str, bool]], changes: list[tuple[int, tuple[str, bool]]], chip: str, text: str
 ) -> None:

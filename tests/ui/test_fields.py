@@ -64,8 +64,12 @@ def test_an_amount_is_written_out_when_the_field_is_left(qtbot: QtBot, look: The
 
 @pytest.mark.parametrize(
     ("make", "shown"),
-    [(MoneyEdit, Decimal(310)), (TimeEdit, time(18, 30)), (CountEdit, 38),
-     (lambda: DateEdit(Tense.PAST, today=lambda: TODAY), TODAY)],
+    [
+        (MoneyEdit, Decimal(310)),
+        (TimeEdit, time(18, 30)),
+        (CountEdit, 38),
+        (lambda: DateEdit(Tense.PAST, today=lambda: TODAY), TODAY),
+    ],
 )
 def test_typing_replaces_a_value_that_was_there_or_that_came_under_the_keyboard(
     qtbot: QtBot, look: Theme, make: Callable[[], ValueEdit[Any]], shown: object
@@ -112,12 +116,15 @@ def test_no_screen_uses_a_raw_number_field_for_money() -> None:
 
 @pytest.mark.parametrize(
     ("typed", "day"),
-    [("3105", date(2027, 5, 31)), ("31/5", date(2027, 5, 31)), ("hier", date(2027, 5, 31)),
-     ("5/11/26", date(2026, 11, 5)), ("31/02/2027", None)],
+    [
+        ("3105", date(2027, 5, 31)),
+        ("31/5", date(2027, 5, 31)),
+        ("hier", date(2027, 5, 31)),
+        ("5/11/26", date(2026, 11, 5)),
+        ("31/02/2027", None),
+    ],
 )
-def test_days_are_understood_as_people_write_them(
-    qtbot: QtBot, look: Theme, typed: str, day: date | None
-) -> None:
+def test_days_are_understood_as_people_write_them(qtbot: QtBot, look: Theme, typed: str, day: date | None) -> None:
     field = DateEdit(Tense.PAST, today=lambda: TODAY)
     qtbot.addWidget(field)
     qtbot.keyClicks(field, typed)
@@ -251,8 +258,14 @@ def a_form() -> Form:
 
 @pytest.fixture
 def editor(qtbot: QtBot, look: Theme) -> Editor:
-    made = Editor(a_form(), lambda values: values, title="Nouvel adhérent", verb="Créer l’adhérent",
-                  drafts=Drafts(), draft_name="member:new")
+    made = Editor(
+        a_form(),
+        lambda values: values,
+        title="Nouvel adhérent",
+        verb="Créer l’adhérent",
+        drafts=Drafts(),
+        draft_name="member:new",
+    )
     qtbot.addWidget(made)
     made.resize(744, 640)
     made.show()
@@ -305,8 +318,12 @@ def test_recording_goes_to_the_first_error_and_lists_them_as_links(editor: Edito
 def test_a_long_refusal_has_the_width_of_a_narrow_panel(editor: Editor) -> None:
     """Beside the buttons it was a column one word wide, cut above and below."""
     editor.resize(430, 600)
-    editor.show_refusal(Refusal("La réunion est terminée et son ordre du jour ne change plus : écrivez ce qui a été "
-                                "dit dans le procès-verbal, au point qui en parle."))  # fmt: skip
+    editor.show_refusal(
+        Refusal(
+            "La réunion est terminée et son ordre du jour ne change plus : écrivez ce qui a été "
+            "dit dans le procès-verbal, au point qui en parle."
+        )
+    )
     QApplication.processEvents()
     assert editor.problems.width() > editor.width() * 0.8
     assert_no_cut_text(editor)

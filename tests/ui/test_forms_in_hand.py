@@ -98,9 +98,11 @@ def test_the_button_and_the_key_that_leave_a_form_do_the_same(opened: MainWindow
             if editor is None:
                 break
             text = next(
-                field.control for kinds in ((QLineEdit, QPlainTextEdit), (MoneyEdit,)) for field in form.fields.values()
+                field.control
+                for kinds in ((QLineEdit, QPlainTextEdit), (MoneyEdit,))
+                for field in form.fields.values()
                 if type(field.control) in kinds and field.isVisible()
-            )  # fmt: skip
+            )
             hands.type("zz", into=text)
             if by_key:
                 hands.press("Esc")

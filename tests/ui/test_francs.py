@@ -54,8 +54,14 @@ def _build(file: Path) -> None:
     app.dues.note_headcounts(NoteHeadcounts(counts={small.id: 300}))
     app.dues.correct_calls(CorrectCalls(changes={e.due_id: e.change for e in app.dues.headcount_sheet().to_correct}))
     due = next(each for each in app.dues.debts() if each.party_id == small.id)
-    cheque = RecordPayment(party_id=due.party_id, paid_on=app.today, amount=due.balance // 7,
-                           method=PaymentMethod.CHEQUE, cheque_number="1234567", bank="BCI")  # fmt: skip
+    cheque = RecordPayment(
+        party_id=due.party_id,
+        paid_on=app.today,
+        amount=due.balance // 7,
+        method=PaymentMethod.CHEQUE,
+        cheque_number="1234567",
+        bank="BCI",
+    )
     app.dues.record_payment(cheque)
     app.dues.make_slip(app.dues.waiting_cheques().ids)
     invoicing = IssueInvoices(due_ids=(due.id,), taxation=Taxation.TGC)
@@ -107,9 +113,15 @@ def _papers(app: Application) -> Iterator[tuple[str, bytes]]:
     year, write = app.dues.campaign_sheet().campaigns[0].year, app.dues_letters
     note, invoice = (row.id for row in app.dues.invoices().rows[1:])
     for letters in (
-        write.calls(year), write.reminders(), write.notices(), write.corrections(), write.certificates(year),
-        write.receipts([app.dues.payments()[0].id]), write.invoices([invoice]), write.invoices([note]),
-    ):  # fmt: skip
+        write.calls(year),
+        write.reminders(),
+        write.notices(),
+        write.corrections(),
+        write.certificates(year),
+        write.receipts([app.dues.payments()[0].id]),
+        write.invoices([invoice]),
+        write.invoices([note]),
+    ):
         for reader in letters.addressees[:1]:
             letters.write_pages(file := io.BytesIO(), [reader], ())
             assert not NO_FRANC.findall(plain_text(letters.letter(reader, by_email=True)))

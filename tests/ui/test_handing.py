@@ -35,9 +35,7 @@ def test_there_is_one_door_to_other_programs() -> None:
     assert found == {"ui/handing.py"}
 
 
-def test_where_no_mail_program_answers_the_address_is_one_click_away(
-    window: MainWindow, nobody_answers: None
-) -> None:
+def test_where_no_mail_program_answers_the_address_is_one_click_away(window: MainWindow, nobody_answers: None) -> None:
     """MAIL-03."""
     notice = window.overlay.notice
     assert not write_message(window.context, ["anne@example.org"])
@@ -56,9 +54,7 @@ def test_a_system_that_says_yes_and_opens_nothing_leaves_the_addresses_too(
     assert QGuiApplication.clipboard().text() == "a@example.org; b@example.org"
 
 
-def test_a_file_that_no_program_opens_can_be_found(
-    window: MainWindow, home: Path, nobody_answers: None
-) -> None:
+def test_a_file_that_no_program_opens_can_be_found(window: MainWindow, home: Path, nobody_answers: None) -> None:
     """MAIL-03."""
     open_file(window.context, home / "agenda.ics")
     notice = window.overlay.notice

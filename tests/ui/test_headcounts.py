@@ -99,8 +99,11 @@ def test_a_double_click_corrects_the_calls_once_and_opens_their_letter(
     hands.wait()
     panel = view.panel
     assert [flat(each.text()) for each in (panel.figure, panel.before, panel.after, panel.correct)] == [
-        "+600,00 €", "2 100,00 €", "2 700,00 €", "Corriger les 2 appels",
-    ]  # fmt: skip
+        "+600,00 €",
+        "2 100,00 €",
+        "2 700,00 €",
+        "Corriger les 2 appels",
+    ]
     hands.double_click(panel.correct)
     assert flat(app.history(limit=1)[0].label) == "2 appels corrigés, +600,00 €"
     hands.click(view.ask)

@@ -197,10 +197,15 @@ def test_giving_up_the_assistant_creates_nothing(window: MainWindow, monkeypatch
     assert ask_new_association(window, window.context) is None
 
 
-@pytest.mark.parametrize("path", [
-    "/home/lea/OneDrive/asso.secretariat", "/home/lea/OneDrive - Mairie/a.secretariat", "/home/lea/Dropbox/a.s",
-    "//serveur/partage/a.secretariat",
-])  # fmt: skip
+@pytest.mark.parametrize(
+    "path",
+    [
+        "/home/lea/OneDrive/asso.secretariat",
+        "/home/lea/OneDrive - Mairie/a.secretariat",
+        "/home/lea/Dropbox/a.s",
+        "//serveur/partage/a.secretariat",
+    ],
+)
 def test_risky_folders_are_warned_about(path: str) -> None:
     assert place_warning(Path(path))
 
@@ -293,9 +298,14 @@ def test_minutes_to_write_lead_to_their_editor(opened: MainWindow) -> None:
     assert app is not None
     meeting = next(each for each in app.meetings.meetings() if each.is_past)
     line = TodayLine(
-        key="x", urgency=Urgency.TODAY, icon="sign", tone="warn", title="x", verb="Rédiger",
+        key="x",
+        urgency=Urgency.TODAY,
+        icon="sign",
+        tone="warn",
+        title="x",
+        verb="Rédiger",
         place=OneMeeting(meeting.id, MeetingStep.MINUTES),
-    )  # fmt: skip
+    )
     _home(opened).today.chosen.emit(line)
     settle(opened)
     arrived: Any = opened.page("meetings")
@@ -304,9 +314,14 @@ def test_minutes_to_write_lead_to_their_editor(opened: MainWindow) -> None:
 
 def test_the_backup_line_opens_the_backups(opened: MainWindow) -> None:
     line = TodayLine(
-        key="copy", urgency=Urgency.WEEK, icon="download", tone="neutral", title="x", verb="Copier",
+        key="copy",
+        urgency=Urgency.WEEK,
+        icon="download",
+        tone="neutral",
+        title="x",
+        verb="Copier",
         place=Backups(),
-    )  # fmt: skip
+    )
     _home(opened).today.chosen.emit(line)
     settle(opened)
     (dialog,) = opened.findChildren(SettingsDialog)

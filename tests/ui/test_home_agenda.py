@@ -127,10 +127,16 @@ def test_nothing_to_do_gives_no_line() -> None:
     assert today_lines(BLANK) == ()
 
 
-@pytest.mark.parametrize(("days", "urgency", "when"), [
-    (0, Urgency.URGENT, "dernier jour"), (-3, Urgency.URGENT, "trop tard"), (2, Urgency.URGENT, "jusqu’au 3\u00a0juin"),
-    (6, Urgency.TODAY, "jusqu’au 7\u00a0juin"), (30, Urgency.WEEK, "jusqu’au 1er\u00a0juil."),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("days", "urgency", "when"),
+    [
+        (0, Urgency.URGENT, "dernier jour"),
+        (-3, Urgency.URGENT, "trop tard"),
+        (2, Urgency.URGENT, "jusqu’au 3\u00a0juin"),
+        (6, Urgency.TODAY, "jusqu’au 7\u00a0juin"),
+        (30, Urgency.WEEK, "jusqu’au 1er\u00a0juil."),
+    ],
+)
 def test_convocations_become_urgent_as_their_last_day_comes(days: int, urgency: Urgency, when: str) -> None:
     (line,) = today_lines(replace(BLANK, drafts=(_draft(days),), recipient_counts={1: 178}))
     assert line.urgency is urgency
@@ -164,9 +170,21 @@ def test_convocations_far_ahead_are_not_listed() -> None:
 def _debt(year: int, amount: int, days: int, **changes: Any) -> DebtRow:
     due = SimpleNamespace(label=str(year), overdue=Decimal(amount))
     row = DebtRow(
-        id=1, number="", name="", sort_key="", search_key="", person="", email="", dues=cast(Any, (due,)), held=None,
-        owed=due.overdue, late=due.overdue, since=TODAY - timedelta(days=days), level=Level.FIRST, reminded=(),
-    )  # fmt: skip
+        id=1,
+        number="",
+        name="",
+        sort_key="",
+        search_key="",
+        person="",
+        email="",
+        dues=cast(Any, (due,)),
+        held=None,
+        owed=due.overdue,
+        late=due.overdue,
+        since=TODAY - timedelta(days=days),
+        level=Level.FIRST,
+        reminded=(),
+    )
     return replace(row, **changes)
 
 
@@ -210,9 +228,13 @@ def test_the_next_call_is_prepared_in_the_last_weeks_of_the_year() -> None:
     assert [line.key for line in today_lines(late)] == ["call-next"]
 
 
-@pytest.mark.parametrize(("state", "words"), [
-    (MinutesState.NONE, "Rédiger"), (MinutesState.DRAFT, "Terminer"),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("state", "words"),
+    [
+        (MinutesState.NONE, "Rédiger"),
+        (MinutesState.DRAFT, "Terminer"),
+    ],
+)
 def test_minutes_say_their_next_step(state: MinutesState, words: str) -> None:
     meeting = _meeting(date(2027, 5, 11), state=MeetingState.CLOSED, minutes_state=state)
     (line,) = today_lines(replace(BLANK, meetings=(meeting,)))
@@ -330,9 +352,11 @@ def test_e_mails_that_wait_since_long_are_urgent_and_those_that_are_leaving_are_
     def lines(minutes: int) -> list[str]:
         waiting = {MessageState.WAITING: 48}
         mailing = SimpleNamespace(
-            title="Convocation", is_paused=False, created_at=NOON - timedelta(minutes=minutes),
+            title="Convocation",
+            is_paused=False,
+            created_at=NOON - timedelta(minutes=minutes),
             count=lambda states: sum(waiting.get(each, 0) for each in states),
-        )  # fmt: skip
+        )
         return [f"{each.urgency} {each.title}" for each in today_lines(replace(BLANK, mailings=cast(Any, (mailing,))))]
 
     assert lines(2) == []

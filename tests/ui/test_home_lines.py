@@ -78,9 +78,13 @@ def test_every_place_is_answered_by_its_page() -> None:
     from secretariat.ui.members.page import MembersPage
 
     answers = {
-        places.Members: MembersPage, places.Dues: DuesPage, places.Events: EventsPage, places.Meetings: MeetingsPage,
-        places.Mail: MailPage, Program: window_dialogs,
-    }  # fmt: skip
+        places.Members: MembersPage,
+        places.Dues: DuesPage,
+        places.Events: EventsPage,
+        places.Meetings: MeetingsPage,
+        places.Mail: MailPage,
+        Program: window_dialogs,
+    }
     for room, page in answers.items():
         source = inspect.getsource(page)
         assert not [each.__name__ for each in room.__subclasses__() if f"{each.__name__}(" not in source]

@@ -368,10 +368,13 @@ def test_a_dropped_file_is_read(qtbot: QtBot, window: QWidget, context: UiContex
     data.setUrls([QUrl.fromLocalFile(str(source))])
     wizard.dropEvent(
         QDropEvent(
-            QPointF(50, 50), Qt.DropAction.CopyAction, data, Qt.MouseButton.LeftButton,
+            QPointF(50, 50),
+            Qt.DropAction.CopyAction,
+            data,
+            Qt.MouseButton.LeftButton,
             Qt.KeyboardModifier.NoModifier,
         )
-    )  # fmt: skip
+    )
     context.runner.wait_idle()
     assert _step(wizard) == COLUMNS
     wizard.reject()

@@ -237,8 +237,13 @@ def test_what_can_be_held_back_stays_in_sight_until_it_leaves(qtbot: QtBot, look
     bar = NoticeBar()
     qtbot.addWidget(bar)
     held: list[bool] = []
-    leaving = Notice(text="", action="Retenir", seconds=3, text_at=lambda left: f"Départ dans {left} s",
-                     on_action=lambda: held.append(True))  # fmt: skip
+    leaving = Notice(
+        text="",
+        action="Retenir",
+        seconds=3,
+        text_at=lambda left: f"Départ dans {left} s",
+        on_action=lambda: held.append(True),
+    )
     bar.show_notice(leaving)
     bar.show_notice(Notice(text="« lettres.pdf » enregistré"))
     assert bar.text.text() == "« lettres.pdf » enregistré · Départ dans 3 s"
@@ -330,9 +335,7 @@ def test_a_timeline_shows_four_lines_then_all(qtbot: QtBot, look: Theme) -> None
     assert line.sizeHint().height() > short
 
 
-def test_the_preview_shows_pages_and_keeps_the_old_one_meanwhile(
-    runner: JobRunner, qtbot: QtBot, look: Theme
-) -> None:
+def test_the_preview_shows_pages_and_keeps_the_old_one_meanwhile(runner: JobRunner, qtbot: QtBot, look: Theme) -> None:
     import pypdfium2
 
     document = pypdfium2.PdfDocument.new()

@@ -167,8 +167,9 @@ def test_the_other_case_of_a_passage_is_changed_beside_the_one_shown(sheet: Lett
     popup = sheet.window().findChild(CasesPopup)
     assert popup is not None
     assert [field.accessibleName() for _path, _text, field in popup.fields] == [
-        "Un lieu est indiqué", "Aucun lieu n’est indiqué",
-    ]  # fmt: skip
+        "Un lieu est indiqué",
+        "Aucun lieu n’est indiqué",
+    ]
     other = popup.fields[1][2]
     hands.click(other)
     hands.press("End")

@@ -152,9 +152,7 @@ def test_nobody_waits_for_the_answer_of_a_page_that_was_left(context: UiContext,
     assert len(view.answers) == 1
 
 
-def test_a_smaller_question_never_follows_one_that_failed(
-    app: Application, context: UiContext, settle: Settle
-) -> None:
+def test_a_smaller_question_never_follows_one_that_failed(app: Application, context: UiContext, settle: Settle) -> None:
     """It would bring only the last change over what was old."""
     view, asked = View(context), list[str]()
 

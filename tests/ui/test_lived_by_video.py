@@ -16,11 +16,24 @@ from tests.ui.ways_in_sitting import count_keys, strip_of
 from tests.ui.writing import write_below
 
 MEMBERS = (
-    "Madame Léa Roux", "Monsieur Hugo Perrin", "Madame Inès Garnier", "Monsieur Noé Blanchard", "Madame Zoé Marchal",
-    "Monsieur Élie Tessier", "Madame Maud Colin", "Monsieur Yanis Ferrand", "Madame Alice Vidal",
-    "Monsieur Paul Joubert", "Madame Nina Sabatier", "Monsieur Tom Delorme", "Madame Eva Lacombe",
-    "Monsieur Sami Khelif", "Madame Rose Aubry", "Monsieur Luc Weber", "Madame Anna Quentin",
-)  # fmt: skip
+    "Madame Léa Roux",
+    "Monsieur Hugo Perrin",
+    "Madame Inès Garnier",
+    "Monsieur Noé Blanchard",
+    "Madame Zoé Marchal",
+    "Monsieur Élie Tessier",
+    "Madame Maud Colin",
+    "Monsieur Yanis Ferrand",
+    "Madame Alice Vidal",
+    "Monsieur Paul Joubert",
+    "Madame Nina Sabatier",
+    "Monsieur Tom Delorme",
+    "Madame Eva Lacombe",
+    "Monsieur Sami Khelif",
+    "Madame Rose Aubry",
+    "Monsieur Luc Weber",
+    "Madame Anna Quentin",
+)
 STATUTES = """
 convener | 9 | le bureau
 notice | 9 | 15 jours

@@ -20,14 +20,27 @@ from tests.ui.ways_in_sitting import choose_way, count_boxes, strip_of
 from tests.ui.writing import look_at
 
 MEMBERS = (
-    "Madame Claire Aubert, Altimec", "Monsieur Basile Morin, Brivatech", "Madame Édith Lenoir, Capteo",
-    "Monsieur Karim Haddad, Dynaflux", "Madame Julie Renard, Eolane", "Monsieur Simon Prat, Fondex",
-    "Madame Nora Gillet, Galvanor", "Monsieur Yves Tanguy, Hydrelec", "Madame Lise Barre, Isoplast",
-    "Monsieur Omar Diallo, Jointec", "Madame Anne Royer, Kinetis", "Monsieur Rémi Faure, Lamineo",
-    "Madame Iris Chevalier, Mecalp", "Monsieur Jean Ollier, Novacier", "Madame Emma Sorel, Optimold",
-    "Monsieur Axel Vasseur, Polytube", "Madame Lucie Imbert, Quadrix", "Monsieur Théo Navarro, Robotel",
-    "Madame Sara Weiss, Soudalp", "Monsieur Éric Jacob, Tolerie Jacob",
-)  # fmt: skip
+    "Madame Claire Aubert, Altimec",
+    "Monsieur Basile Morin, Brivatech",
+    "Madame Édith Lenoir, Capteo",
+    "Monsieur Karim Haddad, Dynaflux",
+    "Madame Julie Renard, Eolane",
+    "Monsieur Simon Prat, Fondex",
+    "Madame Nora Gillet, Galvanor",
+    "Monsieur Yves Tanguy, Hydrelec",
+    "Madame Lise Barre, Isoplast",
+    "Monsieur Omar Diallo, Jointec",
+    "Madame Anne Royer, Kinetis",
+    "Monsieur Rémi Faure, Lamineo",
+    "Madame Iris Chevalier, Mecalp",
+    "Monsieur Jean Ollier, Novacier",
+    "Madame Emma Sorel, Optimold",
+    "Monsieur Axel Vasseur, Polytube",
+    "Madame Lucie Imbert, Quadrix",
+    "Monsieur Théo Navarro, Robotel",
+    "Madame Sara Weiss, Soudalp",
+    "Monsieur Éric Jacob, Tolerie Jacob",
+)
 STATUTES = """
 convener | 11 | la présidence
 notice | 11 | 21 jours
@@ -42,12 +55,21 @@ board.election | 15 | au plus grand nombre de voix
 AUBERT, MORIN, LENOIR, HADDAD = "Claire Aubert", "Basile Morin", "Édith Lenoir", "Karim Haddad"
 # The day of June, the member, the ballot.
 ANSWERS = (
-    (3, 1, (AUBERT, MORIN, LENOIR)), (3, 2, (AUBERT, MORIN, LENOIR)), (3, 3, (AUBERT, LENOIR, HADDAD)),
-    (4, 4, (AUBERT, HADDAD)), (4, 5, (AUBERT, MORIN, LENOIR)), (5, 6, (MORIN,)), (5, 7, (AUBERT, LENOIR, HADDAD)),
-    (6, 11, (AUBERT, MORIN, HADDAD)), (7, 12, (AUBERT, LENOIR)), (7, 13, ("Blanc",)),
-    (8, 14, (AUBERT, LENOIR, HADDAD)), (8, 15, (AUBERT, MORIN, LENOIR)), (9, 6, (AUBERT, HADDAD)),
+    (3, 1, (AUBERT, MORIN, LENOIR)),
+    (3, 2, (AUBERT, MORIN, LENOIR)),
+    (3, 3, (AUBERT, LENOIR, HADDAD)),
+    (4, 4, (AUBERT, HADDAD)),
+    (4, 5, (AUBERT, MORIN, LENOIR)),
+    (5, 6, (MORIN,)),
+    (5, 7, (AUBERT, LENOIR, HADDAD)),
+    (6, 11, (AUBERT, MORIN, HADDAD)),
+    (7, 12, (AUBERT, LENOIR)),
+    (7, 13, ("Blanc",)),
+    (8, 14, (AUBERT, LENOIR, HADDAD)),
+    (8, 15, (AUBERT, MORIN, LENOIR)),
+    (9, 6, (AUBERT, HADDAD)),
     (9, 16, (LENOIR, HADDAD)),
-)  # fmt: skip
+)
 CONVOCATION = (
     "le jeudi 10 juin 2027 à 18 h 30, Salle Vercors, Grenoble.",
     "Le salon reçoit 9 000 €.",

@@ -37,8 +37,16 @@ def firms(page: MembersPage) -> list[MemberRow]:
 def test_twins_are_gone_through_by_the_keys_and_a_key_struck_twice_merges_once(page: MembersPage, hands: Hands) -> None:
     first, second = firms(page)[:2]
     for row in (first, second):
-        page.app.members.add_member(AddMember(name=f"{row.name} SAS", siret=row.siret, category_id=row.category_id,
-                                              street="1, rue Neuve", postcode=row.postcode, city=row.city))  # fmt: skip
+        page.app.members.add_member(
+            AddMember(
+                name=f"{row.name} SAS",
+                siret=row.siret,
+                category_id=row.category_id,
+                street="1, rue Neuve",
+                postcode=row.postcode,
+                city=row.city,
+            )
+        )
     page.go_to(Twins())
     dialog = front(hands)
     assert_no_cut_text(dialog, allow_elided=True)

@@ -114,9 +114,7 @@ def test_a_refused_password_is_said_beside_it_and_may_be_typed_again(
     sheet.reject()
 
 
-def test_where_nothing_arrives_the_likeliest_reasons_come_first(
-    opened: MainWindow, hands: Hands, serve: Serve
-) -> None:
+def test_where_nothing_arrives_the_likeliest_reasons_come_first(opened: MainWindow, hands: Hands, serve: Serve) -> None:
     server = serve()
     sheet = open_sheet(opened, hands)
     fill_in(sheet, hands)
@@ -162,9 +160,7 @@ def test_what_waits_leaves_once_there_is_an_address(opened: MainWindow, hands: H
     assert page.card.isHidden()
 
 
-def test_a_suspended_mailing_stays_until_it_is_told_to_go_on(
-    opened: MainWindow, hands: Hands, serve: Serve
-) -> None:
+def test_a_suspended_mailing_stays_until_it_is_told_to_go_on(opened: MainWindow, hands: Hands, serve: Serve) -> None:
     serve()
     desk = Desk(opened, hands)
     mailing = write_to(desk.app, EMAIL)

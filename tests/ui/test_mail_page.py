@@ -52,12 +52,16 @@ def write_to(app: Application, *channels: Channel, title: str = "Appel de cotisa
     """One message to a member for each channel."""
     messages = [
         OutgoingMessage(
-            party_id=party_id, name=name, channel=channel, subject=title, text=f"Bonjour {name}",
+            party_id=party_id,
+            name=name,
+            channel=channel,
+            subject=title,
+            text=f"Bonjour {name}",
             address=email if channel is Channel.EMAIL else f"{name}\n1 rue du Port\n79000 NIORT",
             files=(File(name="Appel.txt", content=name.encode(), media_type="text/plain"),),
         )
         for channel, (party_id, name, email) in zip(channels, members(app, len(channels)), strict=True)
-    ]  # fmt: skip
+    ]
     return app.outbox.take(TakeMailing(title=title, sender=SENDER, messages=messages, held_s=0))
 
 
@@ -119,7 +123,7 @@ def test_the_list_says_what_became_of_each_mailing_and_counts_what_is_to_be_done
 
 def test_what_is_leaving_opens_like_the_others_and_says_whom_it_did_not_reach(desk: Desk) -> None:
     calls = write_to(desk.app, EMAIL, EMAIL, PAPER)
-    (_id, first, _email), = members(desk.app, 1)
+    ((_id, first, _email),) = members(desk.app, 1)
     answer(desk.app, calls, first, "550 5.1.1 User unknown")
     page = desk.open()
     assert page.card.isVisible()
@@ -133,7 +137,7 @@ def test_what_is_leaving_opens_like_the_others_and_says_whom_it_did_not_reach(de
 
 def test_a_person_is_found_as_well_as_a_subject(desk: Desk) -> None:
     write_to(desk.app, EMAIL, EMAIL)
-    (_id, name, _email), = members(desk.app, 1)
+    ((_id, name, _email),) = members(desk.app, 1)
     write_to(desk.app, EMAIL, title="Invitation au salon")
     page = desk.open()
     desk.hands.press("Ctrl+F")
@@ -289,8 +293,9 @@ def test_a_reason_that_was_noted_in_other_words_is_said_in_them(desk: Desk) -> N
         desk.app.outbox.record_return(message.id, reason)
     said = [words.why(message) for message in desk.app.outbox.messages(letters)]
     assert [each.replace("\u00a0", " ") for each in said] == [
-        "Lettre revenue : n’habite plus à l’adresse", "Lettre revenue : parti sans adresse",
-    ]  # fmt: skip
+        "Lettre revenue : n’habite plus à l’adresse",
+        "Lettre revenue : parti sans adresse",
+    ]
 
 
 def test_enter_on_a_reader_shows_the_exact_message_with_its_files(desk: Desk) -> None:
@@ -341,7 +346,7 @@ def test_a_failure_report_dropped_on_the_window_ends_at_its_message(desk: Desk, 
     other.write_text("From: ami@asso.example\n\nBonjour\n")
     desk.window.opening.take(other)
     desk.hands.wait()
-    assert desk.window.overlay.notice.text.text() .endswith("ne parle d’aucun message parti d’ici.")
+    assert desk.window.overlay.notice.text.text().endswith("ne parle d’aucun message parti d’ici.")
     assert states(desk.app.outbox.messages(calls)) == {name: "refused"}
 
 
@@ -504,8 +509,9 @@ def test_a_reminder_to_who_has_paid_since_is_told_and_need_not_be_posted(desk: D
     mailing = app.write_out(text, ways, enclosures=(), letters_to=tmp_path / "a.pdf")
     page = desk.open(OneMailing(mailing))
     assert not page.panel.untrue.isVisible()
-    app.dues.record_payment(RecordPayment(party_id=paid.party_id, amount=Decimal(10), paid_on=app.today,
-                                          method=PaymentMethod.TRANSFER))  # fmt: skip
+    app.dues.record_payment(
+        RecordPayment(party_id=paid.party_id, amount=Decimal(10), paid_on=app.today, method=PaymentMethod.TRANSFER)
+    )
     desk.hands.wait(300)
     assert page.panel.untrue.text() == f"Ce que dit la lettre a changé depuis\xa0: {paid.name}."
     desk.hands.double_click(page.panel.keep)

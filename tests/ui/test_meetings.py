@@ -399,8 +399,9 @@ def test_the_meeting_is_convened_once_the_sending_is_noted(
     register.sent.click()
     settle()
     assert (app.meetings.sheet(sample.meeting_id).to_send_count, page.view.pill.text) == (
-        4, "4 convocations à envoyer",
-    )  # fmt: skip
+        4,
+        "4 convocations à envoyer",
+    )
     register.search.setText("")
     register.search.searched.emit("")
     register.sent.click()
@@ -416,9 +417,7 @@ def test_a_member_who_came_after_the_convocations_is_convened_alone(
     note_left(app, sample.meeting_id)
     settle()
     assert (page.view.pill.text, page.view.sheet and page.view.sheet.unconvened) == ("Convoquée", ())
-    app.members.change_state(
-        ChangeState(party_id=sample.members["Bocage"], state=State.ACTIVE, since=date(2027, 6, 1))
-    )
+    app.members.change_state(ChangeState(party_id=sample.members["Bocage"], state=State.ACTIVE, since=date(2027, 6, 1)))
     settle()
     assert page.view.pill.text == "1 membre à convoquer"
     assert "Bocage Logiciel" in " ".join(each.text() for each in page.view.rules.findChildren(QLabel))

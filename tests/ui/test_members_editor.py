@@ -124,9 +124,7 @@ def test_looking_at_a_record_keeps_no_draft(page: MembersPage, qtbot: Any) -> No
     assert page.context.drafts.names() == ()
 
 
-def test_a_member_is_created_with_the_keyboard_alone(
-    page: MembersPage, app: Application, qtbot: Any
-) -> None:
+def test_a_member_is_created_with_the_keyboard_alone(page: MembersPage, app: Application, qtbot: Any) -> None:
     number = app.members.next_number()
     page.new_record()
     settle(page, qtbot)
@@ -137,8 +135,15 @@ def test_a_member_is_created_with_the_keyboard_alone(
     def focused() -> Any:
         return next(field.control for key, field in editor.form.fields.items() if key == at)
 
-    words = {"name": "Tramontane", "headcount": "38", "street": "3 quai des Lavandes", "postcode": "43100",
-             "city": "Brioude", "rep_last_name": "Lambert", "rep_email": "e.lambert@tramontane.example"}
+    words = {
+        "name": "Tramontane",
+        "headcount": "38",
+        "street": "3 quai des Lavandes",
+        "postcode": "43100",
+        "city": "Brioude",
+        "rep_last_name": "Lambert",
+        "rep_email": "e.lambert@tramontane.example",
+    }
     for at in editor.form.fields:
         control = focused()
         if not control.isEnabled() or at == "notes":
@@ -214,9 +219,7 @@ def test_another_headcount_is_that_of_today_and_the_old_one_stays(
     assert row.headcount in [each.count for each in counts[1:]]
 
 
-def test_two_changes_of_one_record_are_shown_field_by_field(
-    page: MembersPage, app: Application, qtbot: Any
-) -> None:
+def test_two_changes_of_one_record_are_shown_field_by_field(page: MembersPage, app: Application, qtbot: Any) -> None:
     row = page.view.current_row()
     page.edit_record()
     settle(page, qtbot)
@@ -240,6 +243,7 @@ def test_two_changes_of_one_record_are_shown_field_by_field(
 
 def asked_of_both(qtbot: Any) -> ConflictDialog:
     """The question that is open."""
+
     def found() -> list[ConflictDialog]:
         return [w for w in QApplication.topLevelWidgets() if isinstance(w, ConflictDialog) and w.isVisible()]
 

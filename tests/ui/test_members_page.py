@@ -161,10 +161,15 @@ def test_nothing_found_offers_to_remove_the_filters_or_to_create(page: MembersPa
     assert page.lists.currentIndex() == 0
 
 
-@pytest.mark.parametrize(("key", "value"), [
-    ("name", lambda row: row.sort_key), ("headcount", lambda row: -1 if row.headcount is None else row.headcount),
-    ("number", lambda row: int(row.number)), ("dues", lambda row: (row.balance, row.called)),
-])
+@pytest.mark.parametrize(
+    ("key", "value"),
+    [
+        ("name", lambda row: row.sort_key),
+        ("headcount", lambda row: -1 if row.headcount is None else row.headcount),
+        ("number", lambda row: int(row.number)),
+        ("dues", lambda row: (row.balance, row.called)),
+    ],
+)
 def test_columns_sort_by_value_and_turn_round(page: MembersPage, key: str, value: Any) -> None:
     page.model.sort_by(key)
     values = [value(row) for row in page.view.shown_rows() if value(row) != -1]
@@ -399,9 +404,7 @@ def test_a_record_is_shown_over_the_filters(page: MembersPage, qtbot: Any) -> No
     assert page.inspector.name.text() == former.name
 
 
-def test_an_empty_association_offers_to_import_or_to_add(
-    tmp_path: Path, look: Theme, qtbot: Any
-) -> None:
+def test_an_empty_association_offers_to_import_or_to_add(tmp_path: Path, look: Theme, qtbot: Any) -> None:
     new = bootstrap.new_association(tmp_path / "new.secretariat", Settings(actor="Camille Morel"))
     new.association.create_association(CreateAssociation(name="Arvenne"))
     made = open_page(new, look, qtbot)

@@ -100,9 +100,15 @@ def test_the_cards_of_next_year_are_printed_for_those_who_have_paid_it(page: Mem
     if app.paid_ahead() == (app.association.period(date(coming, 1, 1)), None):
         plan = app.dues.campaign_draft(coming)
         app.dues.call_dues(
-            CallDues(year=coming, starts_on=date(coming, 1, 1), ends_on=date(coming, 12, 31), called_on=today,
-                     due_on=date(coming, 2, 28), scale_id=plan.scales[0].id)
-        )  # fmt: skip
+            CallDues(
+                year=coming,
+                starts_on=date(coming, 1, 1),
+                ends_on=date(coming, 12, 31),
+                called_on=today,
+                due_on=date(coming, 2, 28),
+                scale_id=plan.scales[0].id,
+            )
+        )
     sheet = app.dues.campaign_sheet(coming)
     payer = next(row for row in sheet.rows if row.balance and not row.is_cancelled)
     owed = app.dues.payment_draft(payer.party_id).owed

@@ -51,9 +51,15 @@ def steps(header: MinutesHeader) -> list[str]:
 
 
 def test_minutes_are_signed_then_approved_then_sealed(
-    page: MeetingsPage, app: Application, meeting: int, clock: FixedClock, settle: Settle,
-    asked: list[tuple[str, str]], said: list[str], qtbot: QtBot,
-) -> None:  # fmt: skip
+    page: MeetingsPage,
+    app: Application,
+    meeting: int,
+    clock: FixedClock,
+    settle: Settle,
+    asked: list[tuple[str, str]],
+    said: list[str],
+    qtbot: QtBot,
+) -> None:
     """MEETINGS-11."""
     write_up(app, meeting)
     september, october = board(app, date(2027, 9, 14)), board(app, date(2027, 10, 12))

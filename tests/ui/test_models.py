@@ -130,8 +130,13 @@ def test_every_model_that_somebody_could_get_has_a_real_reader(opened: MainWindo
     texts = [specimen(an_app(opened), kind.name) for kind in WORDINGS]
     assert [text.kind for text in texts] == [kind.name for kind in WORDINGS]
     assert {text.kind for text in texts if text.remark} == {
-        "cancellation", "invoice", "credit_note", "headcount_request", "dues_correction", "project_news",
-    }  # fmt: skip
+        "cancellation",
+        "invoice",
+        "credit_note",
+        "headcount_request",
+        "dues_correction",
+        "project_news",
+    }
 
 
 def test_a_draft_that_is_taken_up_again_replaces_a_colleagues_text_only_once_she_agreed(

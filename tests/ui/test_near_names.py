@@ -31,7 +31,8 @@ def offered(page: QWidget) -> list[QPushButton]:
     heads = [each for each in page.findChildren(QLabel) if each.isVisible() and each.text().startswith("Noms proches")]
     (head,) = heads
     return [
-        each for each in head.parentWidget().findChildren(QPushButton)
+        each
+        for each in head.parentWidget().findChildren(QPushButton)
         if each.isVisible() and each.property("kind") == "link" and each.y() > head.y()
     ]
 

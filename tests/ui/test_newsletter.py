@@ -212,7 +212,11 @@ def test_a_document_goes_with_every_letter(
 
 
 def test_the_letter_leaves_with_what_was_typed_last_and_can_be_held_back(
-    page: NewsletterPage, context: UiContext, app: Application, hands: Hands, tmp_path: Path,
+    page: NewsletterPage,
+    context: UiContext,
+    app: Application,
+    hands: Hands,
+    tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     notices: list[Notice] = []
@@ -243,9 +247,7 @@ def test_the_letter_leaves_with_what_was_typed_last_and_can_be_held_back(
     assert page.foot.isVisible()
 
 
-def test_without_anything_to_say_the_page_says_until_when(
-    page: NewsletterPage, app: Application, hands: Hands
-) -> None:
+def test_without_anything_to_say_the_page_says_until_when(page: NewsletterPage, app: Application, hands: Hands) -> None:
     app.newsletter.remove_tender(page.issue.tenders[0].id)
     app.store.clock.instant = datetime(2027, 7, 12, 9, 0, tzinfo=ZoneInfo("Europe/Paris"))  # type: ignore[attr-defined]
     event(app, "La rentrée", date(2027, 9, 7))
@@ -262,9 +264,7 @@ def test_without_anything_to_say_the_page_says_until_when(
 
 
 @pytest.mark.parametrize("size", [(1366, 600), (911, 424)])
-def test_everything_is_named_whole_and_within_reach(
-    page: NewsletterPage, hands: Hands, size: tuple[int, int]
-) -> None:
+def test_everything_is_named_whole_and_within_reach(page: NewsletterPage, hands: Hands, size: tuple[int, int]) -> None:
     page.resize(*size)
     hands.wait(300)
     for _shown in range(2):

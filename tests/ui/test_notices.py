@@ -84,10 +84,13 @@ def test_what_is_done_in_a_dialog_is_said_over_it(opened: MainWindow, hands: Han
     assert notice.isVisible()
     assert notice.window() is dialog
     lies_on = [
-        each for each in dialog.findChildren(QAbstractButton)
-        if each.isVisible() and not notice.isAncestorOf(each) and not each.visibleRegion().isEmpty()
+        each
+        for each in dialog.findChildren(QAbstractButton)
+        if each.isVisible()
+        and not notice.isAncestorOf(each)
+        and not each.visibleRegion().isEmpty()
         and each.rect().translated(each.mapTo(dialog, QPoint())).intersects(notice.geometry())
-    ]  # fmt: skip
+    ]
     assert not lies_on
     hands.press("Esc")
     hands.wait(300)

@@ -165,10 +165,16 @@ def test_a_click_on_an_address_writes_to_that_address(opened: MainWindow) -> Non
 def test_an_address_that_would_get_two_messages_is_told(opened: MainWindow) -> None:
     app = an_app(opened)
     ids = tuple(
-        app.members.add_member(AddMember(name=name, email="accueil@zinc.example", state=State.PROSPECT,
-                                         category_id=app.members.categories()[0].id))
+        app.members.add_member(
+            AddMember(
+                name=name,
+                email="accueil@zinc.example",
+                state=State.PROSPECT,
+                category_id=app.members.categories()[0].id,
+            )
+        )
         for name in ("Zinc", "Plomb")
-    )  # fmt: skip
+    )
     for chosen, said in ((ids, "1 adresse reçoit plusieurs messages"), (ids[:1], "Un message par personne")):
         opened.go_to(WritingToMembers(chosen))
         settle(opened)

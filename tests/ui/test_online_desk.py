@@ -359,8 +359,9 @@ def test_a_file_that_replaces_some_votes_only_says_which_and_so_do_the_minutes(h
     with held.app.store.read() as unit:
         said = online_sentences(unit.session, unit.get(Meeting, held.meeting), None)
     assert [" ".join(each.split()).partition("Ce vote porte sur ")[2] for each in said] == [
-        "« Comptes 2025 ».", "« Rapport moral ».",
-    ]  # fmt: skip
+        "« Comptes 2025 ».",
+        "« Rapport moral ».",
+    ]
 
 
 def test_a_line_is_not_said_to_change_a_result_that_is_not_known_yet(held: Held) -> None:

@@ -104,8 +104,11 @@ def test_the_assistant_says_that_the_dropped_list_comes_next(window: MainWindow,
 
 def test_a_long_notice_is_read_whole(window: MainWindow) -> None:
     notice = window.overlay.notice
-    window.context.notify("Arrivée de Marie-Antoinette de La Rochefoucauld à « Visite de l’usine » enregistrée "
-                          + "sans inscription préalable, place comprise", kind="warning")  # fmt: skip
+    window.context.notify(
+        "Arrivée de Marie-Antoinette de La Rochefoucauld à « Visite de l’usine » enregistrée "
+        + "sans inscription préalable, place comprise",
+        kind="warning",
+    )
     settle(window)
     text = notice.text
     assert text.heightForWidth(text.width()) <= notice.height()
@@ -335,9 +338,7 @@ def test_a_notice_goes_with_the_association_it_speaks_of(opened: MainWindow, ano
         assert not notice.isVisible()
 
 
-def test_what_fails_in_an_association_that_was_left_is_not_tried_again_in_it(
-    opened: MainWindow, another: Path
-) -> None:
+def test_what_fails_in_an_association_that_was_left_is_not_tried_again_in_it(opened: MainWindow, another: Path) -> None:
     def fail(_progress: object) -> None:
         raise EnvironmentFault("Le disque est plein.")
 

@@ -217,8 +217,9 @@ def test_a_kept_cheque_counts_in_the_total_stays_out_of_the_slip_and_is_not_prop
     enter(hands, "30/6", "cai")
     assert (pile.row.amount.value(), "déjà gardé" in said(pile, pile.row.name)) == (None, True)
     assert [" ".join(each.text().split()) for each in (pile.total.typed, pile.total.to_bank)] == [
-        "1 500,00 €", "1 200,00 €",
-    ]  # fmt: skip
+        "1 500,00 €",
+        "1 200,00 €",
+    ]
     hands.press("Ctrl+P")
     assert (an_app(window).dues.slips(), pile.row.strip.isVisible()) == ((), True), "a cheque is being typed"
     hands.press("Ctrl+N", "Backspace", "Ctrl+P")
@@ -346,8 +347,16 @@ def test_a_copy_that_can_only_be_read_has_no_button_that_records(window: MainWin
     for place in (LateDues(), Dues(), OneMember(NACELLE)):
         window.go_to(place)
         settle(window)
-    buttons = (pile.row.record, *pile.total.prints, page.debts.card.pay, page.debts.sheet.pay, page.payments.type,
-               page.campaign.payment.record, page.payments.sheet.cancel, members(window).inspector.payment)  # fmt: skip
+    buttons = (
+        pile.row.record,
+        *pile.total.prints,
+        page.debts.card.pay,
+        page.debts.sheet.pay,
+        page.payments.type,
+        page.campaign.payment.record,
+        page.payments.sheet.cancel,
+        members(window).inspector.payment,
+    )
     assert not [each.text() for each in buttons if each.isEnabled()]
 
 

@@ -91,8 +91,11 @@ def test_the_menus_give_the_papers_keep_a_proof_and_note_a_withdrawal(
     page = pledges(opened)
     assert page.sheet is not None
     acts, who, site = page.actions_, page.sheet.published[0], home / "site.html"
-    for menu, words in ((acts.publish_menu(), "Liste"), (acts.text_menu(), "Version 1"),
-                        (acts.line_menu(who), "Imprimer")):
+    for menu, words in (
+        (acts.publish_menu(), "Liste"),
+        (acts.text_menu(), "Version 1"),
+        (acts.line_menu(who), "Imprimer"),
+    ):
         choose(menu, words)
         preview_shown().reject()
     opened.context.ask_save = opened.context.ask_open = lambda *_asked: site

@@ -43,9 +43,13 @@ def words(page: MeetingsPage) -> str:
 def facts(app: Application) -> Facts:
     now = datetime(2027, 6, 1, 12, 0, tzinfo=ZoneInfo("Europe/Paris"))
     return Facts(
-        now=now, period=membership_period(YearKind.CIVIL, 1, TODAY), members=MemberFigures(count=9),
-        recipient_counts={}, plans=app.preparing.plans(), late_decisions=app.decisions.late(TODAY),
-    )  # fmt: skip
+        now=now,
+        period=membership_period(YearKind.CIVIL, 1, TODAY),
+        members=MemberFigures(count=9),
+        recipient_counts={},
+        plans=app.preparing.plans(),
+        late_decisions=app.decisions.late(TODAY),
+    )
 
 
 def board(app: Application, on: date, state: MeetingState | None = None) -> int:

@@ -114,9 +114,14 @@ def shown(context: UiContext, hands: Hands) -> Iterator[Callable[[type[QWidget]]
 
 
 def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
-    shown: Callable[[type], QWidget], hands: Hands, app: Application, clock: FixedClock, sample: Sample,
-    tmp_path: Path, heard: list[str],
-) -> None:  # fmt: skip
+    shown: Callable[[type], QWidget],
+    hands: Hands,
+    app: Application,
+    clock: FixedClock,
+    sample: Sample,
+    tmp_path: Path,
+    heard: list[str],
+) -> None:
     """EVENTS-02, EVENTS-04: the card at an event and at an assembly, the pouvoir at its desk only."""
     abeille, tramontane = sample.members["Abeille"], sample.members["Tramontane"]
     app.meetings.save_meeting(assembly(held_on=HELD_ON.replace(year=2026), proxies_due_on=None))

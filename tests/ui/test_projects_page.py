@@ -78,8 +78,11 @@ def test_a_project_goes_from_nothing_to_the_agenda_by_its_one_button(opened: Mai
 def test_a_step_that_is_not_due_says_what_comes_first(opened: MainWindow) -> None:
     said: list[str] = []
     opened.context.notify = lambda text, **_more: said.append(text)  # type: ignore[method-assign]
-    for begins, ask, words in (("Données", Ask.MARKS, "recevable"), ("Jumeau", Ask.MARKS, "a voté"),
-                               ("Place", Ask.NEWS, "labellisé")):  # fmt: skip
+    for begins, ask, words in (
+        ("Données", Ask.MARKS, "recevable"),
+        ("Jumeau", Ask.MARKS, "a voté"),
+        ("Place", Ask.NEWS, "labellisé"),
+    ):
         page = project(opened, begins)
         page.ask(ask)
         assert (words in said.pop(), page.is_editing) == (True, False)
@@ -163,15 +166,19 @@ def test_the_search_finds_a_project_a_pledge_and_an_action_and_goes_there(opened
     assert any(isinstance(each.place, Pledges) for each in app.search.answer("charte", group=Group.WORKS).answers)
     page = objectives(opened)
     action = page.table.shown_rows()[-1]
-    opened.go_to(next(each.place for each in app.search.answer(action.name).answers
-                      if isinstance(each.place, Objectives)))
+    opened.go_to(
+        next(each.place for each in app.search.answer(action.name).answers if isinstance(each.place, Objectives))
+    )
     settle(opened)
     assert page.table.current_row() == action
 
 
 def test_an_adjourned_project_is_presented_again_once_its_call_has_closed(opened: MainWindow) -> None:
-    (row,) = (each for each in opened.context.opened.projects.projects()
-              if each.current and each.current.is_given and each.current.opinion is Opinion.ADJOURNED)
+    (row,) = (
+        each
+        for each in opened.context.opened.projects.projects()
+        if each.current and each.current.is_given and each.current.opinion is Opinion.ADJOURNED
+    )
     assert row.current is not None
     row = replace(row, opinions=(replace(row.current, mailing_id=1, notified_on=row.current.given_on),))
     assert [next_of(row, row.closes_on + timedelta(days=days)) for days in (0, 1)] == [Ask.SCHEDULE, Ask.AGAIN]

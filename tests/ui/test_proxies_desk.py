@@ -237,8 +237,13 @@ def test_the_rail_leads_to_the_pouvoirs_and_on_the_day_to_the_sitting(
     page: MeetingsPage, settle: Settle, sample: Sample, clock: FixedClock, went: list[Place]
 ) -> None:
     assert [step.name for step in page.view.rail._steps] == [
-        "Préparer", "Convoquer", "Pouvoirs", "Émarger", "Voter", "PV",
-    ]  # fmt: skip
+        "Préparer",
+        "Convoquer",
+        "Pouvoirs",
+        "Émarger",
+        "Voter",
+        "PV",
+    ]
     page.go("attend")
     assert page.right.currentWidget() is page.attendance
     clock.instant = datetime(2027, 6, 17, 18, 0, tzinfo=ZoneInfo("Europe/Paris"))

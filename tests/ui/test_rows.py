@@ -39,10 +39,23 @@ COLUMNS = (
     tick_column(),
     Column(key="name", title=lambda: "Organisation", text=lambda r: r.name, kind="strong", width=200, stretch=1),
     Column(key="town", title=lambda: "Ville", text=lambda r: r.town, kind="muted"),
-    Column(key="owed", title=lambda: "Reste", text=lambda r: "" if r.owed is None else str(r.owed),
-           sort=lambda r: r.owed, kind="amount", width=90),
-    Column(key="state", title=lambda: "État", text=lambda r: "À jour", kind="pill", tone=lambda r: "ok",
-           sign=lambda r: "done", is_hidden=True),
+    Column(
+        key="owed",
+        title=lambda: "Reste",
+        text=lambda r: "" if r.owed is None else str(r.owed),
+        sort=lambda r: r.owed,
+        kind="amount",
+        width=90,
+    ),
+    Column(
+        key="state",
+        title=lambda: "État",
+        text=lambda r: "À jour",
+        kind="pill",
+        tone=lambda r: "ok",
+        sign=lambda r: "done",
+        is_hidden=True,
+    ),
 )
 
 ROWS = (
@@ -123,7 +136,11 @@ def test_headings_group_rows_and_fold(view: RowsView, qtbot: QtBot) -> None:
     model.set_group(lambda row: (row.town, row.town))
     assert model.heading_at(0) == "Bellecombe"
     assert [model.row_at(at).name for at in range(model.rowCount()) if model.row_at(at)] == [
-        "atelier Brume", "Épure", "Cœur d’Auvergne", "Zénith"]
+        "atelier Brume",
+        "Épure",
+        "Cœur d’Auvergne",
+        "Zénith",
+    ]
     assert view.rowHeight(0) == 30
     assert view.rowHeight(1) == 36
     view.setCurrentIndex(model.index(0, 0))

@@ -212,9 +212,20 @@ def projects_and_objectives(window: MainWindow) -> Iterator[None]:
 
 
 WALKS = (
-    tabs, pledges_and_press, projects_and_objectives, meeting, statutes, sitting, editors, settings, convocations,
-    papers, help_pages, personal_data, search,
-)  # fmt: skip
+    tabs,
+    pledges_and_press,
+    projects_and_objectives,
+    meeting,
+    statutes,
+    sitting,
+    editors,
+    settings,
+    convocations,
+    papers,
+    help_pages,
+    personal_data,
+    search,
+)
 
 
 @pytest.mark.parametrize("part", WALKS)

@@ -120,10 +120,14 @@ def test_a_sentence_of_the_minutes_is_read_copied_and_opened_at_its_place(opened
     app = an_app(opened)
     meeting = next(each for each in app.meetings.meetings() if each.minutes_state == "none")
     said = "Le conseil décide d’acheter un vidéoprojecteur pour la salle."
-    app.meetings.save_minutes(SaveMinutes(
-        meeting_id=meeting.id, chaired_by="", secretary="",
-        body="On parle.\n\n" * 60 + f"## Matériel\n\nLa séance reprend. {said}\n\nC’est voté.",
-    ))  # fmt: skip
+    app.meetings.save_minutes(
+        SaveMinutes(
+            meeting_id=meeting.id,
+            chaired_by="",
+            secretary="",
+            body="On parle.\n\n" * 60 + f"## Matériel\n\nLa séance reprend. {said}\n\nC’est voté.",
+        )
+    )
     hands.press("Ctrl+K")
     hands.type("videoproj")
     sheet = ask(opened)
@@ -338,12 +342,19 @@ def test_an_unknown_number_stands_in_the_note_about_it(opened: MainWindow, hands
 
 def test_what_is_done_to_one_record_is_found_from_anywhere(opened: MainWindow) -> None:
     for text, found in (
-        ("change d’entreprise", "Un contact change"), ("prospect", "Nouveau prospect"), ("séparer", "Séparer"),
-        ("importer des inscrits", "Coller ou importer"), ("helloasso", "Coller ou importer"),
-        ("traiteur", "Exporter les participants"), ("ajouter un contact", "Ajouter un contact"),
-        ("désinscrire", "Inscrits et"), ("liste d'attente", "Inscrits et"), ("places impayées", "Places à payer"),
-        ("attestation", "Certificats"), ("saisir des p", "Enregistrer un paiement"),
-    ):  # fmt: skip
+        ("change d’entreprise", "Un contact change"),
+        ("prospect", "Nouveau prospect"),
+        ("séparer", "Séparer"),
+        ("importer des inscrits", "Coller ou importer"),
+        ("helloasso", "Coller ou importer"),
+        ("traiteur", "Exporter les participants"),
+        ("ajouter un contact", "Ajouter un contact"),
+        ("désinscrire", "Inscrits et"),
+        ("liste d'attente", "Inscrits et"),
+        ("places impayées", "Places à payer"),
+        ("attestation", "Certificats"),
+        ("saisir des p", "Enregistrer un paiement"),
+    ):
         assert any(each.startswith(found) for each in titles(ask(opened, text), Group.ACTIONS)[:3]), text
     assert titles(ask(opened, "demandes sur"))[0] == "Demandes sur les données personnelles"
 

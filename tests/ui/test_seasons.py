@@ -168,8 +168,10 @@ def test_lines_are_ticked_and_moved_by_keys_and_found_again_after_echap(
     plan = dialog().plan
     assert plan is not None
     assert [(line.day, line.wish.theme, line.is_ticked) for line in plan.lines[:3]] == [
-        (date(2027, 9, 16), "a b", True), (date(2027, 10, 14), "", False), (date(2027, 11, 16), "c", False),
-    ]  # fmt: skip
+        (date(2027, 9, 16), "a b", True),
+        (date(2027, 10, 14), "", False),
+        (date(2027, 11, 16), "c", False),
+    ]
     dialog().rule.ways.choose("season")
     assert plan.lines[0].wish.title == "Petit déjeuner a b"
     hands.click(dialog().drop)
@@ -252,8 +254,9 @@ def test_several_lines_are_done_again_given_to_a_club_or_cancelled_at_once(
     page.list.setFocus()
     hands.press("Home", "Shift+Down", "Ctrl+D", "Ctrl+Return")
     assert [(row.title, row.starts_on) for row in coming(app)] == [
-        ("Paie", date(2028, 6, 13)), ("Congés", date(2028, 6, 20)),
-    ]  # fmt: skip
+        ("Paie", date(2028, 6, 13)),
+        ("Congés", date(2028, 6, 20)),
+    ]
     page.list.setFocus()
     hands.press("Ctrl+A")
     menu = page.list.menu_for(page.list.selected_rows())
@@ -287,8 +290,12 @@ def test_a_kind_named_in_the_settings_and_a_known_room_serve_the_next_event(
     hands.wait()
     made = page.panel.sheet
     assert (made.row.kind_name, made.row.place, made.address, made.row.city, made.row.capacity) == (
-        "Matinale", "Salle Lavande", "2 rue Haute", "Clairvent", 60,
-    )  # fmt: skip
+        "Matinale",
+        "Salle Lavande",
+        "2 rue Haute",
+        "Clairvent",
+        60,
+    )
 
 
 def test_the_page_of_a_club_shows_who_comes_and_begins_its_next_event(

@@ -41,8 +41,16 @@ pytestmark = pytest.mark.leaves_home
 
 def _pay(app: Application) -> None:
     due = next(row for row in app.dues.campaign_sheet(None).rows if row.balance > 0)
-    app.dues.record_payment(RecordPayment(party_id=due.party_id, paid_on=_today(app), amount=Decimal("12.34"),
-                                          method=PaymentMethod.CHEQUE, keep_credit=True, is_another=True))  # fmt: skip
+    app.dues.record_payment(
+        RecordPayment(
+            party_id=due.party_id,
+            paid_on=_today(app),
+            amount=Decimal("12.34"),
+            method=PaymentMethod.CHEQUE,
+            keep_credit=True,
+            is_another=True,
+        )
+    )
 
 
 def _rename(app: Application) -> None:
@@ -52,24 +60,31 @@ def _rename(app: Application) -> None:
 
 def _take_the_vote_away(app: Application) -> None:
     row = max(app.members.categories(), key=lambda each: each.used_count if each.is_voting else -1)
-    app.members.save_category(SaveCategory(
-        id=row.id, version=row.version, name=row.name, position=row.position, is_voting=False, votes=row.votes
-    ))  # fmt: skip
+    app.members.save_category(
+        SaveCategory(
+            id=row.id, version=row.version, name=row.name, position=row.position, is_voting=False, votes=row.votes
+        )
+    )
 
 
 def _change_the_statutes(app: Application) -> None:
-    app.association.set_statute(SetStatute(
-        meeting_kind=MeetingKind.ORDINARY, name="quorum", value="1/3", effective_on=date(2020, 1, 1), article="art. 99"
-    ), SetStatute(
-        meeting_kind=MeetingKind.ORDINARY, name="documents_days", value=21, effective_on=date(2020, 1, 1)
-    ))  # fmt: skip
+    app.association.set_statute(
+        SetStatute(
+            meeting_kind=MeetingKind.ORDINARY,
+            name="quorum",
+            value="1/3",
+            effective_on=date(2020, 1, 1),
+            article="art. 99",
+        ),
+        SetStatute(meeting_kind=MeetingKind.ORDINARY, name="documents_days", value=21, effective_on=date(2020, 1, 1)),
+    )
 
 
 def _announce(app: Application) -> None:
     today = _today(app)
-    app.events.create_event(CreateEvent(
-        title="Café des adhérents", starts_on=today, starts=time(8), ends_on=today, ends=time(9)
-    ))  # fmt: skip
+    app.events.create_event(
+        CreateEvent(title="Café des adhérents", starts_on=today, starts=time(8), ends_on=today, ends=time(9))
+    )
 
 
 def _end_a_mandate(app: Application) -> None:
@@ -92,8 +107,16 @@ def _ask_for_money(app: Application) -> None:
 
 
 ACTIONS = (
-    _pay, _rename, _take_the_vote_away, _change_the_statutes, _announce, _end_a_mandate, _decide, _ask_for_money, _write
-)  # fmt: skip
+    _pay,
+    _rename,
+    _take_the_vote_away,
+    _change_the_statutes,
+    _announce,
+    _end_a_mandate,
+    _decide,
+    _ask_for_money,
+    _write,
+)
 
 
 def _today(app: Application) -> date:
@@ -102,11 +125,25 @@ def _today(app: Application) -> date:
 
 # No action above concerns them.
 UNTOUCHED = {
-    "projects", "objectives",  # test_projects_page.py
-    "press releases", "press contacts", "press coverage",  # test_pledges_and_press.py
-    "privacy people", "privacy requests", "privacy lapsed", "privacy years",
-    "scales", "attend", "register", "seals", "minutes", "signed minutes", "backups", "hours", "club",
-}  # fmt: skip
+    "projects",
+    "objectives",  # test_projects_page.py
+    "press releases",
+    "press contacts",
+    "press coverage",  # test_pledges_and_press.py
+    "privacy people",
+    "privacy requests",
+    "privacy lapsed",
+    "privacy years",
+    "scales",
+    "attend",
+    "register",
+    "seals",
+    "minutes",
+    "signed minutes",
+    "backups",
+    "hours",
+    "club",
+}
 
 
 def shown(screen: QWidget) -> list[str]:

@@ -78,8 +78,11 @@ def test_every_list_is_written_as_it_is_shown(
 ) -> None:
     printed: list[Listing] = []
     write = shown_list.write_listing
-    monkeypatch.setattr(shown_list, "write_listing", lambda target, listing, **more: (
-        printed.append(listing), write(target, listing, **more))[1])  # fmt: skip
+    monkeypatch.setattr(
+        shown_list,
+        "write_listing",
+        lambda target, listing, **more: (printed.append(listing), write(target, listing, **more))[1],
+    )
     for view in _tables(show(opened, name)):
         _turn_round(view)
         settle(opened)

@@ -56,8 +56,11 @@ def test_a_resolution_of_the_sitting_is_voted_and_said_to_be_off_the_agenda(asse
     write(assembly, "Revocation du tresorier", "Incident de seance")
     row = assembly.app.voting.resolutions(assembly.meeting)[-1]
     assert (row.title, row.is_late, row.rule.fraction, row.rule.base) == (
-        "Revocation du tresorier", True, Fraction(2, 3), MajorityBase.EXPRESSED,
-    )  # fmt: skip
+        "Revocation du tresorier",
+        True,
+        Fraction(2, 3),
+        MajorityBase.EXPRESSED,
+    )
     vote = assembly.page.vote
     assert vote.isVisible()
     assert vote.card.title.text() == "Revocation du tresorier"

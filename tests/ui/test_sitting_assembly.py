@@ -75,12 +75,14 @@ def test_a_vote_by_colleges_is_counted_and_proclaimed_from_the_keyboard(assembly
     assert figures is not None
     assert (figures.score, figures.is_adopted) == ("2/3", True)
     assert [(each.college, each.tally.for_count, each.tally.against_count) for each in figures.by_college] == [
-        ("Entreprises", 2, 0), ("Écoles", 0, 2),
-    ]  # fmt: skip
+        ("Entreprises", 2, 0),
+        ("Écoles", 0, 2),
+    ]
 
 
-@pytest.mark.parametrize(("keys", "verdict"), [((Qt.Key.Key_Space,), Verdict.CASTING_FOR),
-                                               ((Qt.Key.Key_Right,), Verdict.CASTING_AGAINST)])  # fmt: skip
+@pytest.mark.parametrize(
+    ("keys", "verdict"), [((Qt.Key.Key_Space,), Verdict.CASTING_FOR), ((Qt.Key.Key_Right,), Verdict.CASTING_AGAINST)]
+)
 def test_the_casting_vote_of_the_president_decides_a_tie(
     assembly: Held,  # noqa: F811
     keys: tuple[Qt.Key, ...],

@@ -12,8 +12,10 @@ from secretariat.ui.sitting.digits import FRENCH_TOP_ROW, CountField, typed_digi
 from tests.ui.test_sitting import Held, held, open_sitting, said  # noqa: F401  (fixtures)
 
 NONE, SHIFT, PAD = (
-    Qt.KeyboardModifier.NoModifier, Qt.KeyboardModifier.ShiftModifier, Qt.KeyboardModifier.KeypadModifier,
-)  # fmt: skip
+    Qt.KeyboardModifier.NoModifier,
+    Qt.KeyboardModifier.ShiftModifier,
+    Qt.KeyboardModifier.KeypadModifier,
+)
 
 
 def press(text: str, *, scan: int = 0, virtual: int = 0, modifiers: Qt.KeyboardModifier = NONE) -> QKeyEvent:

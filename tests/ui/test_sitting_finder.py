@@ -23,8 +23,15 @@ _ONSET = (
     "P", "Pl", "Pr", "R", "S", "T", "Tr", "V",
 )  # fmt: skip
 _VOWEL = (
-    "a", "ai", "e", "é", "i", "o", "ou", "u",
-)  # fmt: skip
+    "a",
+    "ai",
+    "e",
+    "é",
+    "i",
+    "o",
+    "ou",
+    "u",
+)
 _END = (
     "baud", "berger", "chet", "din", "don", "dreau", "fel", "gnier", "lin", "lot", "mand", "mier", "naud", "nier",
     "pin", "quet", "rand", "rel", "seau", "tier", "ton", "val", "vet", "bert", "court", "dier", "gnon", "lard",
@@ -146,10 +153,15 @@ def test_only_a_genuine_code_names_its_member(code: str, found: list[int]) -> No
     [("le goff", True), ("dup", True), ("durand", True), ("dur", False), ("alpha", False), ("7", False)],
 )
 def test_a_name_that_two_answers_bear_is_told(typed: str, is_shared: bool) -> None:
-    finder = Finder([
-        elector(1, "Yann Le Goff", "7"), elector(2, "Yann Legoff", "70"), elector(3, "Yves Durand"),
-        elector(4, "Alpha", representative="Anne Dupont"), elector(5, "Alphabet", representative="Anne DUPONT"),
-        elector(6, "Zoé Durand"),
-    ])  # fmt: skip
+    finder = Finder(
+        [
+            elector(1, "Yann Le Goff", "7"),
+            elector(2, "Yann Legoff", "70"),
+            elector(3, "Yves Durand"),
+            elector(4, "Alpha", representative="Anne Dupont"),
+            elector(5, "Alphabet", representative="Anne DUPONT"),
+            elector(6, "Zoé Durand"),
+        ]
+    )
     assert len(finder.find(typed)) == 2
     assert finder.is_shared(typed, finder.find(typed)) == is_shared

@@ -38,8 +38,12 @@ def test_a_text_is_amended_without_leaving_the_sitting_until_its_vote_opens(held
     held.page.vote.card.amend.click()
     submit(held, text="Le salon reçoit 12 000 €.", amended_by="Mme Renard")
     assert held.page.vote.card.text.text() == "Le salon reçoit 12 000 €."
-    (fact,) = (each for item in held.app.writing.page(held.meeting).facts.all_items for each in item.resolutions
-               if each.id == first.id)  # fmt: skip
+    (fact,) = (
+        each
+        for item in held.app.writing.page(held.meeting).facts.all_items
+        for each in item.resolutions
+        if each.id == first.id
+    )
     assert (fact.presented_text, fact.amended_by) == (first.text or "Le salon reçoit 10 000 €.", "Mme Renard")
     with pytest.raises(WrongStep):
         voting.amend(first.id, " ")
@@ -54,11 +58,20 @@ def test_where_the_statutes_elect_the_eldest_a_tie_asks_for_ages_and_not_for_a_l
     voting, view = held.app.voting, held.page.election
     body = held.app.bodies.save_body(SaveBody(name="Bureau", kind=BodyKind.BUREAU, seats=1))
     election = voting.save_election(
-        SaveElection(meeting_id=held.meeting, body_id=body, seats=1, title="Bureau", kind=ElectionKind.SEVERAL,
-                     rounds=1, tie_break=TieBreak.OLDEST)
-    )  # fmt: skip
-    younger, elder = (voting.save_candidate(SaveCandidate(election_id=election, person_id=held.people[name]))
-                      for name in ("Basile", "Clémence"))  # fmt: skip
+        SaveElection(
+            meeting_id=held.meeting,
+            body_id=body,
+            seats=1,
+            title="Bureau",
+            kind=ElectionKind.SEVERAL,
+            rounds=1,
+            tie_break=TieBreak.OLDEST,
+        )
+    )
+    younger, elder = (
+        voting.save_candidate(SaveCandidate(election_id=election, person_id=held.people[name]))
+        for name in ("Basile", "Clémence")
+    )
     open_sitting(held)
     held.page.choose_point(f"election:{election}")
     round_ = voting.open_round(election)
@@ -121,6 +134,9 @@ def test_a_long_agenda_shows_the_point_in_hand(held: Held) -> None:  # noqa: F81
     open_sitting(held)
     held.page.choose_point(f"resolution:{last}")
     held.settle()
-    (line,) = (each for each in held.page.agenda.findChildren(QAbstractButton)
-               if each.isVisible() and "Motion 11" in each.accessibleName())  # fmt: skip
+    (line,) = (
+        each
+        for each in held.page.agenda.findChildren(QAbstractButton)
+        if each.isVisible() and "Motion 11" in each.accessibleName()
+    )
     assert line.visibleRegion().boundingRect().height() == line.height()

@@ -79,10 +79,15 @@ def typist(window: MainWindow, home: Path, qtbot: QtBot) -> Typist:
     item = made.meetings.sheet(sample.meeting_id).agenda[2]
     election = made.voting.save_election(
         SaveElection(
-            meeting_id=sample.meeting_id, agenda_item_id=item.id, body_id=body, seats=1, title="Élection au bureau",
-            kind=ElectionKind.SEVERAL, tie_break=TieBreak.OLDEST,
+            meeting_id=sample.meeting_id,
+            agenda_item_id=item.id,
+            body_id=body,
+            seats=1,
+            title="Élection au bureau",
+            kind=ElectionKind.SEVERAL,
+            tie_break=TieBreak.OLDEST,
         )
-    )  # fmt: skip
+    )
     persons = {each.organisation_id: each.person_id for each in made.bodies.person_choices()}
     for name in ("Abeille", "Tramontane"):
         made.voting.save_candidate(SaveCandidate(election_id=election, person_id=persons[sample.members[name]]))

@@ -71,9 +71,14 @@ def test_the_secretary_of_the_association_is_proposed_once_there(typist: Typist)
     karim = next(each for each in bodies.person_choices() if each.name == "Karim Khelifi")
     bureau = next(each for each in bodies.bodies() if each.kind is BodyKind.BUREAU)
     bodies.save_mandate(
-        SaveMandate(body_id=bureau.id, person_id=karim.person_id, organisation_id=karim.organisation_id,
-                    function=Function.SECRETARY, starts_on=date(2026, 1, 1))
-    )  # fmt: skip
+        SaveMandate(
+            body_id=bureau.id,
+            person_id=karim.person_id,
+            organisation_id=karim.organisation_id,
+            function=Function.SECRETARY,
+            starts_on=date(2026, 1, 1),
+        )
+    )
     settle(typist.main)
     typist.enter("abei")
     assert typist.page.opening.secretary.text() == ""

@@ -25,8 +25,9 @@ def replaced_after(held: Held, *votes: int, latecomers: int = 1, method: VoteMet
     """Twelve sit, and their votes are counted; then one of them leaves at 15:05, and others come a minute later."""
     open_sitting(held, 12)
     people, voting = list(held.people.values()), held.app.voting
-    room = Room(app=held.app, meeting=held.meeting, people=held.people,
-                resolution=voting.resolutions(held.meeting)[0].id)  # fmt: skip
+    room = Room(
+        app=held.app, meeting=held.meeting, people=held.people, resolution=voting.resolutions(held.meeting)[0].id
+    )
     called(room, method or voting.resolutions(held.meeting)[0].method)
     room.vote(*votes)
     leave(held, 5, people[11])
@@ -41,8 +42,9 @@ def replaced_after(held: Held, *votes: int, latecomers: int = 1, method: VoteMet
 def test_who_voted_and_left_stays_in_the_count(held: Held, how: str) -> None:  # noqa: F811
     open_sitting(held)
     voting, people = held.app.voting, list(held.people.values())[:17]
-    room = Room(app=held.app, meeting=held.meeting, people=held.people,
-                resolution=voting.resolutions(held.meeting)[0].id)  # fmt: skip
+    room = Room(
+        app=held.app, meeting=held.meeting, people=held.people, resolution=voting.resolutions(held.meeting)[0].id
+    )
     called(room, {"by name": VoteMethod.ROLL_CALL, "hands": VoteMethod.SHOW_OF_HANDS}.get(how, VoteMethod.SECRET))
     if how == "by name":
         choices = dict.fromkeys(people, Choice.FOR)
@@ -130,8 +132,9 @@ def test_a_latecomer_who_is_ticked_at_the_box_has_voted(held: Held) -> None:  # 
 def test_the_window_follows_arrivals_behind_a_vote_that_had_ended(held: Held, qtbot: QtBot) -> None:  # noqa: F811
     open_sitting(held, 12)
     people, voting = list(held.people.values()), held.app.voting
-    room = Room(app=held.app, meeting=held.meeting, people=held.people,
-                resolution=voting.resolutions(held.meeting)[0].id)  # fmt: skip
+    room = Room(
+        app=held.app, meeting=held.meeting, people=held.people, resolution=voting.resolutions(held.meeting)[0].id
+    )
     called(room, VoteMethod.SECRET)
     leave(held, 5, people[11])
     room.vote(12)  # the box is opened after he left: nobody can tell whose the twelve ballots are
@@ -144,8 +147,9 @@ def test_the_window_follows_arrivals_behind_a_vote_that_had_ended(held: Held, qt
 def test_hands_of_who_left_before_the_count_are_too_many(held: Held) -> None:  # noqa: F811
     open_sitting(held)
     voting = held.app.voting
-    room = Room(app=held.app, meeting=held.meeting, people=held.people,
-                resolution=voting.resolutions(held.meeting)[0].id)  # fmt: skip
+    room = Room(
+        app=held.app, meeting=held.meeting, people=held.people, resolution=voting.resolutions(held.meeting)[0].id
+    )
     voting.open_vote(room.resolution)
     leave(held, 5, list(held.people.values())[16])
     room.vote(17)

@@ -106,8 +106,10 @@ def test_versions_go_to_a_second_round_and_to_a_final_vote(held: Held, hands: Ha
     hands.wait()
     count_keys(hands, "a5 b7 c3 sr")
     assert strip_of(page) == (
-        "Aucune version n’a 8 voix", "5 pour A, 7 pour B et 3 pour C ; 2 abstentions.", "Second tour entre B et A",
-    )  # fmt: skip
+        "Aucune version n’a 8 voix",
+        "5 pour A, 7 pour B et 3 pour C ; 2 abstentions.",
+        "Second tour entre B et A",
+    )
     look(held)
     hands.press_twice("Return")
     assert list(page.vote.boxes)[:3] == ["A", "B", Choice.ABSTENTION]

@@ -88,8 +88,11 @@ def tie(held: Held, hands: Hands) -> int:
 
 
 def test_where_the_statutes_are_silent_a_tie_may_go_to_the_next_round(held: Held, hands: Hands) -> None:
-    held.app.association.set_statute(SetStatute(meeting_kind=MeetingKind.BOARD, name="tie_break", value=None,
-                                                effective_on=date(2021, 1, 1), is_silent=True))  # fmt: skip
+    held.app.association.set_statute(
+        SetStatute(
+            meeting_kind=MeetingKind.BOARD, name="tie_break", value=None, effective_on=date(2021, 1, 1), is_silent=True
+        )
+    )
     election, view = tie(held, hands), held.page.election
     held.page.resize(*SMALL)
     hands.wait()

@@ -50,9 +50,10 @@ def code(held: Held, number: str) -> str:
 
 
 @pytest.mark.parametrize(
-    ("method", "keys"), [(None, ()), (None, ("Return", "C", "1")), (VoteMethod.ROLL_CALL, ("Return", "C"))],
+    ("method", "keys"),
+    [(None, ()), (None, ("Return", "C", "1")), (VoteMethod.ROLL_CALL, ("Return", "C"))],
     ids=["not open", "being counted", "roll call"],
-)  # fmt: skip
+)
 def test_a_name_or_a_card_is_an_arrival_and_leaves_the_vote_as_it_was(
     assembly: Held,
     hands: Hands,

@@ -79,8 +79,18 @@ def test_a_subsidy_is_followed_from_its_request_to_its_final_account(
     assert (view.title.whole_text(), view.pill.text) == (f"Cyber {year}", "Demande à finir")
 
     hands.click(view.costs.add_button)
-    fill(opened, hands, label="Paies", paid="61000", planned="30000", percent="60", action0="Forum", percent0="30",
-         action1="Prix", percent1="15")  # fmt: skip
+    fill(
+        opened,
+        hands,
+        label="Paies",
+        paid="61000",
+        planned="30000",
+        percent="60",
+        action0="Forum",
+        percent0="30",
+        action1="Prix",
+        percent1="15",
+    )
     assert cautions(view) == ["3 050 € sont demandés deux fois"]
     assert "Paies" in view.strips[0].detail.text()
     table = view.costs.table
@@ -105,8 +115,9 @@ def test_a_subsidy_is_followed_from_its_request_to_its_final_account(
     step(view, hands, 3)
     fill(opened, hands, amount="14400")
 
-    opened.context.opened.bank.import_file(f"Date;Libellé;Débit;Crédit\n03/04/{year};PAIERIE;;14400,00".encode(),
-                                           file_name="r.csv")
+    opened.context.opened.bank.import_file(
+        f"Date;Libellé;Débit;Crédit\n03/04/{year};PAIERIE;;14400,00".encode(), file_name="r.csv"
+    )
     opened.go_to(BankLines())
     settle(opened)
     hands.click(opened.current_page().bank.line.headings["grant"])  # type: ignore[union-attr]
@@ -169,8 +180,11 @@ def test_the_papers_of_a_dossier_are_a_table_that_the_keys_read_and_tick(
 def test_a_dossier_that_changed_since_it_was_saved_asks_to_be_saved_again(
     opened: MainWindow, hands: Hands, home: Path
 ) -> None:
-    id_ = next(each.id for each in opened.context.opened.subsidies.overview().rows
-               if not each.is_over and not each.step(each.dossier_step).done_on)  # fmt: skip
+    id_ = next(
+        each.id
+        for each in opened.context.opened.subsidies.overview().rows
+        if not each.is_over and not each.step(each.dossier_step).done_on
+    )
     subsidies(opened, id_)
     dialog, archive = prepared(opened, hands, home / "d.zip")
     archive.close()

@@ -69,7 +69,7 @@ def demonstration(demonstration: Path, picture: Path, tmp_path_factory: pytest.T
             if type(column.type) in (String, Text) and not READ_BACK.fullmatch(str(column)):
                 name = f'"{column.name}"'
                 connection.execute(
-                    f'UPDATE "{column.table.name}" SET {name} = ? || {name} WHERE {name} <> \'\'',
+                    f"UPDATE \"{column.table.name}\" SET {name} = ? || {name} WHERE {name} <> ''",
                     (MARKUP.format(picture=picture),),
                 )
     return file

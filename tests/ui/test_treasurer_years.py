@@ -108,16 +108,26 @@ def the_scale_is_made_and_2026_is_called(she: Treasurer) -> None:
     assert call(she) == "4050 · 8 adhérents à appeler · 1 adhérent dispensé n’est pas appelé"
     she.sees(
         home=["Cotisations 2026 · 0 % · 0 sur 4050 · 4050 à venir"],
-        members=["Cotisation 2026: 300 à venir | 600 à venir | 300 à venir | 900 à venir | 600 à venir"
-                 " | 300 à venir | 900 à venir | 150 à venir | rien à payer",
-                 "9 adhérents · 98 emplois représentés · 4050 appelés · 4050 dus"],
-        debts=["8 adhérents doivent 4050", "0 (0) | 0 (0) | 4050 (8)",
-               "Alizé 300 | Brume 600 | Caillou 300 | Dolmen 900 | Estive 600 | Fougère 300 | Granit 900 | Lycée 150",
-               "8 adhérents · dû 4050 · en retard 0"],
-        campaigns={2026: ["4050 (8) | 0 (0 % 0) | 4050 (8) | 0 (0)", "300 | 600 | 300 | 900 | 600 | 300 | 900 | 150",
-                          "8 cotisations · appelé 4050 · reçu 0 · reste 4050"]},
+        members=[
+            "Cotisation 2026: 300 à venir | 600 à venir | 300 à venir | 900 à venir | 600 à venir"
+            " | 300 à venir | 900 à venir | 150 à venir | rien à payer",
+            "9 adhérents · 98 emplois représentés · 4050 appelés · 4050 dus",
+        ],
+        debts=[
+            "8 adhérents doivent 4050",
+            "0 (0) | 0 (0) | 4050 (8)",
+            "Alizé 300 | Brume 600 | Caillou 300 | Dolmen 900 | Estive 600 | Fougère 300 | Granit 900 | Lycée 150",
+            "8 adhérents · dû 4050 · en retard 0",
+        ],
+        campaigns={
+            2026: [
+                "4050 (8) | 0 (0 % 0) | 4050 (8) | 0 (0)",
+                "300 | 600 | 300 | 900 | 600 | 300 | 900 | 150",
+                "8 cotisations · appelé 4050 · reçu 0 · reste 4050",
+            ]
+        },
         accounts={2026: ["0 + 4050 (8) − 0 + 0 = 4050 (8)"]},
-    )  # fmt: skip
+    )
 
 
 def three_cheques_go_to_the_bank(she: Treasurer) -> None:
@@ -125,40 +135,68 @@ def three_cheques_go_to_the_bank(she: Treasurer) -> None:
     slip(she, 1000, ("ali", "", "1001"), ("cai", "", "1002"), ("dol", "400", "1003"))
     she.sees(
         home=["Cotisations 2026 · 24 % · 1000 sur 4050 · 3050 à venir"],
-        members=["Cotisation 2026: 300 | 600 à venir | 300 | reste 500 | 600 à venir | 300 à venir | 900 à venir"
-                 " | 150 à venir | rien à payer", "9 adhérents · 98 emplois représentés · 4050 appelés · 3050 dus"],
-        debts=["6 adhérents doivent 3050", "0 (0) | 0 (0) | 3050 (6)",
-               "Brume 600 | Dolmen 500 | Estive 600 | Fougère 300 | Granit 900 | Lycée 150",
-               "6 adhérents · dû 3050 · en retard 0"],
-        campaigns={2026: ["4050 (8) | 1000 (24 % 2) | 3050 (6) | 0 (0)", "– | 600 | – | 500 | 600 | 300 | 900 | 150",
-                          "8 cotisations · appelé 4050 · reçu 1000 · reste 3050"]},
+        members=[
+            "Cotisation 2026: 300 | 600 à venir | 300 | reste 500 | 600 à venir | 300 à venir | 900 à venir"
+            " | 150 à venir | rien à payer",
+            "9 adhérents · 98 emplois représentés · 4050 appelés · 3050 dus",
+        ],
+        debts=[
+            "6 adhérents doivent 3050",
+            "0 (0) | 0 (0) | 3050 (6)",
+            "Brume 600 | Dolmen 500 | Estive 600 | Fougère 300 | Granit 900 | Lycée 150",
+            "6 adhérents · dû 3050 · en retard 0",
+        ],
+        campaigns={
+            2026: [
+                "4050 (8) | 1000 (24 % 2) | 3050 (6) | 0 (0)",
+                "– | 600 | – | 500 | 600 | 300 | 900 | 150",
+                "8 cotisations · appelé 4050 · reçu 1000 · reste 3050",
+            ]
+        },
         payments="3 paiements · reçu 1000",
         accounts={2026: ["0 + 4050 (8) − 1000 (3) + 0 = 3050 (6)", "Aucun relevé de banque"]},
-    )  # fmt: skip
+    )
 
 
 def the_first_statement_is_matched(she: Treasurer) -> None:
     """The slip is not received a second time. All is two days late: too soon for a reminder."""
     she.comes_on(2026, 3, 2)
     she.brings_statement(
-        2000, ("05/01/2026", "FRAIS TENUE DE COMPTE", -12), ("12/02/2026", "REMISE CHEQUES REM-2026-001", 1000),
-        ("16/02/2026", "VIR SEPA RECU BRUME COT-2026-0002", 600), ("27/02/2026", "VIR SEPA GRANIT COT-2026-0007", 900),
-    )  # fmt: skip
+        2000,
+        ("05/01/2026", "FRAIS TENUE DE COMPTE", -12),
+        ("12/02/2026", "REMISE CHEQUES REM-2026-001", 1000),
+        ("16/02/2026", "VIR SEPA RECU BRUME COT-2026-0002", 600),
+        ("27/02/2026", "VIR SEPA GRANIT COT-2026-0007", 900),
+    )
     she.press("Return", "Return")
     she.sees(
         bank=[WHOLE, "Solde du 4 janvier · 2000 · 4 lignes · +2488 · Solde du 27 février · 4488"],
-        home=["Cotisations 2026 · 61 % · 2500 sur 4050 · 1550 en retard",
-              "4 adhérents en retard, pas de relance aujourd’hui · 1550 en retard"
-              " · Prochaine relance à partir du 15 mars", silent(7, 2026)],
-        members=["Cotisation 2026: 300 | 600 | 300 | reste 500 | reste 600 | reste 300 | 900 | reste 150"
-                 " | rien à payer", "9 adhérents · 98 emplois représentés · 4050 appelés · 1550 dus"],
-        debts=["4 adhérents doivent 1550", "0 (0) | 1550 (4) | 0 (0)",
-               "Dolmen 500 | Estive 600 | Fougère 300 | Lycée 150", "4 adhérents · dû 1550 · en retard 1550"],
-        campaigns={2026: ["4050 (8) | 2500 (61 % 4) | 0 (0) | 1550 (4)", "– | – | – | 500 | 600 | 300 | – | 150",
-                          "8 cotisations · appelé 4050 · reçu 2500 · reste 1550"]},
+        home=[
+            "Cotisations 2026 · 61 % · 2500 sur 4050 · 1550 en retard",
+            "4 adhérents en retard, pas de relance aujourd’hui · 1550 en retard"
+            " · Prochaine relance à partir du 15 mars",
+            silent(7, 2026),
+        ],
+        members=[
+            "Cotisation 2026: 300 | 600 | 300 | reste 500 | reste 600 | reste 300 | 900 | reste 150 | rien à payer",
+            "9 adhérents · 98 emplois représentés · 4050 appelés · 1550 dus",
+        ],
+        debts=[
+            "4 adhérents doivent 1550",
+            "0 (0) | 1550 (4) | 0 (0)",
+            "Dolmen 500 | Estive 600 | Fougère 300 | Lycée 150",
+            "4 adhérents · dû 1550 · en retard 1550",
+        ],
+        campaigns={
+            2026: [
+                "4050 (8) | 2500 (61 % 4) | 0 (0) | 1550 (4)",
+                "– | – | – | 500 | 600 | 300 | – | 150",
+                "8 cotisations · appelé 4050 · reçu 2500 · reste 1550",
+            ]
+        },
         payments="5 paiements · reçu 2500",
         accounts={2026: ["0 + 4050 (8) − 2500 (5) + 0 = 1550 (4)"]},
-    )  # fmt: skip
+    )
 
 
 def two_headcounts_correct_their_calls(she: Treasurer) -> None:
@@ -172,18 +210,32 @@ def two_headcounts_correct_their_calls(she: Treasurer) -> None:
     she.click(panel.with_letter)
     she.click(panel.correct)
     she.sees(
-        home=["Cotisations 2026 · 54 % · 2200 sur 4050 · 1550 en retard",
-              "4 adhérents en retard à relancer · 1550 en retard · 2026", silent(5, 2026)],
-        members=["Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 600 | reste 300 | 600 | reste 150"
-                 " | rien à payer", "9 adhérents · 96 emplois représentés · 4050 appelés · 1850 dus"],
-        debts=["5 adhérents doivent 1850", "1550 (4) | 0 (0) | 300 (1)",
-               "Caillou 300 | Dolmen 500 | Estive 600 | Fougère 300 | Lycée 150",
-               "5 adhérents · dû 1850 · en retard 1550"],
-        campaigns={2026: ["4050 (8) | 2200 (54 % 3) | 300 (1) | 1550 (4)", "– | – | 300 | 500 | 600 | 300 | – | 150",
-                          "8 cotisations · appelé 4050 · reçu 2200 · reste 1850"]},
+        home=[
+            "Cotisations 2026 · 54 % · 2200 sur 4050 · 1550 en retard",
+            "4 adhérents en retard à relancer · 1550 en retard · 2026",
+            silent(5, 2026),
+        ],
+        members=[
+            "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 600 | reste 300 | 600 | reste 150"
+            " | rien à payer",
+            "9 adhérents · 96 emplois représentés · 4050 appelés · 1850 dus",
+        ],
+        debts=[
+            "5 adhérents doivent 1850",
+            "1550 (4) | 0 (0) | 300 (1)",
+            "Caillou 300 | Dolmen 500 | Estive 600 | Fougère 300 | Lycée 150",
+            "5 adhérents · dû 1850 · en retard 1550",
+        ],
+        campaigns={
+            2026: [
+                "4050 (8) | 2200 (54 % 3) | 300 (1) | 1550 (4)",
+                "– | – | 300 | 500 | 600 | 300 | – | 150",
+                "8 cotisations · appelé 4050 · reçu 2200 · reste 1850",
+            ]
+        },
         payments="5 paiements · reçu 2500",
         accounts={2026: ["0 + 4050 (8) − 2500 (5) + 300 = 1850 (5)", "1 paiement avec un avoir: 300"]},
-    )  # fmt: skip
+    )
 
 
 def estive_leaves_and_still_owes(she: Treasurer) -> None:
@@ -193,16 +245,29 @@ def estive_leaves_and_still_owes(she: Treasurer) -> None:
     she.hands.type("D")
     she.press("Ctrl+Return")
     she.sees(
-        home=["Cotisations 2026 · 54 % · 2200 sur 4050 · 1850 en retard",
-              "4 adhérents en retard à relancer · 1250 en retard · 2026", silent(4, 2026)],
-        members=["Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 300 | 600 | reste 150 | rien à payer",
-                 "8 adhérents · 81 emplois représentés · 3450 appelés · 1250 dus"],
-        debts=["5 adhérents doivent 1850", "1250 (4) | 600 (1) | 0 (0)",
-               "Caillou 300 | Dolmen 500 | Estive 600 | Fougère 300 | Lycée 150",
-               "5 adhérents · dû 1850 · en retard 1850"],
-        campaigns={2026: ["4050 (8) | 2200 (54 % 3) | 0 (0) | 1850 (5)", "– | – | 300 | 500 | 600 | 300 | – | 150",
-                          "8 cotisations · appelé 4050 · reçu 2200 · reste 1850"]},
-    )  # fmt: skip
+        home=[
+            "Cotisations 2026 · 54 % · 2200 sur 4050 · 1850 en retard",
+            "4 adhérents en retard à relancer · 1250 en retard · 2026",
+            silent(4, 2026),
+        ],
+        members=[
+            "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 300 | 600 | reste 150 | rien à payer",
+            "8 adhérents · 81 emplois représentés · 3450 appelés · 1250 dus",
+        ],
+        debts=[
+            "5 adhérents doivent 1850",
+            "1250 (4) | 600 (1) | 0 (0)",
+            "Caillou 300 | Dolmen 500 | Estive 600 | Fougère 300 | Lycée 150",
+            "5 adhérents · dû 1850 · en retard 1850",
+        ],
+        campaigns={
+            2026: [
+                "4050 (8) | 2200 (54 % 3) | 0 (0) | 1850 (5)",
+                "– | – | 300 | 500 | 600 | 300 | – | 150",
+                "8 cotisations · appelé 4050 · reçu 2200 · reste 1850",
+            ]
+        },
+    )
 
 
 def next_year_is_called_in_december(she: Treasurer) -> None:
@@ -218,19 +283,36 @@ def next_year_is_called_in_december(she: Treasurer) -> None:
     she.click("Préparer")
     assert call(she) == "3680 · 7 adhérents à appeler · 1 adhérent dispensé n’est pas appelé"
     she.sees(
-        home=["Cotisations 2027 · 8 % · 300 sur 3680 · 3380 à venir",
-              "4 adhérents en retard à relancer · 1250 en retard · 2026"],
-        members=["Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 300 | 600 | reste 150 | rien à payer",
-                 "8 adhérents · 81 emplois représentés · 3450 appelés · 1250 dus"],
-        debts=["8 adhérents doivent 5230", "1250 (4) | 600 (1) | 3380 (7)",
-               "Alizé 320 | Brume 640 | Caillou 940 | Dolmen 1460 | Estive 600 | Fougère 620 | Granit 340 | Lycée 310",
-               "8 adhérents · dû 5230 · en retard 1850"],
-        campaigns={2027: ["3680 (7) | 300 (8 % 0) | 3380 (7) | 0 (0)", "320 | 640 | 640 | 960 | 320 | 340 | 160",
-                          "7 cotisations · appelé 3680 · reçu 300 · reste 3380"]},
+        home=[
+            "Cotisations 2027 · 8 % · 300 sur 3680 · 3380 à venir",
+            "4 adhérents en retard à relancer · 1250 en retard · 2026",
+        ],
+        members=[
+            "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | reste 300 | 600 | reste 150 | rien à payer",
+            "8 adhérents · 81 emplois représentés · 3450 appelés · 1250 dus",
+        ],
+        debts=[
+            "8 adhérents doivent 5230",
+            "1250 (4) | 600 (1) | 3380 (7)",
+            "Alizé 320 | Brume 640 | Caillou 940 | Dolmen 1460 | Estive 600 | Fougère 620 | Granit 340 | Lycée 310",
+            "8 adhérents · dû 5230 · en retard 1850",
+        ],
+        campaigns={
+            2027: [
+                "3680 (7) | 300 (8 % 0) | 3380 (7) | 0 (0)",
+                "320 | 640 | 640 | 960 | 320 | 340 | 160",
+                "7 cotisations · appelé 3680 · reçu 300 · reste 3380",
+            ]
+        },
         payments="5 paiements · reçu 2500",
-        accounts={2026: ["0 + 7730 (15) − 2500 (5) + 0 = 5230 (8)", "Relevé du 28/02/2026 au 10/12/2026",
-                         "1 cotisation d’un adhérent parti: 600"]},
-    )  # fmt: skip
+        accounts={
+            2026: [
+                "0 + 7730 (15) − 2500 (5) + 0 = 5230 (8)",
+                "Relevé du 28/02/2026 au 10/12/2026",
+                "1 cotisation d’un adhérent parti: 600",
+            ]
+        },
+    )
 
 
 def two_cheques_come_before_christmas(she: Treasurer) -> None:
@@ -238,17 +320,29 @@ def two_cheques_come_before_christmas(she: Treasurer) -> None:
     she.comes_on(2026, 12, 21)
     slip(she, 620, ("fou", "300", "2001"), ("ali", "", "2002"))
     she.sees(
-        home=["Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à venir",
-              "3 adhérents en retard à relancer · 950 en retard · 2026"],
-        members=["Cotisation 2026: 300 | 600 | reste 300 | reste 500 | 300 | 600 | reste 150 | rien à payer",
-                 "8 adhérents · 81 emplois représentés · 3450 appelés · 950 dus"],
-        debts=["7 adhérents doivent 4610", "950 (3) | 600 (1) | 3060 (6)",
-               "Brume 640 | Caillou 940 | Dolmen 1460 | Estive 600 | Fougère 320 | Granit 340 | Lycée 310",
-               "7 adhérents · dû 4610 · en retard 1550"],
-        campaigns={2026: ["4050 (8) | 2500 (61 % 4) | 0 (0) | 1550 (4)", "– | – | 300 | 500 | 600 | – | – | 150",
-                          "8 cotisations · appelé 4050 · reçu 2500 · reste 1550"]},
+        home=[
+            "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à venir",
+            "3 adhérents en retard à relancer · 950 en retard · 2026",
+        ],
+        members=[
+            "Cotisation 2026: 300 | 600 | reste 300 | reste 500 | 300 | 600 | reste 150 | rien à payer",
+            "8 adhérents · 81 emplois représentés · 3450 appelés · 950 dus",
+        ],
+        debts=[
+            "7 adhérents doivent 4610",
+            "950 (3) | 600 (1) | 3060 (6)",
+            "Brume 640 | Caillou 940 | Dolmen 1460 | Estive 600 | Fougère 320 | Granit 340 | Lycée 310",
+            "7 adhérents · dû 4610 · en retard 1550",
+        ],
+        campaigns={
+            2026: [
+                "4050 (8) | 2500 (61 % 4) | 0 (0) | 1550 (4)",
+                "– | – | 300 | 500 | 600 | – | – | 150",
+                "8 cotisations · appelé 4050 · reçu 2500 · reste 1550",
+            ]
+        },
         payments="7 paiements · reçu 3120",
-    )  # fmt: skip
+    )
     she.click(she.home().figures.dues)  # she last looked at 2026
     assert she.dues("Campagne").campaign.card.title.text() == "Campagne 2027"
 
@@ -257,23 +351,32 @@ def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
     """The statement shows that the school paid in September."""
     she.comes_on(2027, 1, 5)
     she.brings_statement(
-        4488, ("15/09/2026", "VIR SEPA RECU LYCEE COT-2026-0008", 150), ("23/12/2026", "REMISE CHEQUES", 620),
+        4488,
+        ("15/09/2026", "VIR SEPA RECU LYCEE COT-2026-0008", 150),
+        ("23/12/2026", "REMISE CHEQUES", 620),
         ("31/12/2026", "FRAIS TENUE DE COMPTE", -12),
-    )  # fmt: skip
+    )
     she.press("Return", "Return", "Return")
     she.sees(
         bank=[WHOLE, "Solde du 14 septembre · 4488 · 3 lignes · +758 · Solde du 31 décembre · 5246"],
-        home=["Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à venir",
-              "2 adhérents en retard à relancer · 800 en retard · 2026"],
-        members=["Cotisation 2027: 320 | 640 à venir | 940 en tout | 1460 en tout | 320 à venir | reste 340"
-                 " | 160 à venir | rien à payer",
-                 "8 adhérents · 81 emplois représentés · 3680 appelés · 3860 dus en tout"],
-        debts=["7 adhérents doivent 4460", "800 (2) | 600 (1) | 3060 (6)",
-               "Brume 640 | Caillou 940 | Dolmen 1460 | Estive 600 | Fougère 320 | Granit 340 | Lycée 160",
-               "7 adhérents · dû 4460 · en retard 1400"],
+        home=[
+            "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à venir",
+            "2 adhérents en retard à relancer · 800 en retard · 2026",
+        ],
+        members=[
+            "Cotisation 2027: 320 | 640 à venir | 940 en tout | 1460 en tout | 320 à venir | reste 340"
+            " | 160 à venir | rien à payer",
+            "8 adhérents · 81 emplois représentés · 3680 appelés · 3860 dus en tout",
+        ],
+        debts=[
+            "7 adhérents doivent 4460",
+            "800 (2) | 600 (1) | 3060 (6)",
+            "Brume 640 | Caillou 940 | Dolmen 1460 | Estive 600 | Fougère 320 | Granit 340 | Lycée 160",
+            "7 adhérents · dû 4460 · en retard 1400",
+        ],
         payments="8 paiements · reçu 3270",
         accounts={2026: [SUM_OF_2026, "1 cotisation d’un adhérent parti: 600"]},
-    )  # fmt: skip
+    )
     # Members owe 4 460; the bank has 3 270 − 24 more; 2026 earned 4 050, and 3 680 are for the year after.
     assert balances(she, "2026.zip") == {"411": 4460, "512": 3246, "627": 24, "756": -4050, "487": -3680}
     assert "15 cotisations, 8 paiements et 2 remises" in she.click_and_agree("Verrouiller jusqu", "Verrouiller")
@@ -303,20 +406,34 @@ def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
     she.press("Return")
     she.sees(
         bank=[WHOLE, "Solde du 13 janvier · 5246 · 1 ligne · −300 · Solde du 14 janvier · 4946"],
-        home=["Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à venir",
-              "3 adhérents en retard à relancer · 1100 en retard · 2026"],
-        members=["Cotisation 2027: 320 | 640 à venir | 940 en tout | 1460 en tout | 620 en tout | reste 340"
-                 " | 160 à venir | rien à payer",
-                 "8 adhérents · 81 emplois représentés · 3680 appelés · 4160 dus en tout"],
-        debts=["7 adhérents doivent 4760", "1100 (3) | 600 (1) | 3060 (6)",
-               "Brume 640 | Caillou 940 | Dolmen 1460 | Estive 600 | Fougère 620 | Granit 340 | Lycée 160",
-               "7 adhérents · dû 4760 · en retard 1700"],
-        campaigns={2026: ["4050 (8) | 2350 (58 % 4) | 0 (0) | 1700 (4)", "– | – | 300 | 500 | 600 | 300 | – | –",
-                          "8 cotisations · appelé 4050 · reçu 2350 · reste 1700"]},
+        home=[
+            "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à venir",
+            "3 adhérents en retard à relancer · 1100 en retard · 2026",
+        ],
+        members=[
+            "Cotisation 2027: 320 | 640 à venir | 940 en tout | 1460 en tout | 620 en tout | reste 340"
+            " | 160 à venir | rien à payer",
+            "8 adhérents · 81 emplois représentés · 3680 appelés · 4160 dus en tout",
+        ],
+        debts=[
+            "7 adhérents doivent 4760",
+            "1100 (3) | 600 (1) | 3060 (6)",
+            "Brume 640 | Caillou 940 | Dolmen 1460 | Estive 600 | Fougère 620 | Granit 340 | Lycée 160",
+            "7 adhérents · dû 4760 · en retard 1700",
+        ],
+        campaigns={
+            2026: [
+                "4050 (8) | 2350 (58 % 4) | 0 (0) | 1700 (4)",
+                "– | – | 300 | 500 | 600 | 300 | – | –",
+                "8 cotisations · appelé 4050 · reçu 2350 · reste 1700",
+            ]
+        },
         payments="8 paiements · reçu 2970",
-        accounts={2026: [SUM_OF_2026, "1 cotisation d’un adhérent parti: 600"],
-                  2027: ["4460 (7) + 0 + 300 + 0 = 4760 (7)", "1 cotisation d’un adhérent parti: 600"]},
-    )  # fmt: skip
+        accounts={
+            2026: [SUM_OF_2026, "1 cotisation d’un adhérent parti: 600"],
+            2027: ["4460 (7) + 0 + 300 + 0 = 4760 (7)", "1 cotisation d’un adhérent parti: 600"],
+        },
+    )
     assert "Reçu en 2027" not in labels(she.dues("Comptable").accountant.totals), "these 300 left"
 
 
@@ -332,17 +449,30 @@ def estive_comes_back(she: Treasurer) -> None:
     assert call(she).startswith("640 · 1 adhérent à appeler")
     assert she.notice() == "Cotisation 2027 appelée pour un adhérent de plus"
     she.sees(
-        home=["Cotisations 2027 · 14 % · 620 sur 4320 · 3060 en retard",
-              "7 adhérents en retard à relancer · 4760 en retard · 2026, 2027", silent(7, 2027)],
-        members=["Cotisation 2027: 320 | reste 640 | 940 en tout | 1460 en tout | 1240 en tout | 620 en tout"
-                 " | reste 340 | reste 160 | rien à payer",
-                 "9 adhérents · 96 emplois représentés · 4320 appelés · 5400 dus en tout"],
-        debts=["7 adhérents doivent 5400", "4760 (7) | 0 (0) | 640 (1)",
-               "Brume 640 | Caillou 940 | Dolmen 1460 | Estive 1240 | Fougère 620 | Granit 340 | Lycée 160",
-               "7 adhérents · dû 5400 · en retard 4760"],
-        campaigns={2027: ["4320 (8) | 620 (14 % 1) | 640 (1) | 3060 (6)", "– | 640 | 640 | 960 | 640 | 320 | 340 | 160",
-                          "8 cotisations · appelé 4320 · reçu 620 · reste 3700"]},
-    )  # fmt: skip
+        home=[
+            "Cotisations 2027 · 14 % · 620 sur 4320 · 3060 en retard",
+            "7 adhérents en retard à relancer · 4760 en retard · 2026, 2027",
+            silent(7, 2027),
+        ],
+        members=[
+            "Cotisation 2027: 320 | reste 640 | 940 en tout | 1460 en tout | 1240 en tout | 620 en tout"
+            " | reste 340 | reste 160 | rien à payer",
+            "9 adhérents · 96 emplois représentés · 4320 appelés · 5400 dus en tout",
+        ],
+        debts=[
+            "7 adhérents doivent 5400",
+            "4760 (7) | 0 (0) | 640 (1)",
+            "Brume 640 | Caillou 940 | Dolmen 1460 | Estive 1240 | Fougère 620 | Granit 340 | Lycée 160",
+            "7 adhérents · dû 5400 · en retard 4760",
+        ],
+        campaigns={
+            2027: [
+                "4320 (8) | 620 (14 % 1) | 640 (1) | 3060 (6)",
+                "– | 640 | 640 | 960 | 640 | 320 | 340 | 160",
+                "8 cotisations · appelé 4320 · reçu 620 · reste 3700",
+            ]
+        },
+    )
 
 
 def most_pay_in_spring(she: Treasurer) -> None:
@@ -351,24 +481,41 @@ def most_pay_in_spring(she: Treasurer) -> None:
     slip(she, 1240, ("est", "1240", "3001"))
     she.comes_on(2027, 5, 3)
     she.brings_statement(
-        4946, ("15/04/2027", "VIR SEPA RECU BRUME COT-2027-0002", 640), ("16/04/2027", "VIR SEPA CAILLOU", 940),
-        ("19/04/2027", "VIR SEPA GRANIT COT-2027-0006", 340), ("22/04/2027", "REMISE CHEQUES REM-2027-001", 1240),
+        4946,
+        ("15/04/2027", "VIR SEPA RECU BRUME COT-2027-0002", 640),
+        ("16/04/2027", "VIR SEPA CAILLOU", 940),
+        ("19/04/2027", "VIR SEPA GRANIT COT-2027-0006", 340),
+        ("22/04/2027", "REMISE CHEQUES REM-2027-001", 1240),
         ("30/04/2027", "VIR SEPA RECU LYCEE COT-2027-0007", 160),
-    )  # fmt: skip
+    )
     she.press("Return", "Return")
     she.sees(
         bank=[WHOLE, "Solde du 14 avril · 4946 · 5 lignes · +3320 · Solde du 30 avril · 8266"],
-        home=["Cotisations 2027 · 70 % · 3040 sur 4320 · 1280 en retard",
-              "2 adhérents en retard à relancer · 2080 en retard · 2026, 2027", silent(7, 2027)],
-        members=["Cotisation 2027: 320 | 640 | 640 | 1460 en tout | 640 | 620 en tout | 640 | 160 | rien à payer",
-                 "9 adhérents · 96 emplois représentés · 4320 appelés · 2080 dus en tout"],
-        debts=["2 adhérents doivent 2080", "2080 (2) | 0 (0) | 0 (0)", "Dolmen 1460 | Fougère 620",
-               "2 adhérents · dû 2080 · en retard 2080"],
-        campaigns={2027: ["4320 (8) | 3040 (70 % 6) | 0 (0) | 1280 (2)", "– | – | – | 960 | – | 320 | – | –",
-                          "8 cotisations · appelé 4320 · reçu 3040 · reste 1280"]},
+        home=[
+            "Cotisations 2027 · 70 % · 3040 sur 4320 · 1280 en retard",
+            "2 adhérents en retard à relancer · 2080 en retard · 2026, 2027",
+            silent(7, 2027),
+        ],
+        members=[
+            "Cotisation 2027: 320 | 640 | 640 | 1460 en tout | 640 | 620 en tout | 640 | 160 | rien à payer",
+            "9 adhérents · 96 emplois représentés · 4320 appelés · 2080 dus en tout",
+        ],
+        debts=[
+            "2 adhérents doivent 2080",
+            "2080 (2) | 0 (0) | 0 (0)",
+            "Dolmen 1460 | Fougère 620",
+            "2 adhérents · dû 2080 · en retard 2080",
+        ],
+        campaigns={
+            2027: [
+                "4320 (8) | 3040 (70 % 6) | 0 (0) | 1280 (2)",
+                "– | – | – | 960 | – | 320 | – | –",
+                "8 cotisations · appelé 4320 · reçu 3040 · reste 1280",
+            ]
+        },
         payments="13 paiements · reçu 6290",
         accounts={2027: ["4460 (7) + 640 (1) − 3020 (5) + 0 = 2080 (2)"]},
-    )  # fmt: skip
+    )
 
 
 def two_members_are_late_for_three_years(she: Treasurer) -> None:
@@ -379,20 +526,35 @@ def two_members_are_late_for_three_years(she: Treasurer) -> None:
     assert call(she).startswith("4320 · 8 adhérents à appeler")
     she.comes_on(2028, 3, 20)
     she.sees(
-        home=["Cotisations 2028 · 0 % · 0 sur 4320 · 4320 en retard",
-              "8 adhérents en retard à relancer · 6400 en retard · 2026, 2027, 2028", silent(7, 2028)],
-        members=["Cotisation 2028: reste 320 | reste 640 | reste 640 | 2420 en tout | reste 640 | 940 en tout"
-                 " | reste 640 | reste 160 | rien à payer",
-                 "9 adhérents · 96 emplois représentés · 4320 appelés · 6400 dus en tout"],
-        debts=["8 adhérents doivent 6400", "6400 (8) | 0 (0) | 0 (0)",
-               "Alizé 320 | Brume 640 | Caillou 640 | Dolmen 2420 | Estive 640 | Fougère 940 | Granit 640 | Lycée 160",
-               "8 adhérents · dû 6400 · en retard 6400"],
-        campaigns={2026: ["4050 (8) | 3250 (80 % 6) | 0 (0) | 800 (2)", "– | – | – | 500 | – | 300 | – | –",
-                          "8 cotisations · appelé 4050 · reçu 3250 · reste 800"]},
+        home=[
+            "Cotisations 2028 · 0 % · 0 sur 4320 · 4320 en retard",
+            "8 adhérents en retard à relancer · 6400 en retard · 2026, 2027, 2028",
+            silent(7, 2028),
+        ],
+        members=[
+            "Cotisation 2028: reste 320 | reste 640 | reste 640 | 2420 en tout | reste 640 | 940 en tout"
+            " | reste 640 | reste 160 | rien à payer",
+            "9 adhérents · 96 emplois représentés · 4320 appelés · 6400 dus en tout",
+        ],
+        debts=[
+            "8 adhérents doivent 6400",
+            "6400 (8) | 0 (0) | 0 (0)",
+            "Alizé 320 | Brume 640 | Caillou 640 | Dolmen 2420 | Estive 640 | Fougère 940 | Granit 640 | Lycée 160",
+            "8 adhérents · dû 6400 · en retard 6400",
+        ],
+        campaigns={
+            2026: [
+                "4050 (8) | 3250 (80 % 6) | 0 (0) | 800 (2)",
+                "– | – | – | 500 | – | 300 | – | –",
+                "8 cotisations · appelé 4050 · reçu 3250 · reste 800",
+            ]
+        },
         payments="13 paiements · reçu 6290",
-        accounts={2026: [SUM_OF_2026],
-                  2027: ["4460 (7) + 4960 (9) − 3020 (5) + 0 = 6400 (8)", "Relevé du 01/05/2027 au 31/12/2027"]},
-    )  # fmt: skip
+        accounts={
+            2026: [SUM_OF_2026],
+            2027: ["4460 (7) + 4960 (9) − 3020 (5) + 0 = 6400 (8)", "Relevé du 01/05/2027 au 31/12/2027"],
+        },
+    )
     # Brought forward: 4 460 owed, less the 3 680 that were for this year.
     assert balances(she, "2027.zip") == {"411": 6400, "512": 3020, "756": -4320, "487": -4320, "890": -780}
     she.reads_accounts(2026)

@@ -193,8 +193,12 @@ class Secretary:
         self.page.new_record()
         self.settle()
         form = self.page.editor.form
-        for key, text in (("held_on", "17/06/2027"), ("room", "Amphi Cassin"), ("city", "Clermont-Ferrand"),
-                          ("proxies_due_on", "15/06/2027")):  # fmt: skip
+        for key, text in (
+            ("held_on", "17/06/2027"),
+            ("room", "Amphi Cassin"),
+            ("city", "Clermont-Ferrand"),
+            ("proxies_due_on", "15/06/2027"),
+        ):
             self.fill(form.fields[key].control, text)
         self.click(self.page.editor.record)
         (row,) = self.app.meetings.meetings()
@@ -464,8 +468,17 @@ def test_an_assembly_is_played_in_the_window_from_its_making_to_the_register(
     resolutions = app.voting.resolutions(who.meeting)
     assert [row.state for row in resolutions].count(ResolutionState.ADOPTED) == 9
     assert [row.figures.votes_present for row in resolutions if row.figures is not None] == [
-        128, 128, 128, 127, 127, 127, 124, 124, 124, 124,
-    ]  # fmt: skip
+        128,
+        128,
+        128,
+        127,
+        127,
+        127,
+        124,
+        124,
+        124,
+        124,
+    ]
     (election,) = app.voting.elections(who.meeting)
     assert (election.is_closed, len(election.round_rows), election.vacant) == (True, 2, 0)
     left = [row for row in app.sitting.sheet(who.meeting).movements if row.kind is MovementKind.LEFT]

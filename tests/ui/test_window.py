@@ -179,12 +179,26 @@ def test_no_two_actions_share_a_key(window: MainWindow) -> None:
     assert [key for key, count in keys.items() if count > 1] == []
 
 
-@pytest.mark.parametrize(("name", "key"), [
-    ("new_record", "Ctrl+N"), ("choose_file", "Ctrl+O"), ("print_list", "Ctrl+P"), ("find_here", "Ctrl+F"),
-    ("undo", "Ctrl+Z"), ("redo", "Ctrl+Y"), ("show_help", "F1"), ("edit_record", "F2"), ("refresh", "F5"),
-    ("find_everywhere", "Ctrl+K"), ("export_list", "Ctrl+E"), ("next_area", "F6"), ("previous_area", "Shift+F6"),
-    ("close", "Ctrl+Q"), ("close_association", "Ctrl+W"),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("name", "key"),
+    [
+        ("new_record", "Ctrl+N"),
+        ("choose_file", "Ctrl+O"),
+        ("print_list", "Ctrl+P"),
+        ("find_here", "Ctrl+F"),
+        ("undo", "Ctrl+Z"),
+        ("redo", "Ctrl+Y"),
+        ("show_help", "F1"),
+        ("edit_record", "F2"),
+        ("refresh", "F5"),
+        ("find_everywhere", "Ctrl+K"),
+        ("export_list", "Ctrl+E"),
+        ("next_area", "F6"),
+        ("previous_area", "Shift+F6"),
+        ("close", "Ctrl+Q"),
+        ("close_association", "Ctrl+W"),
+    ],
+)
 def test_the_usual_keys_do_the_usual_things(window: MainWindow, name: str, key: str) -> None:
     assert QKeySequence(key) in window.menus.actions[name].shortcuts()
 

@@ -25,19 +25,28 @@ def test_a_window_that_is_whole_on_a_screen_stays(frame: QRect) -> None:
     assert place_on(frame, [LAPTOP, BESIDE]) == frame
 
 
-@pytest.mark.parametrize(("frame", "place"), [
-    (QRect(-300, 100, 1000, 600), QRect(0, 100, 1000, 600)),
-    (QRect(300, 400, 1000, 600), QRect(300, 128, 1000, 600)),
-    (QRect(0, 0, 1366, 900), LAPTOP),
-    (QRect(1500, 0, 2400, 600), QRect(1366, 0, 1920, 600)),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("frame", "place"),
+    [
+        (QRect(-300, 100, 1000, 600), QRect(0, 100, 1000, 600)),
+        (QRect(300, 400, 1000, 600), QRect(300, 128, 1000, 600)),
+        (QRect(0, 0, 1366, 900), LAPTOP),
+        (QRect(1500, 0, 2400, 600), QRect(1366, 0, 1920, 600)),
+    ],
+)
 def test_a_window_that_leaves_its_screen_is_brought_back(frame: QRect, place: QRect) -> None:
     assert place_on(frame, [LAPTOP, BESIDE]) == place
 
 
-@pytest.mark.parametrize("frame", [
-    QRect(1500, 0, 1000, 600), QRect(40, -400, 1000, 600), QRect(40, 720, 900, 500), QRect(-1000, 0, 1000, 600),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    "frame",
+    [
+        QRect(1500, 0, 1000, 600),
+        QRect(40, -400, 1000, 600),
+        QRect(40, 720, 900, 500),
+        QRect(-1000, 0, 1000, 600),
+    ],
+)
 def test_a_window_out_of_reach_is_centred(frame: QRect) -> None:
     place = place_on(frame, [LAPTOP])
     assert place.size() == frame.size()

@@ -67,8 +67,12 @@ def test_the_hours_take_the_room_of_the_meetings_in_a_narrow_window_only(opened:
 @pytest.mark.usefixtures("window")
 def test_a_narrow_rail_still_tells_of_the_current_step() -> None:
     def below(first: str, second: str) -> Any:
-        rail = StepsRail([Step(key="a", name="A", detail=first, state="done"),
-                          Step(key="b", name="B", detail=second, state="current")])  # fmt: skip
+        rail = StepsRail(
+            [
+                Step(key="a", name="A", detail=first, state="done"),
+                Step(key="b", name="B", detail=second, state="current"),
+            ]
+        )
         rail.resize(220, rail.sizeHint().height())
         return rail.grab(QRect(0, 28, 220, 16)).toImage()
 

@@ -218,8 +218,13 @@ class Treasurer:
         amounts = ("".join(re.findall(r"^\d+,", why)).rstrip(",") for why in gaps[1::2])
         return [said, *(f"{what}: {amount}".rstrip(": ") for what, amount in zip(gaps[::2], amounts, strict=True))]
 
-    def sees(self, *, campaigns: dict[int, list[str]] | None = None, accounts: dict[int, list[str]] | None = None,
-             **screens: list[str] | str) -> None:  # fmt: skip
+    def sees(
+        self,
+        *,
+        campaigns: dict[int, list[str]] | None = None,
+        accounts: dict[int, list[str]] | None = None,
+        **screens: list[str] | str,
+    ) -> None:
         """Go round the screens that are named: each must say what is given."""
         expected = {**screens, "campaigns": campaigns or {}, "accounts": accounts or {}}
         read = {name: getattr(self, f"reads_{name}")() for name in screens}

@@ -22,8 +22,12 @@ KEYS = {"name", "value", "unit", "baseline", "ratio", "target"}
 def test_a_short_run_answers_with_the_promised_keys() -> None:
     done = subprocess.run(
         [sys.executable, "-m", "benchmarks", "--short", "--json", "search"],
-        cwd=ROOT, capture_output=True, text=True, encoding="utf-8", check=False,
-    )  # fmt: skip
+        cwd=ROOT,
+        capture_output=True,
+        text=True,
+        encoding="utf-8",
+        check=False,
+    )
     assert done.returncode == 0, done.stderr
     (result,) = json.loads(done.stdout)
     assert result.keys() >= KEYS

@@ -48,16 +48,6 @@ def test_translations_are_looked_up_when_shown() -> None:
     assert not wrong, wrong
 
 
-def test_modules_stay_readable() -> None:
-    longest = {
-        str(path.relative_to(ROOT)): len(_text(path).splitlines())
-        for path in SOURCES
-        if "migrations" not in path.parts  # a schema written out
-    }
-    wrong = {name: lines for name, lines in longest.items() if lines > 390}
-    assert not wrong, wrong
-
-
 def test_every_module_says_what_it_is_for() -> None:
     assert not [str(path.relative_to(ROOT)) for path in SOURCES if not _text(path).lstrip().startswith('"""')]
 

@@ -50,9 +50,12 @@ def test_an_assembly_is_convened_by_e_mail_and_by_post(
         app.accounts = lambda: (found,)
         letters = tmp_path / "lettres.pdf"
         mailing = app.write_out(
-            text, {each.party_id: (each.channel,) for each in readers}, enclosures=keys, sender=found.address,
+            text,
+            {each.party_id: (each.channel,) for each in readers},
+            enclosures=keys,
+            sender=found.address,
             letters_to=letters,
-        )  # fmt: skip
+        )
         assert app.deliver().sent == 0
         clock.instant += timedelta(seconds=21)
         assert app.deliver().sent == len(server.accepted)

@@ -85,8 +85,9 @@ def _lost(path: Path) -> Iterator[tuple[str, set[str]]]:
     """By action that writes a request into a row by the names that both have: the fields that go nowhere."""
     module = import_module(".".join(path.relative_to(SOURCES.parent).with_suffix("").parts).removesuffix(".__init__"))
     tree = ast.parse(path.read_text(encoding="utf-8"))
-    read = {node.attr for node in ast.walk(tree) if isinstance(node, ast.Attribute)
-            and ast.unparse(node.value) == "command"}  # fmt: skip
+    read = {
+        node.attr for node in ast.walk(tree) if isinstance(node, ast.Attribute) and ast.unparse(node.value) == "command"
+    }
     for action in (node for node in ast.walk(tree) if isinstance(node, ast.FunctionDef)):
         calls = [node for node in ast.walk(action) if isinstance(node, ast.Call)]
         kinds = [ast.unparse(call.args[0]) for call in calls if ast.unparse(call.func) == "unit.save"]

@@ -151,8 +151,9 @@ def test_what_moved_money_before_can_no_longer_be_replayed_but_payments_can_be_c
 def _fill(connection: sa.Connection, chance: random.Random) -> None:
     """Members with dues of three years, and payments of every kind: of two dues, in part, too much, cancelled."""
     tables = sa.MetaData()
-    tables.reflect(connection, only=["category", "scale", "campaign", "party", "membership", "due", "payment",
-                                     "allocation"])  # fmt: skip
+    tables.reflect(
+        connection, only=["category", "scale", "campaign", "party", "membership", "due", "payment", "allocation"]
+    )
 
     def add(table: str, **values: Any) -> int:
         row = {
@@ -171,17 +172,31 @@ def _fill(connection: sa.Connection, chance: random.Random) -> None:
         for year, campaign in years.items():
             called_on = date(year, 1, 4)
             due = add(
-                "due", campaign_id=campaign, party_id=party, membership_id=member, category_id=category,
-                reference=f"COT-{year}-{rank:04d}", full_amount=60000, amount=chance.choice([30000, 45050, 60000]),
-                starts_on=date(year, 1, 1), ends_on=date(year, 12, 31), called_on=called_on, due_on=date(year, 2, 28),
+                "due",
+                campaign_id=campaign,
+                party_id=party,
+                membership_id=member,
+                category_id=category,
+                reference=f"COT-{year}-{rank:04d}",
+                full_amount=60000,
+                amount=chance.choice([30000, 45050, 60000]),
+                starts_on=date(year, 1, 1),
+                ends_on=date(year, 12, 31),
+                called_on=called_on,
+                due_on=date(year, 2, 28),
                 cancelled_on=date(year, 9, 1) if chance.random() < 0.1 else None,
-            )  # fmt: skip
+            )
             for part in _parts(chance):
                 paid_on = called_on + timedelta(days=chance.randrange(300))
                 payment = add(
-                    "payment", party_id=party, number=f"{due}-{part}", paid_on=paid_on, amount=part, method="cheque",
+                    "payment",
+                    party_id=party,
+                    number=f"{due}-{part}",
+                    paid_on=paid_on,
+                    amount=part,
+                    method="cheque",
                     cancelled_on=paid_on + timedelta(days=40) if chance.random() < 0.2 else None,
-                )  # fmt: skip
+                )
                 if given := chance.choice([0, part, part, part - 1000]):
                     add("allocation", payment_id=payment, due_id=due, amount=given)
 

@@ -32,9 +32,12 @@ pytestmark = takes_its_time
 
 def _cheque(app: Application, amount: int) -> None:
     command = RecordPayment(
-        payer=f"Payeur {amount}", paid_on=app.today, amount=Decimal(amount), method=PaymentMethod.CHEQUE,
+        payer=f"Payeur {amount}",
+        paid_on=app.today,
+        amount=Decimal(amount),
+        method=PaymentMethod.CHEQUE,
         operation=f"cheque {amount}",
-    )  # fmt: skip
+    )
     app.dues.record_payment(command)
 
 

@@ -228,9 +228,15 @@ def test_the_last_holder_of_a_pouvoir_becomes_its_first_handing_on(
         _insert(connection, "meeting", id=1, body_id=1, kind="board")
         for paper, assigned_id, assigned_at in ((7, 3, "2027-06-17 13:12:00.000000"), (8, None, None)):
             _insert(
-                connection, "proxy", id=paper, meeting_id=1, giver_id=1, holder_id=2, assigned_id=assigned_id,
+                connection,
+                "proxy",
+                id=paper,
+                meeting_id=1,
+                giver_id=1,
+                holder_id=2,
+                assigned_id=assigned_id,
                 assigned_at=assigned_at,
-            )  # fmt: skip
+            )
         for message in ("Proxy of {name} given to {holder}", "Arrival of {name} recorded"):
             _insert(connection, "journal_entry", message=message, is_undoable=1)
         connection.commit()
@@ -262,14 +268,28 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
         party = unit.add(Party(kind=PartyKind.ORGANISATION, name="Abeille", sort_key="abeille", folded_name="abeille"))
         body = unit.add(Body(kind=BodyKind.ASSEMBLY, name="AG"))
         meeting = unit.add(
-            Meeting(reference="2027-AGO-01", body_id=body.id, kind=MeetingKind.ORDINARY, title="AG 2027",
-                    held_on=date(2027, 6, 17), starts=time(18))
-        )  # fmt: skip
+            Meeting(
+                reference="2027-AGO-01",
+                body_id=body.id,
+                kind=MeetingKind.ORDINARY,
+                title="AG 2027",
+                held_on=date(2027, 6, 17),
+                starts=time(18),
+            )
+        )
         made_at, later = unit.now, unit.now + timedelta(hours=1)
         day = date(2027, 6, 2)
         table = sa.Table("convocation_issued", sa.MetaData(), autoload_with=unit.session.connection())
-        shared = {"version": 1, "meeting_id": meeting.id, "party_id": party.id, "address": "rue Haute", "digest": "d",
-                  "issued_at": _stored(made_at, place), "return_reason": "", "is_erratum": False}  # fmt: skip
+        shared = {
+            "version": 1,
+            "meeting_id": meeting.id,
+            "party_id": party.id,
+            "address": "rue Haute",
+            "digest": "d",
+            "issued_at": _stored(made_at, place),
+            "return_reason": "",
+            "is_erratum": False,
+        }
         for more in (
             {"channel": "email", "sent_on": day},
             {"channel": "paper", "sent_on": day, "returned_on": day, "return_reason": "parti"},
@@ -286,14 +306,15 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
     assert {(row.name, row.address, row.digest, row.issued_at) for row in rows} == {
         ("Abeille", "rue Haute", "d", made_at)
     }
-    assert sorted((row.channel, row.state, row.sent_on, row.returned_on, row.return_reason, row.is_erratum)
-                  for row in rows) == [
+    assert sorted(
+        (row.channel, row.state, row.sent_on, row.returned_on, row.return_reason, row.is_erratum) for row in rows
+    ) == [
         (Channel.EMAIL, MessageState.ACCEPTED, day, None, "", False),
         (Channel.EMAIL, MessageState.WITHDRAWN, None, None, "", False),
         (Channel.HAND, MessageState.HANDED, day, None, "", True),
         (Channel.PAPER, MessageState.PRINTED, None, None, "", False),
         (Channel.PAPER, MessageState.RETURNED, day, day, "parti", False),
-    ]  # fmt: skip
+    ]
     with application.store.read() as unit:
         columns = (Mailing.title, Mailing.created_by, Mailing.is_erratum)
         mailings = [tuple(each) for each in unit.session.execute(sa.select(*columns).order_by(Mailing.id))]

@@ -17,9 +17,14 @@ from tests.helpers.revisions import of_revision
 SAID = [["2027-03-01", "Le comptable est absent", ""], ["2027-03-08", "Paiera le 15", "2027-03-15"]]
 _ANY = {bool: False, int: 1, str: "1", date: date(2027, 1, 1)}
 _GIVEN = {
-    "association": {"time_zone": "Pacific/Noumea"}, "category": {}, "party": {"kind": "organisation"},
-    "membership": {}, "scale": {}, "campaign": {}, "due": {"exchanges": json.dumps(SAID)},
-}  # fmt: skip
+    "association": {"time_zone": "Pacific/Noumea"},
+    "category": {},
+    "party": {"kind": "organisation"},
+    "membership": {},
+    "scale": {},
+    "campaign": {},
+    "due": {"exchanges": json.dumps(SAID)},
+}
 
 
 @pytest.mark.parametrize("place", ["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])

@@ -24,14 +24,23 @@ ON_THE_SPOT = re.compile(
 ALLOWED = {
     "base/text.py": 1,
     # Names of domains, categories, fields, lists, scales, accounts, tariffs and sheets.
-    "cli/bank.py": 1, "cli/lists.py": 1, "cli/scales.py": 2, "events/rules/lists/tables.py": 1,
-    "interchange/spreadsheets.py": 1, "members/changes/editing.py": 1, "members/changes/insertion.py": 2,
-    "members/service/bulk.py": 3, "members/service/groups.py": 2, "members/service/lists.py": 1,
-    "members/service/own_fields.py": 2, "members/transfer/writing.py": 1, "newsletter/service/__init__.py": 1,
+    "cli/bank.py": 1,
+    "cli/lists.py": 1,
+    "cli/scales.py": 2,
+    "events/rules/lists/tables.py": 1,
+    "interchange/spreadsheets.py": 1,
+    "members/changes/editing.py": 1,
+    "members/changes/insertion.py": 2,
+    "members/service/bulk.py": 3,
+    "members/service/groups.py": 2,
+    "members/service/lists.py": 1,
+    "members/service/own_fields.py": 2,
+    "members/transfer/writing.py": 1,
+    "newsletter/service/__init__.py": 1,
     "ui/members/import_columns.py": 1,
     "members/transfer/assembly.py": 1,  # words that stand in the place of a name
     "meetings/voting/rules/online/people.py": 1,  # a ballot is nobody's unless it has his very words: it is asked
-}  # fmt: skip
+}
 
 
 def test_no_name_is_compared_in_a_way_of_its_own() -> None:
@@ -44,26 +53,37 @@ def test_no_name_is_compared_in_a_way_of_its_own() -> None:
     assert dict(found) == ALLOWED
 
 
-@pytest.mark.parametrize(("one", "other", "is_same"), [
-    ("Maëlle Le Bihan", "Maelle Lebihan", True), ("Yann Le Bihan", "LEBIHAN, Yann", True),
-    ("Awa N’Diaye", "NDIAYE Awa", True), ("Jean-Paul Roy", "Roy Jean Paul", True),
-    ("Élise Martin", "Lise Martine", False), ("Awa N’Diaye", "Ali Ndiaye", False),
-])  # fmt: skip
+@pytest.mark.parametrize(
+    ("one", "other", "is_same"),
+    [
+        ("Maëlle Le Bihan", "Maelle Lebihan", True),
+        ("Yann Le Bihan", "LEBIHAN, Yann", True),
+        ("Awa N’Diaye", "NDIAYE Awa", True),
+        ("Jean-Paul Roy", "Roy Jean Paul", True),
+        ("Élise Martin", "Lise Martine", False),
+        ("Awa N’Diaye", "Ali Ndiaye", False),
+    ],
+)
 def test_every_way_to_ask_gives_the_same_answer(one: str, other: str, is_same: bool) -> None:
     for typed, name in ((one, other), (other, one)):
         known = Namesakes[str]()
         known[name].append(name)
         before, after = (Officers(chair_id=None, chaired_by=each, secretary=each) for each in (name, typed))
         answers = [
-            is_same_name(typed, name), known[typed] == [name], is_named_in(name, f"Rappeler {typed} jeudi"),
-            colleague_named(typed, [name]) == name, whole_name(typed, [name]) == name,
-            not before.is_chair_replaced_by(after), not before.is_secretary_replaced_by(after),
-        ]  # fmt: skip
+            is_same_name(typed, name),
+            known[typed] == [name],
+            is_named_in(name, f"Rappeler {typed} jeudi"),
+            colleague_named(typed, [name]) == name,
+            whole_name(typed, [name]) == name,
+            not before.is_chair_replaced_by(after),
+            not before.is_secretary_replaced_by(after),
+        ]
         assert answers == [is_same] * len(answers)
 
 
 def test_a_name_is_begun_at_any_of_its_words() -> None:
     assert [each for each in ("legof", "le g", "gof", "egoff", "-") if not begins_name(each, "Gaël Le Goff")] == [
-        "egoff", "-",
-    ]  # fmt: skip
+        "egoff",
+        "-",
+    ]
     assert whole_name("ndiaye", ["Awa N’Diaye", "Gaël Le Goff"]) == "Awa N’Diaye"

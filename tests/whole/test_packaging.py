@@ -14,9 +14,13 @@ from packaging.utils import canonicalize_name
 ROOT = Path(__file__).resolve().parents[2]
 LOCK = ROOT / "packaging" / "windows.lock"
 WINDOWS = {
-    **default_environment(), "sys_platform": "win32", "platform_system": "Windows", "os_name": "nt",
-    "python_version": "3.13", "python_full_version": "3.13.2",
-}  # fmt: skip
+    **default_environment(),
+    "sys_platform": "win32",
+    "platform_system": "Windows",
+    "os_name": "nt",
+    "python_version": "3.13",
+    "python_full_version": "3.13.2",
+}
 # Of the development extra, what checks the source or starts a server: done on Linux only.
 LINUX_ONLY = {"grimp", "import-linter", "mypy", "ruff"}
 

@@ -73,10 +73,18 @@ def test_a_letter_is_two_pages_and_carries_what_a_convocation_must_say(draft: Co
     assert len(pages) == 2 * len(draft.recipients)
     meeting = draft.meeting
     for wanted in (
-        draft.association.name, "ordinaire", "première convocation", "Ordre du jour", "Quorum", "art. 12", meeting.room,
-        meeting.video_link.removeprefix("https://"), draft.signatories[0].name, "pouvoir",
+        draft.association.name,
+        "ordinaire",
+        "première convocation",
+        "Ordre du jour",
+        "Quorum",
+        "art. 12",
+        meeting.room,
+        meeting.video_link.removeprefix("https://"),
+        draft.signatories[0].name,
+        "pouvoir",
         *(item.title for item in meeting.agenda),
-    ):  # fmt: skip
+    ):
         assert _squeezed(wanted) in _squeezed(pages[0] + pages[1]), wanted
     voter = next(index for index, row in enumerate(draft.recipients) if row.may_vote)
     assert "1 voix" in pages[2 * voter].replace("\xa0", " ").replace("\u202f", " ")

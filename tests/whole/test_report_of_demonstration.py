@@ -167,8 +167,10 @@ def test_each_figure_of_both_years_equals_a_count_by_hand(app: Application, shee
 def test_the_board_of_the_demonstration_sits_for_active_members(app: Application) -> None:
     states = {row.id: row.state for row in app.directory.rows()}
     with app.store.read() as unit:
-        sitting = select(Mandate.organisation_id).join(Body, Body.id == Mandate.body_id).where(
-            Body.kind == BodyKind.BOARD, Mandate.ended_on.is_(None), Mandate.organisation_id.is_not(None)
+        sitting = (
+            select(Mandate.organisation_id)
+            .join(Body, Body.id == Mandate.body_id)
+            .where(Body.kind == BodyKind.BOARD, Mandate.ended_on.is_(None), Mandate.organisation_id.is_not(None))
         )
         assert {states[each] for each in unit.session.scalars(sitting) if each} == {"active"}
 
@@ -180,10 +182,13 @@ def test_each_figure_is_its_lines_and_each_card_adds_up(sheet: ReportSheet) -> N
         is_a_sum = figure.value == sum(line.amount or 0 for line in lines)
         assert is_a_sum or (figure.unit in (Unit.COUNT, Unit.RATE) and figure.value == len(lines)), figure.key
     for total, cards in (
-        ("participations", (Card.KINDS, Card.AREAS, Card.MONTHS)), ("jobs", (Card.JOBS,)), ("collected", (Card.DUES,)),
-        ("members", (Card.COMERS, Card.PLACES, Card.SIZES, Card.CATEGORIES)), ("sittings", (Card.MEETINGS,)),
+        ("participations", (Card.KINDS, Card.AREAS, Card.MONTHS)),
+        ("jobs", (Card.JOBS,)),
+        ("collected", (Card.DUES,)),
+        ("members", (Card.COMERS, Card.PLACES, Card.SIZES, Card.CATEGORIES)),
+        ("sittings", (Card.MEETINGS,)),
         ("subsidies", (Card.FUNDERS,)),
-    ):  # fmt: skip
+    ):
         assert {sum(each.value for each in report.of(card)) for card in cards} == {report.value(total)}
 
 

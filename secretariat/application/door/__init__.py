@@ -64,9 +64,12 @@ class OpenDoor:
         self._revision, self._is_old, self._read_at = 0, True, now
         self._turn = threading.Lock()  # one exchange at a time: a gesture that comes twice waits for its own answer
         self._server = WebServer(
-            host, port, page=door_page(sheet), exchange=self._exchange,
+            host,
+            port,
+            page=door_page(sheet),
+            exchange=self._exchange,
             is_over=lambda: app.clock.now() >= self.closes_at,
-        )  # fmt: skip
+        )
         self.link = self._server.link
         self._unsubscribe = app.changes.subscribe(self._hear)
 

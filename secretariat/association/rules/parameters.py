@@ -139,15 +139,22 @@ PARAMETERS: tuple[Parameter, ...] = (
         _limit("held_within_months", N_("Time after the end of the year"), None, kinds=ASSEMBLIES, most=12),
         _count("second_gap_days", N_("Days before a second meeting"), 0),
         _limit(
-            "second_within_days", N_("Days within which a second meeting is called"), None,
-            kinds=ASSEMBLIES, goes_with="second_gap_days",
+            "second_within_days",
+            N_("Days within which a second meeting is called"),
+            None,
+            kinds=ASSEMBLIES,
+            goes_with="second_gap_days",
         ),
         _yes_no("second_without_quorum", N_("A second meeting decides whatever the number present"), False),
         _count("documents_days", N_("Days before the meeting when documents must be available"), 15, kinds=ASSEMBLIES),
         _count("candidacies_days", N_("Days before the meeting when candidacies close"), 0, kinds=ASSEMBLIES),
         _count(
-            "candidacies_months", N_("Months before the meeting when candidacies close"), 0,
-            kinds=ASSEMBLIES, goes_with="candidacies_days", most=12,
+            "candidacies_months",
+            N_("Months before the meeting when candidacies close"),
+            0,
+            kinds=ASSEMBLIES,
+            goes_with="candidacies_days",
+            most=12,
         ),
         _count("proxies_days", N_("Days before the meeting when proxies must be returned"), 0),
         (ParameterType.TEXT, "own_clause", N_("Clause printed as it is"), "", {"kinds": ASSEMBLIES}),
@@ -156,7 +163,10 @@ PARAMETERS: tuple[Parameter, ...] = (
         RuleGroup.VOTERS,
         _yes_no("requires_up_to_date", N_("Dues must be paid to vote"), False),
         _word(
-            "reference_day", N_("Day on which dues are looked at"), ReferenceDay.MEETING, REFERENCE_DAY_LABELS,
+            "reference_day",
+            N_("Day on which dues are looked at"),
+            ReferenceDay.MEETING,
+            REFERENCE_DAY_LABELS,
             kinds=ASSEMBLIES,
         ),
         _count("voting_seniority_months", N_("Months of membership needed to vote"), 0, kinds=ASSEMBLIES),
@@ -165,7 +175,10 @@ PARAMETERS: tuple[Parameter, ...] = (
         _yes_no("one_vote_each", N_("One vote each, whatever the category"), False, kinds=ASSEMBLIES),
         _yes_no("votes_by_college", N_("Votes are counted by college"), False, kinds=ASSEMBLIES),
         _word(
-            "empty_college", N_("A college without any vote cast"), EmptyCollege.LOST, EMPTY_COLLEGE_LABELS,
+            "empty_college",
+            N_("A college without any vote cast"),
+            EmptyCollege.LOST,
+            EMPTY_COLLEGE_LABELS,
             kinds=ASSEMBLIES,
         ),
     ),
@@ -179,9 +192,7 @@ PARAMETERS: tuple[Parameter, ...] = (
         _yes_no("quorum_floor_halved", N_("The minimum never exceeds half of the voters"), False, kinds=ASSEMBLIES),
         _word("quorum_base", N_("Base of the quorum"), QuorumBase.ROLL, QUORUM_BASE_LABELS),
         _yes_no("quorum_counts_represented", N_("Represented members count for the quorum"), True),
-        _yes_no(
-            "quorum_counts_remote", N_("Members at a distance count for the quorum"), False, defaults=_small(True)
-        ),
+        _yes_no("quorum_counts_remote", N_("Members at a distance count for the quorum"), False, defaults=_small(True)),
         _yes_no("quorum_counts_advance", N_("Members who voted in advance count for the quorum"), False),
         _fraction("second_quorum", N_("Quorum of a second meeting"), None, **_OF_SECOND),
         _limit("second_quorum_floor", N_("Quorum never below"), None, most=9999, **_OF_SECOND),
@@ -212,7 +223,10 @@ PARAMETERS: tuple[Parameter, ...] = (
         _fraction("dissolution_majority", N_("Majority to dissolve"), None, kinds=ASSEMBLIES),
         _yes_no("dissolution_majority_is_strict", N_("More than this fraction of the votes"), False, kinds=ASSEMBLIES),
         _word(
-            "dissolution_majority_base", N_("Base of the majority"), MajorityBase.EXPRESSED, MAJORITY_BASE_LABELS,
+            "dissolution_majority_base",
+            N_("Base of the majority"),
+            MajorityBase.EXPRESSED,
+            MAJORITY_BASE_LABELS,
             kinds=ASSEMBLIES,
         ),
         _yes_no("statutes_reserved", N_("Only an extraordinary assembly changes them"), False, kinds=ASSEMBLIES),
@@ -220,8 +234,11 @@ PARAMETERS: tuple[Parameter, ...] = (
         _yes_no("casting_vote", N_("The chair decides a tie"), False),
         _limit("secret_if_asked_by", N_("Members who may ask for a secret ballot"), None),
         _fraction(
-            "secret_if_asked_share", N_("Share of those present who may ask for a secret ballot"), None,
-            kinds=ASSEMBLIES, goes_with="secret_if_asked_by",
+            "secret_if_asked_share",
+            N_("Share of those present who may ask for a secret ballot"),
+            None,
+            kinds=ASSEMBLIES,
+            goes_with="secret_if_asked_by",
         ),
         _yes_no("statutes_vote_secret", N_("The statutes are changed by secret ballot"), False, kinds=ASSEMBLIES),
         _yes_no("minutes_approved", N_("Minutes are approved by the next meeting"), True),
@@ -256,12 +273,14 @@ PARAMETERS: tuple[Parameter, ...] = (
         _limit("seats_per_group", N_("Seats per group of companies at most"), None, kinds=_SEATED),
         _count("days_to_pay", N_("Days left to pay by a formal notice, before a striking off"), 30, kinds=_BOARD),
         _fraction(
-            "admissions_watch", N_("Warn when new members exceed this share of the roll"), Fraction(1, 10),
+            "admissions_watch",
+            N_("Warn when new members exceed this share of the roll"),
+            Fraction(1, 10),
             kinds=ASSEMBLIES,
         ),
         _fraction(
             "proxies_watch", N_("Warn when one person holds this share of the votes"), Fraction(1, 20), kinds=ASSEMBLIES
         ),
     ),
-)  # fmt: skip
+)
 PARAMETER_OF: Mapping[str, Parameter] = {each.name: each for each in PARAMETERS}

@@ -179,9 +179,12 @@ class Statutes:
         reduced = None if self.second_without_quorum else self.second_quorum
         rules = self._with_quorum(reduced, False, "second_quorum")
         return replace(
-            rules, quorum_floor=self.second_quorum_floor, quorum_cap=self.second_quorum_cap,
-            statutes_quorum=None, dissolution_quorum=None,
-        )  # fmt: skip
+            rules,
+            quorum_floor=self.second_quorum_floor,
+            quorum_cap=self.second_quorum_cap,
+            statutes_quorum=None,
+            dissolution_quorum=None,
+        )
 
     def to_change_statutes(self) -> Statutes:
         """The rules of a vote that changes the statutes."""
@@ -197,15 +200,21 @@ class Statutes:
         if self.dissolution_majority is None:
             return rules
         return replace(
-            rules._taking("majority", "dissolution_majority"), majority=self.dissolution_majority,
-            majority_is_strict=self.dissolution_majority_is_strict, majority_base=self.dissolution_majority_base,
-        )  # fmt: skip
+            rules._taking("majority", "dissolution_majority"),
+            majority=self.dissolution_majority,
+            majority_is_strict=self.dissolution_majority_is_strict,
+            majority_base=self.dissolution_majority_base,
+        )
 
     def _with_quorum(self, share: Fraction | None, is_plus_one: bool, source: str) -> Statutes:
         return replace(
-            self._taking("quorum", source), quorum=share, quorum_is_strict=is_plus_one, quorum_plus_one=is_plus_one,
-            quorum_floor=None, quorum_cap=None,
-        )  # fmt: skip
+            self._taking("quorum", source),
+            quorum=share,
+            quorum_is_strict=is_plus_one,
+            quorum_plus_one=is_plus_one,
+            quorum_floor=None,
+            quorum_cap=None,
+        )
 
     def _taking(self, name: str, source: str) -> Statutes:
         """With the article of another rule for one that it replaces."""

@@ -26,10 +26,14 @@ def accounts(session: Session) -> tuple[AccountRow, ...]:
         (count, last_on), closed = lines.get(account.id, (0, None)), latest.get(account.id)
         rows.append(
             made_from(
-                AccountRow, account, line_count=count, last_on=last_on, balance=closed.closing if closed else None,
+                AccountRow,
+                account,
+                line_count=count,
+                last_on=last_on,
+                balance=closed.closing if closed else None,
                 balance_on=(closed.closing_on or closed.last_on) if closed else None,
             )
-        )  # fmt: skip
+        )
     return tuple(rows)
 
 

@@ -62,13 +62,18 @@ def known(session: Session, since: date, today: date | None = None, tickets: Tic
         each for campaign, plan in (uncalled(session, today) if today else ()) for each in _asked(campaign.year, plan)
     ]
     return Known(
-        members=list(_members(session)), dues=list(_dues(session)), open_on=open_on,
+        members=list(_members(session)),
+        dues=list(_dues(session)),
+        open_on=open_on,
         payments=list(_payments(session, early)),
-        slips=[Deposit(*row) for row in session.execute(slips)], tickets=tickets(session, early) if tickets else (),
-        lessons=list(_lessons(session, since - _REMEMBERED)), online=online_days(session), uncalled=newcomers,
+        slips=[Deposit(*row) for row in session.execute(slips)],
+        tickets=tickets(session, early) if tickets else (),
+        lessons=list(_lessons(session, since - _REMEMBERED)),
+        online=online_days(session),
+        uncalled=newcomers,
         credits=list(_credits(session, early)),
         kept=[Kept(party_id, each.amount, each.until) for each in kept_cheques(session) for party_id in each.party_ids],
-    )  # fmt: skip
+    )
 
 
 def uncalled(session: Session, today: date) -> Iterator[tuple[Campaign, Plan]]:
@@ -140,22 +145,39 @@ def _payments(session: Session, since: date) -> Iterator[Paid]:
     ended = dict(session.execute(ends.where(recent).group_by(Payment.id)).all())
     refunded = dict(session.execute(select(Refund.payment_id, func.sum(Refund.amount)).group_by("payment_id")).all())
     query = select(
-        Payment.id, Payment.number, func.coalesce(Party.name, Payment.payer), Payment.paid_on, Payment.amount,
-        Payment.party_id, Payment.cheque_number, Payment.method,
+        Payment.id,
+        Payment.number,
+        func.coalesce(Party.name, Payment.payer),
+        Payment.paid_on,
+        Payment.amount,
+        Payment.party_id,
+        Payment.cheque_number,
+        Payment.method,
         Payment.slip_id.is_(None) & ~exists().where(its, BankMatch.kind == MatchKind.PAYMENT),
         exists().where(its, BankMatch.kind != MatchKind.PAYMENT),
-    ).outerjoin(Party, Party.id == Payment.party_id)  # fmt: skip
+    ).outerjoin(Party, Party.id == Payment.party_id)
     for id_, number, name, paid_on, amount, payer_id, cheque, method, is_free, is_gone in session.execute(
         query.where(recent, was_received()).order_by(Payment.id)
     ):
         parties = {*filter(None, [payer_id]), *where[id_].values()}
         yield Paid(
-            id_, number, name, paid_on, amount, tuple(parties), tuple(where[id_]), cheque,
-            is_cheque=method is PaymentMethod.CHEQUE, is_awaited=bool(is_free), is_spare=not where[id_],
-            is_transfer=method is PaymentMethod.TRANSFER, is_cash=method is PaymentMethod.CASH,
-            ended_on=ended.get(id_), is_gone=bool(is_gone),
+            id_,
+            number,
+            name,
+            paid_on,
+            amount,
+            tuple(parties),
+            tuple(where[id_]),
+            cheque,
+            is_cheque=method is PaymentMethod.CHEQUE,
+            is_awaited=bool(is_free),
+            is_spare=not where[id_],
+            is_transfer=method is PaymentMethod.TRANSFER,
+            is_cash=method is PaymentMethod.CASH,
+            ended_on=ended.get(id_),
+            is_gone=bool(is_gone),
             refunded=refunded.get(id_, ZERO),
-        )  # fmt: skip
+        )
 
 
 def _credits(session: Session, since: date) -> Iterator[Credit]:
@@ -166,9 +188,10 @@ def _credits(session: Session, since: date) -> Iterator[Credit]:
     held = held.where(Allocation.due_id.is_(None), counts())
     typed = named.add_columns(Refund.amount, Refund.id, Refund.refunded_on)
     typed = typed.join(Refund, Refund.payment_id == Payment.id).where(
-        Refund.refunded_on >= since, Refund.method != PaymentMethod.CASH,
+        Refund.refunded_on >= since,
+        Refund.method != PaymentMethod.CASH,
         ~exists().where(BankMatch.refund_id == Refund.id),
-    )  # fmt: skip
+    )
     for query in (held.group_by(*whose), typed):
         for id_, number, party_id, name, payer, *more in session.execute(query.order_by(Payment.id)):
             yield Credit(id_, number, party_id, name or payer, *more)
@@ -179,10 +202,13 @@ def _lessons(session: Session, since: date) -> Iterator[Lesson]:
     kept = (BankMatch.is_remembered, BankLine.booked_on >= since)
     whose = func.coalesce(Due.party_id, Payment.party_id)
     paid = (
-        movements(whose).join(BankMatch).join(Payment, Payment.id == BankMatch.payment_id)
-        .join(Allocation).outerjoin(Due)
+        movements(whose)
+        .join(BankMatch)
+        .join(Payment, Payment.id == BankMatch.payment_id)
+        .join(Allocation)
+        .outerjoin(Due)
         .where(*kept, BankMatch.kind == MatchKind.PAYMENT, whose.is_not(None))
-    )  # fmt: skip
+    )
     for *line, party_id in session.execute(paid):
         yield Lesson(Movement(*line), (party_id,))
     classed = movements(BankMatch.heading, BankMatch.label).join(BankMatch)

@@ -60,20 +60,27 @@ def _rows(session: Session, *which: ColumnElement[bool], most: int | None = _AT_
     found = session.execute(movements(BankLine.account_id, BankAccount.currency).where(*which).limit(most))
     lines = ((Movement(*line), account_id, currency) for *line, account_id, currency in found)
     return [
-        MatchRow(id=line.id, account_id=of, currency=currency or own, line=line,
-                 counts_on=open_on if line.booked_on < open_on else None)
+        MatchRow(
+            id=line.id,
+            account_id=of,
+            currency=currency or own,
+            line=line,
+            counts_on=open_on if line.booked_on < open_on else None,
+        )
         for line, of, currency in lines
-    ]  # fmt: skip
+    ]
 
 
 def explained(session: Session, *which: ColumnElement[bool]) -> tuple[MatchRow, ...]:
     """The lines that were matched, classed or ignored, the oldest first."""
     query = (
         select(BankMatch, func.coalesce(Party.name, Payment.payer, ""), func.coalesce(Payment.number, Slip.number, ""))
-        .join(BankLine).outerjoin(Refund, Refund.id == BankMatch.refund_id)
+        .join(BankLine)
+        .outerjoin(Refund, Refund.id == BankMatch.refund_id)
         .outerjoin(Payment, Payment.id == func.coalesce(BankMatch.payment_id, Refund.payment_id))
-        .outerjoin(Party, Party.id == Payment.party_id).outerjoin(Slip, Slip.id == BankMatch.slip_id)
-    )  # fmt: skip
+        .outerjoin(Party, Party.id == Payment.party_id)
+        .outerjoin(Slip, Slip.id == BankMatch.slip_id)
+    )
     shares: defaultdict[int, list[Share]] = defaultdict(list)
     last: dict[int, BankMatch] = {}
     open_on = first_open_day(session)
@@ -81,19 +88,30 @@ def explained(session: Session, *which: ColumnElement[bool]) -> tuple[MatchRow, 
         last[match.line_id] = match
         shares[match.line_id].append(
             Share(
-                match.kind, match.amount, payment_id=match.payment_id, slip_id=match.slip_id, heading=match.heading,
-                label=match.label, name=name, number=number, refund_id=match.refund_id,
+                match.kind,
+                match.amount,
+                payment_id=match.payment_id,
+                slip_id=match.slip_id,
+                heading=match.heading,
+                label=match.label,
+                name=name,
+                number=number,
+                refund_id=match.refund_id,
                 registration_id=match.registration_id,
             )
-        )  # fmt: skip
+        )
     return tuple(
         replace(
-            row, shares=tuple(shares[row.id]), matched_by=last[row.id].matched_by, matched_on=last[row.id].matched_on,
-            is_remembered=last[row.id].is_remembered, counts_on=last[row.id].counts_on,
+            row,
+            shares=tuple(shares[row.id]),
+            matched_by=last[row.id].matched_by,
+            matched_on=last[row.id].matched_on,
+            is_remembered=last[row.id].is_remembered,
+            counts_on=last[row.id].counts_on,
             is_locked=(last[row.id].counts_on or row.line.booked_on) < open_on,
         )
         for row in _rows(session, ~waits(), *which, most=None)
-    )  # fmt: skip
+    )
 
 
 def bank_sheet(session: Session, today: date, tickets: Tickets) -> BankSheet:
@@ -111,15 +129,19 @@ def bank_sheet(session: Session, today: date, tickets: Tickets) -> BankSheet:
         last = max(told, key=lambda each: (each.last_on, each.id), default=None)
         sheets.append(
             AccountSheet(
-                account=account, currency=account.currency or own, statement=last, statements=told,
-                waiting_count=counts.get(account.id, 0), has_two_balances=balances > 1,
+                account=account,
+                currency=account.currency or own,
+                statement=last,
+                statements=told,
+                waiting_count=counts.get(account.id, 0),
+                has_two_balances=balances > 1,
                 waiting=tuple(row for row in rows if row.account_id == account.id),
                 explained=explained(session, its, ignored | BankLine.id.in_(recent.correlate(None))),
                 findings=tuple(each for each in findings if each.account.id == account.id),
                 paid_out_on=_paid_out_on(session, last.last_on) if account.is_online and last else None,
                 fees=_fees(session, last) if account.is_online and last else (),
             )
-        )  # fmt: skip
+        )
     return BankSheet(accounts=tuple(sheets), is_demonstration=association_row(session).is_demonstration)
 
 

@@ -74,8 +74,11 @@ def findings(statements: Sequence[Told], sums: Mapping[date, Decimal]) -> Iterat
     """What is missing in the statements of an account; ``sums`` are those of all its lines, by day."""
     found = list(_of_periods(statements, sums))
     yield from found
-    closed = sorted((each.closing_on or each.last_on, each.closing, _ends_there(each))
-                    for each in statements if each.closing is not None)  # fmt: skip
+    closed = sorted(
+        (each.closing_on or each.last_on, each.closing, _ends_there(each))
+        for each in statements
+        if each.closing is not None
+    )
     for (first, before, is_end), (last, after, is_end_too) in pairwise(closed):
         if not (is_end and is_end_too) and not any(first <= each.last_on and each.first_on <= last for each in found):
             # A balance of the day of a download: that day may have gone on.

@@ -192,8 +192,9 @@ class _Matcher:
             clues = (
                 Clue(About.AMOUNT, "for", N_("the total of the slip of {day}"), {"day": slip.deposited_on}),
                 Clue(About.REFERENCE, "for", N_("{number} is in the text"), {"number": slip.number})
-                if is_named else Clue(About.REFERENCE, "open", N_("none in the text")),
-            )  # fmt: skip
+                if is_named
+                else Clue(About.REFERENCE, "open", N_("none in the text")),
+            )
             share = Share(MatchKind.SLIP, line.amount, slip_id=slip.id, number=slip.number)
             score = CERTAIN if is_named else (_GOOD if is_cheques else _WEAK) - rank
             yield Proposal((share,), score, clues, Proof.NUMBER if is_named else None)

@@ -77,8 +77,7 @@ def payer_in(line: Movement) -> str:
 def are_same_words(one: str, other: str) -> bool:
     """Whether two texts may tell of one movement: they share a word that not every payer writes, or have none."""
     first, second = (
-        {word for word in words(fold(text)) if len(word) > 2 and not _is_usual(word)}
-        | set(numbers(fold(text)))
+        {word for word in words(fold(text)) if len(word) > 2 and not _is_usual(word)} | set(numbers(fold(text)))
         for text in (one, other)
     )
     return not first or not second or not first.isdisjoint(second)

@@ -102,6 +102,10 @@ class BankService(MatchActions):
             pass
         last_on = max((each.last_on for each in taken if each.last_on and each.added_count), default=date.max)
         return TakenFile(
-            file_name=name, statements=taken, is_doubled=file.is_doubled, is_written=not dry_run, findings=found,
+            file_name=name,
+            statements=taken,
+            is_doubled=file.is_doubled,
+            is_written=not dry_run,
+            findings=found,
             stale_on=last_on if last_on < long_ago else None,
-        )  # fmt: skip
+        )

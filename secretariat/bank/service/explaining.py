@@ -108,10 +108,14 @@ class Explaining:
 
     def _row(self, line: Movement, rank: int, share: Share, *, is_recorded: bool) -> dict[str, Any]:
         return BankMatch.told_by(share) | {
-            "line_id": line.id, "rank": rank, "is_recorded": is_recorded, "matched_by": self._unit.actor,
-            "matched_on": self._today, "typed_on": None,
+            "line_id": line.id,
+            "rank": rank,
+            "is_recorded": is_recorded,
+            "matched_by": self._unit.actor,
+            "matched_on": self._today,
+            "typed_on": None,
             "counts_on": self._open_on if line.booked_on < self._open_on else None,
-        }  # fmt: skip
+        }
 
     def _day(self, line: Movement) -> date:
         """The day of what a line records: its own, or the first one that is open."""
@@ -167,10 +171,15 @@ class Explaining:
         is_one, is_cheque = len(parties) == 1, CHEQUES.search(fold(line.text))
         method = PaymentMethod.CARD if line.is_online else PaymentMethod.CHEQUE if is_cheque else PaymentMethod.TRANSFER
         return RecordPayment(
-            party_id=shares[0].party_id if is_one else None, payer="" if is_one else payer_in(line) or "?",
-            paid_on=self._day(line), amount=sum((share.amount for share in shares), Decimal(0)),
-            method=method, reference=squeeze(line.reference or line.text), allocation=parts, keep_credit=True,
-        )  # fmt: skip
+            party_id=shares[0].party_id if is_one else None,
+            payer="" if is_one else payer_in(line) or "?",
+            paid_on=self._day(line),
+            amount=sum((share.amount for share in shares), Decimal(0)),
+            method=method,
+            reference=squeeze(line.reference or line.text),
+            allocation=parts,
+            keep_credit=True,
+        )
 
     def _apply(self, line: Movement, share: Share) -> bool:
         """Check a share against the slip or the payment that it names; whether it ends that payment."""

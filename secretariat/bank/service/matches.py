@@ -45,9 +45,16 @@ class MatchActions(Actions):
     """What the lines of the bank are. ``call``, ``record`` and the other verbs are how dues do these things."""
 
     def __init__(
-        self, store: Store, *, call: RaiseDues, record: RecordPayments, end: EndPayment, tickets: Tickets,
-        give_back: GiveBack, withdraw: Callable[[WriteUnit, int], None],
-    ) -> None:  # fmt: skip
+        self,
+        store: Store,
+        *,
+        call: RaiseDues,
+        record: RecordPayments,
+        end: EndPayment,
+        tickets: Tickets,
+        give_back: GiveBack,
+        withdraw: Callable[[WriteUnit, int], None],
+    ) -> None:
         super().__init__(store)
         self._call, self._record, self._end, self._tickets = call, record, end, tickets
         self._give_back, self._withdraw = give_back, withdraw

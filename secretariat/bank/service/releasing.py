@@ -40,8 +40,13 @@ def release_lines(unit: WriteUnit, cancelled: Collection[int]) -> list[date]:
     credited = select(Payment.id, Slip.number).join(Slip).join(BankMatch, BankMatch.slip_id == Slip.id)
     for id_, number in session.execute(credited.where(*mistakes)):
         if id_ in cancelled:
-            raise HeldByLine(N_("The bank has credited this cheque with the slip {number}: it is no mistake. Change "
-                                "its member, or say that it came back unpaid."), number=number)  # fmt: skip
+            raise HeldByLine(
+                N_(
+                    "The bank has credited this cheque with the slip {number}: it is no mistake. Change "
+                    "its member, or say that it came back unpaid."
+                ),
+                number=number,
+            )
     days = []
     for match, day, payment in session.execute(tied).all():
         if payment.id not in cancelled:
@@ -49,9 +54,12 @@ def release_lines(unit: WriteUnit, cancelled: Collection[int]) -> list[date]:
         open_on, said = first_open_day(session), {"number": payment.number, "day": short_date(day)}
         if (match.counts_on or day) < open_on:
             raise HeldByLine(
-                N_("{number} is the bank line of {day}, in a locked period. If it was given back, match that line in "
-                   "“Bank”; if it was a mistake, first unlock in “Accountant”."), **said,
-            )  # fmt: skip
+                N_(
+                    "{number} is the bank line of {day}, in a locked period. If it was given back, match that line in "
+                    "“Bank”; if it was a mistake, first unlock in “Accountant”."
+                ),
+                **said,
+            )
         if unit.kind != "do":
             raise HeldByLine(N_("{number} is the bank line of {day}: first have that line decided again."), **said)
         today = unit.now.astimezone(ZoneInfo(time_zone(session))).date()
@@ -76,13 +84,16 @@ def keep_matches_true(unit: WriteUnit) -> None:
     is_coming, tied = BankMatch.kind == MatchKind.PAYMENT, select(BankLine.booked_on).select_from(BankLine)
     tied = tied.join(BankMatch)
     for query in (
-        tied.add_columns(Payment.number).join(Payment, Payment.id == BankMatch.payment_id).where(
-            written(BankMatch) | written(Payment), (is_coming & ~came) | (~is_coming & ~went)
-        ),
-        tied.add_columns(Slip.number).join(Slip, Slip.id == BankMatch.slip_id).where(
-            written(BankMatch), Slip.cancelled_on.is_not(None)
-        ),
-    ):  # fmt: skip
+        tied.add_columns(Payment.number)
+        .join(Payment, Payment.id == BankMatch.payment_id)
+        .where(written(BankMatch) | written(Payment), (is_coming & ~came) | (~is_coming & ~went)),
+        tied.add_columns(Slip.number)
+        .join(Slip, Slip.id == BankMatch.slip_id)
+        .where(written(BankMatch), Slip.cancelled_on.is_not(None)),
+    ):
         if (found := unit.session.execute(query.limit(1)).first()) is not None:
-            raise HeldByLine(N_("{number} would no longer be what the bank line of {day} says: this is not undone."),
-                             number=found[1], day=short_date(found[0]))  # fmt: skip
+            raise HeldByLine(
+                N_("{number} would no longer be what the bank line of {day} says: this is not undone."),
+                number=found[1],
+                day=short_date(found[0]),
+            )

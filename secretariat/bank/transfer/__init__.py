@@ -98,8 +98,10 @@ class Arrival:
         for each in others:
             each.settle()
             if again := each.told_otherwise():
-                message = N_("The order {order} of {day} came already in another export, with other amounts: it would "
-                             "count twice. Keep to one kind of export, or export only the days that are missing.")
+                message = N_(
+                    "The order {order} of {day} came already in another export, with other amounts: it would "
+                    "count twice. Keep to one kind of export, or export only the days that are missing."
+                )
                 raise Untrue(message, order=again.reference, day=short_date(again.booked_on))
         if not twins and (pairs := [pair for each in others for pair in each.twins()]):
             raise Unanswered(twins_question(pairs, self._accounts[0].currency))
@@ -169,13 +171,17 @@ class Arrival:
             if section.number:
                 raise WhichAccount(
                     N_("This statement is of another account, {number}. Add it, or say which one it is: {names}."),
-                    number=section.number, names=names,
-                )  # fmt: skip
+                    number=section.number,
+                    names=names,
+                )
             if len(self._known) == 1:
                 raise WhichAccount(
-                    N_("This file does not say its account, and does not go on from the statements of “{name}”. "
-                       "Is it of another account?"), name=names,
-                )  # fmt: skip
+                    N_(
+                        "This file does not say its account, and does not go on from the statements of “{name}”. "
+                        "Is it of another account?"
+                    ),
+                    name=names,
+                )
             raise WhichAccount(N_("This file does not say which account it is of. Choose one: {names}."), names=names)
         self._new.append(self._unit.add(self._made(section)))
         return self._new[-1]
@@ -215,31 +221,47 @@ class Arrival:
             first_on = section.first_on or section.closing_on or self._unit.now.date()
             self._statements[at] = self._unit.add(
                 BankStatement(
-                    account_id=self._accounts[at].id, file_name=self._file_name, layout=self._file.layout,
-                    first_on=first_on, last_on=section.last_on or first_on, line_count=section.count,
-                    total=_amount(section.total), opening=_known(section.opening), closing=_known(section.closing),
-                    closing_on=section.closing_on, unread_count=section.unread_count,
+                    account_id=self._accounts[at].id,
+                    file_name=self._file_name,
+                    layout=self._file.layout,
+                    first_on=first_on,
+                    last_on=section.last_on or first_on,
+                    line_count=section.count,
+                    total=_amount(section.total),
+                    opening=_known(section.opening),
+                    closing=_known(section.closing),
+                    closing_on=section.closing_on,
+                    unread_count=section.unread_count,
                 )
-            )  # fmt: skip
+            )
         return self._statements[at]
 
     def _is_known_balance(self, at: int) -> bool:
         """Whether an account without a movement had the same balance on the same day in another file."""
         section = self._file.sections[at]
         found = select(BankStatement.id).where(
-            BankStatement.account_id == self._accounts[at].id, BankStatement.closing == _known(section.closing),
+            BankStatement.account_id == self._accounts[at].id,
+            BankStatement.closing == _known(section.closing),
             BankStatement.closing_on == section.closing_on,
-        )  # fmt: skip
+        )
         return self._unit.session.scalar(found.limit(1)) is not None
 
     def _taken(self, at: int, section: Section) -> TakenStatement:
         return TakenStatement(
-            account=self._accounts[at].name, currency=self._accounts[at].currency, first_on=section.first_on,
-            last_on=section.last_on, line_count=section.count, added_count=self._added[at],
-            total=_amount(section.total), opening=_known(section.opening), closing=_known(section.closing),
-            pending_count=section.pending, foreign_count=section.foreign, unread_count=section.unread_count,
+            account=self._accounts[at].name,
+            currency=self._accounts[at].currency,
+            first_on=section.first_on,
+            last_on=section.last_on,
+            line_count=section.count,
+            added_count=self._added[at],
+            total=_amount(section.total),
+            opening=_known(section.opening),
+            closing=_known(section.closing),
+            pending_count=section.pending,
+            foreign_count=section.foreign,
+            unread_count=section.unread_count,
             unread=tuple((line, cell) for line, cell in section.unread),
-        )  # fmt: skip
+        )
 
 
 def _share_currency(account: BankAccount, section: Section) -> bool:

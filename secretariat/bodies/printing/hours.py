@@ -44,17 +44,24 @@ def sheet(entries: Sequence[HoursRow], year: int, stationery: Stationery) -> Sum
     table = Part(
         title=_("Time given"),
         columns=(Column(title=_("Date"), width=1.6), Column(title=_("Given to"), width=7), _time()),
-        rows=[*((when, what, duration(time)) for (_id, when, what), time in lines.items()),
-              (_("Total"), "", duration(minutes))],
-    )  # fmt: skip
-    sworn = _("I certify that I gave the association {time} without pay between {first} and {last}, as detailed above.",
-              time=hours_text(minutes), **_period(entries, year, stationery.on))  # fmt: skip
+        rows=[
+            *((when, what, duration(time)) for (_id, when, what), time in lines.items()),
+            (_("Total"), "", duration(minutes)),
+        ],
+    )
+    sworn = _(
+        "I certify that I gave the association {time} without pay between {first} and {last}, as detailed above.",
+        time=hours_text(minutes),
+        **_period(entries, year, stationery.on),
+    )
     return Summary(
         letterhead=letterhead(stationery.association, stationery.logo),
-        title=_("Sheet of hours given in {year}", year=str(year)), notes=(" · ".join((person, *firms)),),
-        parts=(table,), closing=(sworn, _("Place and date:")),
+        title=_("Sheet of hours given in {year}", year=str(year)),
+        notes=(" · ".join((person, *firms)),),
+        parts=(table,),
+        closing=(sworn, _("Place and date:")),
         signatories=(Signatory(role=_("The volunteer"), name=person), _signer(stationery, with_image=False)),
-    )  # fmt: skip
+    )
 
 
 def attestation(entries: Sequence[HoursRow], year: int, stationery: Stationery) -> Summary:
@@ -62,21 +69,27 @@ def attestation(entries: Sequence[HoursRow], year: int, stationery: Stationery) 
     association, lines = stationery.association, defaultdict[str, int](int)
     for each in entries:
         lines[each.body or each.event or each.task] += each.minutes
-    said = _("{association} certifies that {person} gave it {time} without pay between {first} and {last}.",
-             association=association.name, time=hours_text(total(entries).minutes),
-             person=entries[0].person,
-             **_period(entries, year, stationery.on))  # fmt: skip
+    said = _(
+        "{association} certifies that {person} gave it {time} without pay between {first} and {last}.",
+        association=association.name,
+        time=hours_text(total(entries).minutes),
+        person=entries[0].person,
+        **_period(entries, year, stationery.on),
+    )
     table = Part(
-        title=_("Time given"), columns=(Column(title=_("Given to"), width=8.6), _time()),
+        title=_("Time given"),
+        columns=(Column(title=_("Given to"), width=8.6), _time()),
         rows=[(what, duration(time)) for what, time in sorted(lines.items(), key=lambda line: -line[1])],
-    )  # fmt: skip
+    )
     dated = _("{city}, {date}", city=association.city, date=date_text(stationery.on))
     return Summary(
         letterhead=letterhead(association, stationery.logo),
-        title=_("Attestation of volunteering, {year}", year=str(year)), notes=(entries[0].person,), parts=(table,),
+        title=_("Attestation of volunteering, {year}", year=str(year)),
+        notes=(entries[0].person,),
+        parts=(table,),
         closing=(said, dated if association.city else date_text(stationery.on)),
         signatories=(_signer(stationery, with_image=True),),
-    )  # fmt: skip
+    )
 
 
 def annex(year: HoursYear, label: str, periods: Sequence[Volunteered], stationery: Stationery) -> Summary:
@@ -90,34 +103,66 @@ def annex(year: HoursYear, label: str, periods: Sequence[Volunteered], stationer
     sums = sorted(((name, total(lines)) for name, lines in purposes.items()), key=lambda line: -line[1].minutes)
     last = (_("Total"), duration(whole.minutes), worth)
     parts = (
-        Part(title=_("Time given"), columns=(Column(title=_("Given to"), width=6.8), _time(), amount),
-             rows=[*((name, duration(each.minutes), money(each.worth, code)) for name, each in sums), last]),
-        Part(title=_("Hourly rates"),
-             columns=(Column(title=_("Period"), width=5), Column(title=_("Hourly rate"), width=1.8, align=Align.RIGHT),
-                      _time(), amount),
-             rows=[(f"{short_date(each.first_on)} – {short_date(each.last_on)}", money(each.rate, code),
-                    duration(each.minutes), money(each.worth, code)) for each in periods],
-             texts=tuple(filter(None, (_method(year), rates_remark(year))))),
-        Part(title=_("Entry proposed to the accountant"),
-             columns=(Column(title=pgettext("books", "Account"), width=6.4),
-                      *(Column(title=title, width=1.8, align=Align.RIGHT)
-                        for title in (pgettext("books", "Debit"), pgettext("books", "Credit")))),
-             rows=[("864000 " + _("Unpaid staff"), worth, ""), ("875000 " + _("Volunteering"), "", worth)]
-             if whole.worth else [],
-             texts=(_("Both stand at the foot of the income statement and leave the result as it is. Whether the time "
-                      "of somebody whom a company pays is volunteering is for the accountant to say."),)
-             if whole.worth else ()),
-    )  # fmt: skip
+        Part(
+            title=_("Time given"),
+            columns=(Column(title=_("Given to"), width=6.8), _time(), amount),
+            rows=[*((name, duration(each.minutes), money(each.worth, code)) for name, each in sums), last],
+        ),
+        Part(
+            title=_("Hourly rates"),
+            columns=(
+                Column(title=_("Period"), width=5),
+                Column(title=_("Hourly rate"), width=1.8, align=Align.RIGHT),
+                _time(),
+                amount,
+            ),
+            rows=[
+                (
+                    f"{short_date(each.first_on)} – {short_date(each.last_on)}",
+                    money(each.rate, code),
+                    duration(each.minutes),
+                    money(each.worth, code),
+                )
+                for each in periods
+            ],
+            texts=tuple(filter(None, (_method(year), rates_remark(year)))),
+        ),
+        Part(
+            title=_("Entry proposed to the accountant"),
+            columns=(
+                Column(title=pgettext("books", "Account"), width=6.4),
+                *(
+                    Column(title=title, width=1.8, align=Align.RIGHT)
+                    for title in (pgettext("books", "Debit"), pgettext("books", "Credit"))
+                ),
+            ),
+            rows=[("864000 " + _("Unpaid staff"), worth, ""), ("875000 " + _("Volunteering"), "", worth)]
+            if whole.worth
+            else [],
+            texts=(
+                _(
+                    "Both stand at the foot of the income statement and leave the result as it is. Whether the time "
+                    "of somebody whom a company pays is volunteering is for the accountant to say."
+                ),
+            )
+            if whole.worth
+            else (),
+        ),
+    )
     counted = ngettext(
         "{count} person gave {time}: {days} days of 7 hours, {fte} full-time equivalent of 1,607 hours.",
-        "{count} persons gave {time}: {days} days of 7 hours, {fte} full-time equivalent of 1,607 hours.", people,
-        time=hours_text(whole.minutes), days=number(days_of(whole.minutes)), fte=number(whole.fte),
-    )  # fmt: skip
+        "{count} persons gave {time}: {days} days of 7 hours, {fte} full-time equivalent of 1,607 hours.",
+        people,
+        time=hours_text(whole.minutes),
+        days=number(days_of(whole.minutes)),
+        fte=number(whole.fte),
+    )
     return Summary(
-        letterhead=letterhead(stationery.association, stationery.logo), parts=parts,
+        letterhead=letterhead(stationery.association, stationery.logo),
+        parts=parts,
         title=_("Annex of the accounts: volunteering in {year}", year=label),
         notes=(counted, _("Drawn up on {date}.", date=date_text(stationery.on))),
-    )  # fmt: skip
+    )
 
 
 def _method(year: HoursYear) -> str:

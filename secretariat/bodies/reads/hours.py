@@ -95,7 +95,12 @@ def volunteered(session: Session, first_on: date, last_on: date) -> tuple[Volunt
         entries = list(lines)
         whole = total(entries)
         found.append(
-            Volunteered(first_on=entries[0].given_on, last_on=entries[-1].given_on, minutes=whole.minutes,
-                        rate=rate.amount if rate else None, worth=whole.worth if rate else None)
-        )  # fmt: skip
+            Volunteered(
+                first_on=entries[0].given_on,
+                last_on=entries[-1].given_on,
+                minutes=whole.minutes,
+                rate=rate.amount if rate else None,
+                worth=whole.worth if rate else None,
+            )
+        )
     return tuple(found)

@@ -55,11 +55,14 @@ def left_in_bureau(session: Session, day: date) -> list[str]:
     staying = {each.person_id for each in board if _runs(each, day)}
     leaving = {each.person_id for each in board if each.last_on == day} - staying
     return [
-        _("{name} leaves the board and is still “{title}”: end that mandate if it stops too.",
-          name=each.person, title=each.title)
+        _(
+            "{name} leaves the board and is still “{title}”: end that mandate if it stops too.",
+            name=each.person,
+            title=each.title,
+        )
         for each in rows
         if each.body_kind is BodyKind.BUREAU and each.person_id in leaving and _runs(each, day)
-    ]  # fmt: skip
+    ]
 
 
 def empty_offices(session: Session, day: date) -> list[str]:
@@ -73,9 +76,12 @@ def empty_offices(session: Session, day: date) -> list[str]:
     if not held or not empty:
         return []
     return [
-        _("Nobody is recorded on that day for {offices}. If your statutes ask for it, complete “Bodies”; for officers"
-          " chosen since, join the folder of the meeting that chose them.", offices=enumeration(empty))
-    ]  # fmt: skip
+        _(
+            "Nobody is recorded on that day for {offices}. If your statutes ask for it, complete “Bodies”; for officers"
+            " chosen since, join the folder of the meeting that chose them.",
+            offices=enumeration(empty),
+        )
+    ]
 
 
 def change_days(session: Session, on: date) -> tuple[date, ...]:

@@ -79,9 +79,14 @@ class HoursActions(Actions):
                 unit.delete(row)
 
     def print_hours(
-        self, target: Path, year: int, progress: Progress | None = None, *, person_id: int | None = None,
+        self,
+        target: Path,
+        year: int,
+        progress: Progress | None = None,
+        *,
+        person_id: int | None = None,
         is_attestation: bool = False,
-    ) -> int:  # fmt: skip
+    ) -> int:
         """The sheet to sign, or the attestation, of one person or of all; the pages. Raises :class:`NoHours`."""
         with self._store.read() as unit:
             found = reads.hours_year(unit.session, year)

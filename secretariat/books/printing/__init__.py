@@ -27,15 +27,23 @@ from secretariat.interchange.fec import fec_bytes, fec_name
 from secretariat.interchange.writers import write_table
 
 _RULES = (
-    N_("The entries follow from the calls, payments, slips and bank lines that were recorded. They are a part of the "
-       "association’s accounts, and nobody has certified them."),
-    N_("Dues are owed from the day of their call; called before their year, they are deferred income until it begins. "
-       "A reduction, a cancellation, an unpaid cheque or a refund is dated of its own day."),
-    N_("A transfer is at the bank from the day of its payment, a cheque from the day of its slip. A bank line that is "
-       "not explained is in the suspense account, even if its payment was typed too."),
-    N_("Only what members owe or advanced, deferred income and cheques in hand are brought forward: the opening "
-       "balances of the bank and of the other accounts are not."),
-)  # fmt: skip
+    N_(
+        "The entries follow from the calls, payments, slips and bank lines that were recorded. They are a part of the "
+        "association’s accounts, and nobody has certified them."
+    ),
+    N_(
+        "Dues are owed from the day of their call; called before their year, they are deferred income until it begins. "
+        "A reduction, a cancellation, an unpaid cheque or a refund is dated of its own day."
+    ),
+    N_(
+        "A transfer is at the bank from the day of its payment, a cheque from the day of its slip. A bank line that is "
+        "not explained is in the suspense account, even if its payment was typed too."
+    ),
+    N_(
+        "Only what members owe or advanced, deferred income and cheques in hand are brought forward: the opening "
+        "balances of the bank and of the other accounts are not."
+    ),
+)
 _LANDSCAPE_FROM = 7
 
 
@@ -63,9 +71,13 @@ def write_piece(
         for at, (title, width) in enumerate(table.headers)
     )
     listing = Listing(
-        letterhead=head, title=table.title, notes=_notes(accounts), columns=tuple(columns),
-        rows=[[_text(cell, code) for cell in row] for row in rows], is_landscape=len(table.headers) >= _LANDSCAPE_FROM,
-    )  # fmt: skip
+        letterhead=head,
+        title=table.title,
+        notes=_notes(accounts),
+        columns=tuple(columns),
+        rows=[[_text(cell, code) for cell in row] for row in rows],
+        is_landscape=len(table.headers) >= _LANDSCAPE_FROM,
+    )
     return write_listing(target, listing, progress=progress)
 
 
@@ -139,12 +151,18 @@ class Archive:
             held.append((self._folder, sent, ""))
         parts = (
             Part(
-                title=_("Dues"), rows=sums,
-                columns=(Column(title=_("Line"), width=4.2), Column(title=_("How many"), width=5), amount,
-                         Column(title=_("In the journal"), width=2.2, align=Align.RIGHT)),
+                title=_("Dues"),
+                rows=sums,
+                columns=(
+                    Column(title=_("Line"), width=4.2),
+                    Column(title=_("How many"), width=5),
+                    amount,
+                    Column(title=_("In the journal"), width=2.2, align=Align.RIGHT),
+                ),
             ),
             Part(
-                title=_("What is missing"), rows=[gap_words(gap, code) for gap in accounts.gaps],
+                title=_("What is missing"),
+                rows=[gap_words(gap, code) for gap in accounts.gaps],
                 columns=(Column(title=_("Point to settle")), Column(title=_("What becomes of it"))),
                 texts=() if accounts.gaps else (_("Nothing that the program can see."),),
             ),
@@ -154,7 +172,7 @@ class Archive:
                 rows=held,
             ),
             Part(title=_("How the entries are made"), texts=(*map(_, _RULES), *filter(None, [gifts_text(accounts)]))),
-        )  # fmt: skip
+        )
         return Summary(letterhead=self._head, title=_("File for the accountant"), notes=_notes(accounts), parts=parts)
 
 

@@ -39,18 +39,34 @@ def accounts(session: Session, span: Span | None, today: date) -> Accounts:
     dues, payments, lines = dues_over(session, stories, span), payments_over(stories, span), lines_over(stories, span)
     figures = _fingerprint(entries, numbers)
     return Accounts(
-        association=association, span=span, year=year.label if span == (year.starts_on, year.ends_on) else "",
-        today=today, years=tuple(years), quarters=tuple(last_quarters(today, years[0])), entries=tuple(entries),
-        members=stories.members, numbers=numbers, figures=figures, payments=payments, dues=dues, lines=lines,
+        association=association,
+        span=span,
+        year=year.label if span == (year.starts_on, year.ends_on) else "",
+        today=today,
+        years=tuple(years),
+        quarters=tuple(last_quarters(today, years[0])),
+        entries=tuple(entries),
+        members=stories.members,
+        numbers=numbers,
+        figures=figures,
+        payments=payments,
+        dues=dues,
+        lines=lines,
         totals=totals_twice(session, span, entries, dues, payments),
         gaps=gaps(session, stories, entries, lines, span, today),
-        invoices=tuple(replace(row, party_id=stories.dues[row.due_id].party_id)
-                       for row in invoice_rows(session) if span.holds(row.issued_on)),
-        cheques=cheques_over(stories, span), locked_until=until,
-        files=tuple(made_from(Given, made, is_outdated=made.is_withdrawn or made.figures != figures)
-                    for made in files_of(session, span)),
+        invoices=tuple(
+            replace(row, party_id=stories.dues[row.due_id].party_id)
+            for row in invoice_rows(session)
+            if span.holds(row.issued_on)
+        ),
+        cheques=cheques_over(stories, span),
+        locked_until=until,
+        files=tuple(
+            made_from(Given, made, is_outdated=made.is_withdrawn or made.figures != figures)
+            for made in files_of(session, span)
+        ),
         locking=next((made_from(Locking, lock) for lock in locks if lock.until >= span.last_on), None),
-    )  # fmt: skip
+    )
 
 
 def account_numbers(session: Session) -> dict[Account, str]:

@@ -61,17 +61,15 @@ def gaps(
         Lack.BOUNCES: [-line.amount for line in bounces],
         Lack.LINES: [line.amount for line in waiting if line not in bounces],
         Lack.LATER: [
-            line.amount if line.waits(span.last_on)
+            line.amount
+            if line.waits(span.last_on)
             else sum((each.amount for each in line.typed if not each.counts(span.last_on)), ZERO)
             for line in explained
         ],
         Lack.SLIPS: [row.total for row in slips if lines and row.deposited_on <= told_until],
-        Lack.CREDITS: [
-            min(each.credit_on(span.last_on), each.credit_on(LATEST))
-            for each in received
-        ],
+        Lack.CREDITS: [min(each.credit_on(span.last_on), each.credit_on(LATEST)) for each in received],
         Lack.LEFT: [row.balance for row in debts(session, today, Due.called_on <= span.last_on) if row.has_left],
-    }  # fmt: skip
+    }
     counted = {lack: [amount for amount in each if amount] for lack, each in amounts.items()}
     found = [_added(lack, each) for lack, each in counted.items() if each]
     if gone_back:

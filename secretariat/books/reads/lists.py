@@ -34,12 +34,18 @@ def dues_over(session: Session, stories: Stories, span: Span) -> tuple[Called, .
         if owed_before or owed or now != was:
             found.append(
                 Called(
-                    party_id=stories.dues[row.id].party_id, name=stories.dues[row.id].name,
-                    reference=row.reference, year=row.label, due_on=row.due_on,
-                    owed_before=owed_before, called=now - was, settled=owed_before + now - was - owed, owed=owed,
+                    party_id=stories.dues[row.id].party_id,
+                    name=stories.dues[row.id].name,
+                    reference=row.reference,
+                    year=row.label,
+                    due_on=row.due_on,
+                    owed_before=owed_before,
+                    called=now - was,
+                    settled=owed_before + now - was - owed,
+                    owed=owed,
                     starts_on=row.starts_on,
                 )
-            )  # fmt: skip
+            )
     return tuple(found)
 
 
@@ -66,10 +72,18 @@ def _paid(stories: Stories, payment_id: int, span: Span) -> Iterator[Paid]:
     def line(due_id: int | None, on: date, amount: Decimal, cancelled: Decimal | None = None) -> Paid:
         due = stories.dues.get(due_id or 0)
         return Paid(
-            on=on, payment=row.number, party_id=due.party_id if due else row.party_id, payer=story.name,
-            name=due.name if due else story.name, method=row.method, told_by=row.cheque_number or row.reference,
-            reference=due.reference if due else "", year=due.year if due else "", amount=amount, cancelled=cancelled,
-        )  # fmt: skip
+            on=on,
+            payment=row.number,
+            party_id=due.party_id if due else row.party_id,
+            payer=story.name,
+            name=due.name if due else story.name,
+            method=row.method,
+            told_by=row.cheque_number or row.reference,
+            reference=due.reference if due else "",
+            year=due.year if due else "",
+            amount=amount,
+            cancelled=cancelled,
+        )
 
     if net:
         on = (begun if net > 0 else ended) or row.paid_on
@@ -86,11 +100,18 @@ def cheques_over(stories: Stories, span: Span) -> tuple[Deposited, ...]:
         return day if day and span.holds(day) else None
 
     found = (
-        Deposited(slip=slip.number, on=slip.deposited_on, name=stories.payments[id_].name, bank=row.bank,
-                  cheque_number=row.cheque_number, amount=row.amount, unpaid_on=unpaid_on(id_))
+        Deposited(
+            slip=slip.number,
+            on=slip.deposited_on,
+            name=stories.payments[id_].name,
+            bank=row.bank,
+            cheque_number=row.cheque_number,
+            amount=row.amount,
+            unpaid_on=unpaid_on(id_),
+        )
         for id_, row in stories.payment_rows.items()
         if (slip := stories.slip_rows.get(row.slip_id)) and span.holds(slip.deposited_on)
-    )  # fmt: skip
+    )
     return tuple(sorted(found, key=lambda each: (each.on, each.slip)))
 
 
@@ -101,16 +122,22 @@ def lines_over(stories: Stories, span: Span) -> tuple[Booked, ...]:
         if span.holds((story := stories.lines[id_]).on):
             matches = () if story.waits(span.last_on) else stories.matches[id_]
             paid = {each.id: each.payment_id or stories.refunded.get(each.refund_id) for each in matches}
-            papers = (stories.payment_rows.get(paid[each.id] or 0) or stories.slip_rows.get(each.slip_id)
-                      for each in matches)  # fmt: skip
+            papers = (
+                stories.payment_rows.get(paid[each.id] or 0) or stories.slip_rows.get(each.slip_id) for each in matches
+            )
             found.append(
                 Booked(
-                    on=row.booked_on, account=row.name, file_name=row.file_name, text=story.text, amount=row.amount,
-                    pieces=tuple(paper.number for paper in papers if paper), is_waiting=not matches,
+                    on=row.booked_on,
+                    account=row.name,
+                    file_name=row.file_name,
+                    text=story.text,
+                    amount=row.amount,
+                    pieces=tuple(paper.number for paper in papers if paper),
+                    is_waiting=not matches,
                     is_online=row.is_online,
                     accounts=tuple(account for account, _amount in story.parts_on(span.last_on)),
                 )
-            )  # fmt: skip
+            )
     return tuple(found)
 
 

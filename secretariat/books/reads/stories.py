@@ -69,21 +69,27 @@ class Stories:
         self._tie()
 
     def _rows(self, kind: Any, *which: Any) -> dict[int, Any]:
-        columns = (_whose(kind) if each.name == "party_id" and kind in (Due, Payment) else each
-                   for each in kind.__table__.columns)  # fmt: skip
+        columns = (
+            _whose(kind) if each.name == "party_id" and kind in (Due, Payment) else each
+            for each in kind.__table__.columns
+        )
         return {row.id: row for row in self._session.execute(select(*columns).where(*which).order_by(kind.id))}
 
     def _dues(self) -> dict[int, DueStory]:
         years = self._rows(Campaign)
         dues = {
             id_: DueStory(
-                reference=row.reference, party_id=row.party_id, name=self.members[row.party_id][1],
+                reference=row.reference,
+                party_id=row.party_id,
+                name=self.members[row.party_id][1],
                 year=years[row.campaign_id].label or str(years[row.campaign_id].year),
-                year_on=years[row.campaign_id].starts_on, called_on=row.called_on, amount=row.amount,
+                year_on=years[row.campaign_id].starts_on,
+                called_on=row.called_on,
+                amount=row.amount,
                 cancelled_on=row.cancelled_on,
             )
             for id_, row in self._rows(Due).items()
-        }  # fmt: skip
+        }
         for line in self._rows(DueLine).values():
             dues[line.due_id].changes.append(Change(line.noted_on, line.amount, line.kind is LineKind.VAT))
         for row in self._rows(Invoice).values():
@@ -121,11 +127,13 @@ class Stories:
     def _tie(self) -> None:
         """Money leaves the account of its line, if that was explained by then: no earlier day is changed."""
         shown: dict[tuple[MatchKind, int], LineStory] = {
-            (MatchKind.REFUND if each.kind is MatchKind.BOUNCE else each.kind,
-             each.payment_id or each.slip_id or each.refund_id): line
+            (
+                MatchKind.REFUND if each.kind is MatchKind.BOUNCE else each.kind,
+                each.payment_id or each.slip_id or each.refund_id,
+            ): line
             for id_, line in self.lines.items()
             for each in self.matches.get(id_, ())
-        }  # fmt: skip
+        }
 
         def note(kind: MatchKind, id_: int, typed: Typed) -> None:
             (shown[kind, id_].typed if (kind, id_) in shown else self.unseen).append(typed)
@@ -152,13 +160,21 @@ class Stories:
     def _line_rows(self) -> dict[int, Any]:
         session = self._session
         query = (
-            select(BankLine.id, BankLine.booked_on, BankLine.amount, BankLine.text, BankLine.payer, BankAccount.name,
-                   BankAccount.is_online, BankStatement.file_name)
+            select(
+                BankLine.id,
+                BankLine.booked_on,
+                BankLine.amount,
+                BankLine.text,
+                BankLine.payer,
+                BankAccount.name,
+                BankAccount.is_online,
+                BankStatement.file_name,
+            )
             .join(BankAccount, BankAccount.id == BankLine.account_id)
             .join(BankStatement, BankStatement.id == BankLine.statement_id)
             .where(BankAccount.currency.in_(("", association_row(session).currency)))
             .order_by(BankLine.booked_on, BankLine.id)
-        )  # fmt: skip
+        )
         return {row.id: row for row in session.execute(query)}
 
     def _line(self, row: Any) -> LineStory:
@@ -173,13 +189,22 @@ class Stories:
                     payment.banking = Banking(explained_on, statement_piece(on), account)
         own = [
             # HelloAsso tells no line for what it pays out: that leaves the account which its payments came to.
-            (Account.CARDS if each.heading is Heading.TRANSFER and PAID_OUT.search(fold(row.text))
-             else Account.EVENTS if each.registration_id  # a place that is paid back is no expense
-             else account_of(each.heading, each.amount), each.amount)
+            (
+                Account.CARDS
+                if each.heading is Heading.TRANSFER and PAID_OUT.search(fold(row.text))
+                else Account.EVENTS
+                if each.registration_id  # a place that is paid back is no expense
+                else account_of(each.heading, each.amount),
+                each.amount,
+            )
             for each in matches
             if each.kind in (MatchKind.CLASSED, MatchKind.IGNORED)
-        ]  # fmt: skip
+        ]
         return LineStory(
-            on=on, explained_on=explained_on if matches else None, amount=row.amount, text=row.text or row.payer,
-            account=account, parts=own,
-        )  # fmt: skip
+            on=on,
+            explained_on=explained_on if matches else None,
+            amount=row.amount,
+            text=row.text or row.payer,
+            account=account,
+            parts=own,
+        )

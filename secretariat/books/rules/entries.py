@@ -20,11 +20,13 @@ from secretariat.dues.rules import ZERO
 
 _CARRIED = frozenset((Account.MEMBERS, Account.ADVANCES, Account.WAITING, Account.DEFERRED, Account.CHEQUES))
 _HEADED = {
-    Heading.GRANT: (Account.GRANTS, Account.GRANTS), Heading.EVENT: (Account.EVENTS, Account.EVENT_COSTS),
-    Heading.GIFT: (Account.GIFTS, Account.OTHER_COSTS), Heading.FEES: (Account.FEES, Account.FEES),
+    Heading.GRANT: (Account.GRANTS, Account.GRANTS),
+    Heading.EVENT: (Account.EVENTS, Account.EVENT_COSTS),
+    Heading.GIFT: (Account.GIFTS, Account.OTHER_COSTS),
+    Heading.FEES: (Account.FEES, Account.FEES),
     Heading.TRANSFER: (Account.TRANSFERS, Account.TRANSFERS),
     Heading.OTHER: (Account.OTHER_INCOME, Account.OTHER_COSTS),
-}  # fmt: skip
+}
 """Where money goes that came in, and money that was spent."""
 
 

@@ -46,10 +46,13 @@ class BooksService(LockActions):
     account_numbers = reading(reads.account_numbers)
 
     def __init__(
-        self, store: Store, *, volunteered: Callable[[Session, date, date], tuple[Volunteered, ...]],
+        self,
+        store: Store,
+        *,
+        volunteered: Callable[[Session, date, date], tuple[Volunteered, ...]],
         for_places: Callable[[Session, date, date], Decimal],
         places: Callable[[Session, date, date], tuple[PaidPlace, ...]],
-    ) -> None:  # fmt: skip
+    ) -> None:
         """They read the time given in a period, and the money noted for places: both stand above the accounts."""
         super().__init__(store)
         self._volunteered, self._for_places, self._places = volunteered, for_places, places
@@ -106,10 +109,16 @@ class BooksService(LockActions):
                     keep(write.session, content, file_name=target.name, media_type="application/zip")
                 write.add(
                     Handover(
-                        first_on=span.first_on, last_on=span.last_on, made_on=accounts.today, made_by=write.actor,
-                        contents=contents, digest=digest, figures=accounts.figures, words=words,
+                        first_on=span.first_on,
+                        last_on=span.last_on,
+                        made_on=accounts.today,
+                        made_by=write.actor,
+                        contents=contents,
+                        digest=digest,
+                        figures=accounts.figures,
+                        words=words,
                     )
-                )  # fmt: skip
+                )
         return MadeFile(digest=digest, names=archive.names, is_same=kept is not None)
 
     def write_given(self, digest: str, target: Path) -> None:

@@ -67,8 +67,12 @@ def event_detail(event: EventRow, *, with_time: bool = False) -> str:
     people = ""
     if counts.registered:
         people = (
-            ngettext("{count} present of {registered}", "{count} present of {registered}", counts.present,
-                     registered=counts.registered)
+            ngettext(
+                "{count} present of {registered}",
+                "{count} present of {registered}",
+                counts.present,
+                registered=counts.registered,
+            )
             if counts.present
             else ngettext("{count} registered", "{count} registered", counts.registered)
         )

@@ -27,20 +27,35 @@ def debt_lines(facts: Facts) -> Iterable[TodayLine]:
     if not (reminded or warned) and (late := [row for row in sheet.rows if row.late]):
         coming = _("Next reminder from {day}", day=day_month(sheet.next_on, sheet.on)) if sheet.next_on else ""
         yield TodayLine(
-            key="late", urgency=Urgency.WEEK, desk=Desk.TREASURER, icon="clock", tone="neutral",
-            title=ngettext("{count} late member, no reminder today", "{count} late members, no reminder today",
-                           len(late)),
-            detail=said(_amount(late, sheet), coming), verb=_("See"), place=LateDues(),
-        )  # fmt: skip
+            key="late",
+            urgency=Urgency.WEEK,
+            desk=Desk.TREASURER,
+            icon="clock",
+            tone="neutral",
+            title=ngettext(
+                "{count} late member, no reminder today", "{count} late members, no reminder today", len(late)
+            ),
+            detail=said(_amount(late, sheet), coming),
+            verb=_("See"),
+            place=LateDues(),
+        )
 
 
 def _letters(key: str, title: str, rows: Sequence[DebtRow], sheet: DebtsSheet, verb: str, place: Place) -> TodayLine:
     years = sorted({due.label for row in rows for due in row.dues if due.overdue})
     return TodayLine(
-        key=key, urgency=Urgency.URGENT, desk=Desk.TREASURER, icon="alert", tone="bad", title=title,
-        detail=said(_amount(rows, sheet), ", ".join(years)), is_late=True, verb=verb, place=place,
+        key=key,
+        urgency=Urgency.URGENT,
+        desk=Desk.TREASURER,
+        icon="alert",
+        tone="bad",
+        title=title,
+        detail=said(_amount(rows, sheet), ", ".join(years)),
+        is_late=True,
+        verb=verb,
+        place=place,
         when=_("since {day}", day=day_month(min(row.since for row in rows), sheet.on)),
-    )  # fmt: skip
+    )
 
 
 def _amount(rows: Iterable[DebtRow], sheet: DebtsSheet) -> str:

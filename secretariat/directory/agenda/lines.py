@@ -170,11 +170,17 @@ def _minutes_lines(facts: Facts) -> Iterable[TodayLine]:
 def _bank_lines(facts: Facts) -> Iterable[TodayLine]:
     if days := facts.bank_days:
         yield TodayLine(
-            key="bank", urgency=Urgency.TODAY, desk=Desk.TREASURER, icon="bank", tone="warn",
+            key="bank",
+            urgency=Urgency.TODAY,
+            desk=Desk.TREASURER,
+            icon="bank",
+            tone="warn",
             title=ngettext("{count} bank line not explained", "{count} bank lines not explained", len(days)),
-            detail=_("Until then, what is owed may be wrong"), verb=_("Explain"), place=BankLines(),
+            detail=_("Until then, what is owed may be wrong"),
+            verb=_("Explain"),
+            place=BankLines(),
             when=_("since {day}", day=formats.day_month(days[0], facts.today)),
-        )  # fmt: skip
+        )
 
 
 def _cheque_lines(facts: Facts) -> Iterable[TodayLine]:
@@ -187,22 +193,28 @@ def _cheque_lines(facts: Facts) -> Iterable[TodayLine]:
             desk=Desk.TREASURER,
             icon="cheque",
             tone="warn",
-            title=ngettext("{count} cheque to bring to the bank", "{count} cheques to bring to the bank",
-                           len(waiting.ids)),
+            title=ngettext(
+                "{count} cheque to bring to the bank", "{count} cheques to bring to the bank", len(waiting.ids)
+            ),
             detail=formats.money(waiting.total, waiting.currency),
             when=_("since {day}", day=formats.day_month(waiting.since, facts.today)),
             verb=_("Make the slip"),
             place=NewSlip(),
-        )  # fmt: skip
+        )
     for cheque in waiting.kept:
         if cheque.spare or (cheque.until - facts.today).days <= 7:
             yield TodayLine(
-                key=f"kept:{cheque.id}", urgency=Urgency.TODAY if cheque.until <= facts.today else Urgency.WEEK,
-                desk=Desk.TREASURER, icon="clock", tone="warn" if cheque.spare else "info",
+                key=f"kept:{cheque.id}",
+                urgency=Urgency.TODAY if cheque.until <= facts.today else Urgency.WEEK,
+                desk=Desk.TREASURER,
+                icon="clock",
+                tone="warn" if cheque.spare else "info",
                 title=_("Kept cheque of {name}", name=cheque.name),
-                detail=kept_text(cheque, facts.today, waiting.currency), verb=_("See"), place=NewPayment(),
+                detail=kept_text(cheque, facts.today, waiting.currency),
+                verb=_("See"),
+                place=NewPayment(),
                 when=formats.day_month(cheque.until, facts.today),
-            )  # fmt: skip
+            )
 
 
 def _dues_lines(facts: Facts) -> Iterable[TodayLine]:
@@ -212,8 +224,17 @@ def _dues_lines(facts: Facts) -> Iterable[TodayLine]:
     latest = max((campaign.year for campaign in sheet.campaigns), default=None)
     if (campaign := sheet.campaign) is not None and _is_unwritten(campaign, facts):
         title = _("Send the calls for the {year} dues", year=campaign.label)
-        yield TodayLine(key="calls", urgency=Urgency.TODAY, desk=Desk.TREASURER, icon="send", tone="warn", title=title,
-                        detail=_("Nobody was told yet"), verb=_("Write"), place=CallingDues(campaign.year))  # fmt: skip
+        yield TodayLine(
+            key="calls",
+            urgency=Urgency.TODAY,
+            desk=Desk.TREASURER,
+            icon="send",
+            tone="warn",
+            title=title,
+            detail=_("Nobody was told yet"),
+            verb=_("Write"),
+            place=CallingDues(campaign.year),
+        )
     if sheet.campaign is not None and sheet.uncalled_count and sheet.campaign.is_open:
         yield TodayLine(
             key="uncalled",
@@ -327,11 +348,20 @@ def _member_lines(facts: Facts) -> Iterable[TodayLine]:
             place=UnreachableMembers(),
         )
     if facts.twins:
-        title = ngettext("{count} record seems to be there twice", "{count} records seem to be there twice",
-                         len(facts.twins))  # fmt: skip
+        title = ngettext(
+            "{count} record seems to be there twice", "{count} records seem to be there twice", len(facts.twins)
+        )
         names = ", ".join(each.name for each in facts.twins[:2]) + ("…" if len(facts.twins) > 2 else "")
-        yield TodayLine(key="twins", urgency=Urgency.WEEK, icon="people", tone="info", title=title, detail=names,
-                        verb=_("Compare"), place=Twins())  # fmt: skip
+        yield TodayLine(
+            key="twins",
+            urgency=Urgency.WEEK,
+            icon="people",
+            tone="info",
+            title=title,
+            detail=names,
+            verb=_("Compare"),
+            place=Twins(),
+        )
     if not members.count and not members.candidates:
         yield TodayLine(
             key="import",

@@ -20,8 +20,16 @@ def mailing_lines(facts: Facts) -> Iterable[TodayLine]:
     """
     if facts.letter is not None:
         readers = ngettext("{count} reader", "{count} readers", facts.letter.reader_count)
-        yield TodayLine(key="letter", urgency=Urgency.TODAY, icon="mail", tone="info", title=_("The letter is ready"),
-                        detail=readers, verb=_("Read again"), place=WeeklyLetter())  # fmt: skip
+        yield TodayLine(
+            key="letter",
+            urgency=Urgency.TODAY,
+            icon="mail",
+            tone="info",
+            title=_("The letter is ready"),
+            detail=readers,
+            verb=_("Read again"),
+            place=WeeklyLetter(),
+        )
 
     def found(*states: MessageState, made_before: datetime = facts.now) -> tuple[int, str, int]:
         there = [each for each in facts.mailings if each.is_paused or each.created_at <= made_before]
@@ -32,21 +40,54 @@ def mailing_lines(facts: Facts) -> Iterable[TodayLine]:
     count, titles, _mailings = found(MessageState.WAITING, made_before=facts.now - _UNDER_WAY)
     if count:
         title = ngettext("{count} e-mail has not left yet", "{count} e-mails have not left yet", count)
-        yield TodayLine(key="mail-waiting", urgency=Urgency.URGENT, icon="mail", tone="bad", title=title, detail=titles,
-                        is_late=True, verb=_("See"), place=Mail())  # fmt: skip
+        yield TodayLine(
+            key="mail-waiting",
+            urgency=Urgency.URGENT,
+            icon="mail",
+            tone="bad",
+            title=title,
+            detail=titles,
+            is_late=True,
+            verb=_("See"),
+            place=Mail(),
+        )
     count, titles, mailings = found(*TO_REDO)
     if count:
         title = ngettext("{count} mailing to redo", "{count} mailings to redo", mailings)
         detail = ngettext("{count} reader: {title}", "{count} readers: {title}", count, title=titles)
-        yield TodayLine(key="mail-redo", urgency=Urgency.TODAY, icon="mail", tone="bad", title=title, detail=detail,
-                        verb=_("See"), place=MailToRedo())  # fmt: skip
+        yield TodayLine(
+            key="mail-redo",
+            urgency=Urgency.TODAY,
+            icon="mail",
+            tone="bad",
+            title=title,
+            detail=detail,
+            verb=_("See"),
+            place=MailToRedo(),
+        )
     count, titles, _mailings = found(MessageState.PRINTED)
     if count:
         title = ngettext("{count} letter to post", "{count} letters to post", count)
-        yield TodayLine(key="mail-post", urgency=Urgency.TODAY, icon="printer", tone="warn", title=title,
-                        detail=titles, verb=_("See"), place=LettersToPost())  # fmt: skip
+        yield TodayLine(
+            key="mail-post",
+            urgency=Urgency.TODAY,
+            icon="printer",
+            tone="warn",
+            title=title,
+            detail=titles,
+            verb=_("See"),
+            place=LettersToPost(),
+        )
     count, titles, _mailings = found(MessageState.DRAFTED)
     if count:
         title = ngettext("{count} draft to send", "{count} drafts to send", count)
-        yield TodayLine(key="mail-send", urgency=Urgency.TODAY, icon="send", tone="warn", title=title,
-                        detail=titles, verb=_("See"), place=Mail())  # fmt: skip
+        yield TodayLine(
+            key="mail-send",
+            urgency=Urgency.TODAY,
+            icon="send",
+            tone="warn",
+            title=title,
+            detail=titles,
+            verb=_("See"),
+            place=Mail(),
+        )

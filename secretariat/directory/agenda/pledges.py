@@ -16,9 +16,15 @@ def pledge_lines(facts: Facts) -> Iterable[TodayLine]:
     found = facts.lobbying
     if found is not None and found.is_near:
         yield TodayLine(
-            key="lobbying", icon="sign", tone="warn", urgency=Urgency.WEEK, detail=lobbying_words(found)[0],
-            title=_("See to the registration with the HATVP") if found.is_over
+            key="lobbying",
+            icon="sign",
+            tone="warn",
+            urgency=Urgency.WEEK,
+            detail=lobbying_words(found)[0],
+            title=_("See to the registration with the HATVP")
+            if found.is_over
             else _("The threshold of the HATVP is near"),
             when=_("until {date}", date=formats.day_month(found.declare_by, facts.today)) if found.is_over else "",
-            verb=_("See"), place=Pledges(found.rows[0].pledge_id),
-        )  # fmt: skip
+            verb=_("See"),
+            place=Pledges(found.rows[0].pledge_id),
+        )

@@ -29,9 +29,12 @@ def to_declare(
         deadline = declaration_deadline(day, territory)
         if answered < day <= today <= deadline.rolled + _HISTORY:
             return ToDeclare(
-                changed_on=day, due_on=deadline.target, is_late=deadline.rolled < today, has_officers=day in seated,
+                changed_on=day,
+                due_on=deadline.target,
+                is_late=deadline.rolled < today,
+                has_officers=day in seated,
                 has_statutes=day in amended,
-            )  # fmt: skip
+            )
     return None
 
 

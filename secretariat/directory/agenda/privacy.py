@@ -17,16 +17,25 @@ def privacy_lines(facts: Facts) -> Iterable[TodayLine]:
     for request in facts.privacy.requests:
         left, day = (request.due_on - facts.today).days, formats.day_month(request.due_on, facts.today)
         yield TodayLine(
-            key=f"data-request:{request.id}", icon="lock", tone="bad" if left < 0 else "warn",
+            key=f"data-request:{request.id}",
+            icon="lock",
+            tone="bad" if left < 0 else "warn",
             urgency=Urgency.URGENT if left <= _URGENT_DAYS else Urgency.TODAY if left <= _SOON_DAYS else Urgency.WEEK,
-            title=_("Answer {name} about personal data", name=request.name), detail=_(request.kind.label),
-            when=_("too late since {day}", day=day) if left < 0 else _("until {date}", date=day), is_late=left < 0,
-            verb=_("Open"), place=DataRequests(request.id),
-        )  # fmt: skip
+            title=_("Answer {name} about personal data", name=request.name),
+            detail=_(request.kind.label),
+            when=_("too late since {day}", day=day) if left < 0 else _("until {date}", date=day),
+            is_late=left < 0,
+            verb=_("Open"),
+            place=DataRequests(request.id),
+        )
     if count := facts.privacy.lapsed_count:
         yield TodayLine(
-            key="data-lapsed", urgency=Urgency.WEEK, icon="lock", tone="info",
+            key="data-lapsed",
+            urgency=Urgency.WEEK,
+            icon="lock",
+            tone="info",
             title=_("Go through the personal data, as every year"),
             detail=ngettext("{count} person was kept long enough", "{count} people were kept long enough", count),
-            verb=_("See"), place=PeopleToErase(),
-        )  # fmt: skip
+            verb=_("See"),
+            place=PeopleToErase(),
+        )

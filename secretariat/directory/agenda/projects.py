@@ -37,21 +37,32 @@ def project_lines(facts: Facts) -> Iterable[TodayLine]:
                 yield _line(project, _(_TO_DO[stage], title=project.title), project.carrier, due_on, today)
     for projects in voted.values():
         first = min(projects, key=lambda each: each.closes_on)
-        title = ngettext("Notify {count} opinion of the committee", "Notify {count} opinions of the committee",
-                         len(projects))  # fmt: skip
+        title = ngettext(
+            "Notify {count} opinion of the committee", "Notify {count} opinions of the committee", len(projects)
+        )
         yield _line(first, title, _first_of([each.title for each in projects]), first.closes_on, today)
     if silent:
         yield TodayLine(
-            key="project-news", urgency=Urgency.WEEK, icon="mail", tone="info",
+            key="project-news",
+            urgency=Urgency.WEEK,
+            icon="mail",
+            tone="info",
             title=ngettext("Ask for news of {count} project", "Ask for news of {count} projects", len(silent)),
-            detail=_first_of([each.title for each in silent]), verb=_("Write"), place=AskingNews(),
-        )  # fmt: skip
+            detail=_first_of([each.title for each in silent]),
+            verb=_("Write"),
+            place=AskingNews(),
+        )
     if late := facts.late_actions:
         yield TodayLine(
-            key="late-actions", urgency=Urgency.WEEK, icon="compass", tone="warn",
+            key="late-actions",
+            urgency=Urgency.WEEK,
+            icon="compass",
+            tone="warn",
             title=ngettext("{count} action is late", "{count} actions are late", len(late)),
-            detail=_first_of([each.name for each in late]), verb=_("See"), place=Objectives(only_late=True),
-        )  # fmt: skip
+            detail=_first_of([each.name for each in late]),
+            verb=_("See"),
+            place=Objectives(only_late=True),
+        )
 
 
 def _first_of(titles: Sequence[str]) -> str:
@@ -62,8 +73,14 @@ def _first_of(titles: Sequence[str]) -> str:
 def _line(project: ProjectRow, title: str, detail: str, due_on: date, today: date) -> TodayLine:
     left, day = (due_on - today).days, formats.day_month(due_on, today)
     return TodayLine(
-        key=f"project:{project.id}", urgency=Urgency.TODAY if left <= _URGENT_DAYS else Urgency.WEEK, icon="tag",
-        tone="bad" if left < 0 else "warn", title=title, detail=detail, is_late=left < 0,
-        when=_("too late since {day}", day=day) if left < 0 else _("until {date}", date=day), verb=_("Open"),
+        key=f"project:{project.id}",
+        urgency=Urgency.TODAY if left <= _URGENT_DAYS else Urgency.WEEK,
+        icon="tag",
+        tone="bad" if left < 0 else "warn",
+        title=title,
+        detail=detail,
+        is_late=left < 0,
+        when=_("too late since {day}", day=day) if left < 0 else _("until {date}", date=day),
+        verb=_("Open"),
         place=OneProject(project.id),
-    )  # fmt: skip
+    )

@@ -20,7 +20,13 @@ def refund_lines(facts: Facts) -> Iterable[TodayLine]:
         amount = money(-sum((each.left for each in places), ZERO), places[0].currency)
         names = ", ".join(each.name for each in places[:2]) + ("…" if places[2:] else "")
         yield TodayLine(
-            key=f"refund:{event_id}", urgency=Urgency.TODAY, desk=Desk.TREASURER, icon="euro", tone="warn",
+            key=f"refund:{event_id}",
+            urgency=Urgency.TODAY,
+            desk=Desk.TREASURER,
+            icon="euro",
+            tone="warn",
             title=_("Give {amount} back: {title}", amount=amount, title=places[0].title),
-            detail=said(names, day_month(places[0].held_on, facts.today)), verb=_("Open"), place=OneEvent(event_id),
-        )  # fmt: skip
+            detail=said(names, day_month(places[0].held_on, facts.today)),
+            verb=_("Open"),
+            place=OneEvent(event_id),
+        )

@@ -21,8 +21,15 @@ def subsidy_lines(facts: Facts) -> Iterable[TodayLine]:
             continue
         is_red = is_ours and due.days_left <= (NEAR_DAYS if due.kind is StepKind.REPORT else _LAST_DAYS)
         yield TodayLine(
-            key=f"subsidy:{row.id}:{due.kind}:{due.due_on}", desk=Desk.TREASURER, icon="folder",
+            key=f"subsidy:{row.id}:{due.kind}:{due.due_on}",
+            desk=Desk.TREASURER,
+            icon="folder",
             urgency=Urgency.URGENT if is_ours and due.days_left <= _LAST_DAYS else Urgency.WEEK,
-            tone="bad" if is_red else "warn", title=phrases.to_do(due), detail=phrases.second_line(row),
-            when=phrases.until_text(due.due_on, facts.today), is_late=is_red, verb=_("Open"), place=Subsidies(row.id),
-        )  # fmt: skip
+            tone="bad" if is_red else "warn",
+            title=phrases.to_do(due),
+            detail=phrases.second_line(row),
+            when=phrases.until_text(due.due_on, facts.today),
+            is_late=is_red,
+            verb=_("Open"),
+            place=Subsidies(row.id),
+        )

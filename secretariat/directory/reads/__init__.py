@@ -273,12 +273,17 @@ def _searched_beside(session: Session, on: date) -> tuple[dict[int, str], dict[i
     contact, person = Contact.__table__.c, Party.__table__.c
     callers = (
         select(
-            contact.organisation_id, person.folded_name, person.email, person.phone, person.mobile, contact.email,
+            contact.organisation_id,
+            person.folded_name,
+            person.email,
+            person.phone,
+            person.mobile,
+            contact.email,
             contact.phone,
         )
         .join(Party.__table__, person.id == contact.person_id)
         .where(contact.until.is_(None) | (contact.until >= on))
-    )  # fmt: skip
+    )
     found: dict[int, str] = {}
     extras: dict[int, dict[str, Any]] = {}
     for id_, name, email, phone, mobile, email_there, phone_there in session.execute(callers).yield_per(_BLOCK):

@@ -89,9 +89,17 @@ def _noted(found: Sequence[NoteRow], files: Sequence[FileRow], zone: ZoneInfo) -
         title, said = _told(note)
         promise = note.promised_on and _("Promised for {day}", day=short_date(note.promised_on))
         yield JournalLine(
-            f"note:{note.id}", Topic.EXCHANGES, icon, tone, title, _joined(said, promise, _first_name(note.author)),
-            *_when(note.at, zone), text=note.text, note=note, files=tuple(own),
-        )  # fmt: skip
+            f"note:{note.id}",
+            Topic.EXCHANGES,
+            icon,
+            tone,
+            title,
+            _joined(said, promise, _first_name(note.author)),
+            *_when(note.at, zone),
+            text=note.text,
+            note=note,
+            files=tuple(own),
+        )
         yield from (_file(file, note.at, _("Attached to “{subject}”", subject=title), zone) for file in own[1:])
     for file in (each for left in of_note.values() for each in left[::-1]):
         yield _file(file, file.added_at, _first_name(file.author), zone)
@@ -113,27 +121,52 @@ def _told(note: NoteRow) -> tuple[str, str]:
 
 def _file(file: FileRow, at: datetime, origin: str, zone: ZoneInfo) -> JournalLine:
     detail = _joined(file_size(file.size), origin)
-    return JournalLine(f"file:{file.id}", Topic.FILES, "file", "neutral", file.name, detail, *_when(at, zone),
-                       files=(file,))  # fmt: skip
+    return JournalLine(
+        f"file:{file.id}", Topic.FILES, "file", "neutral", file.name, detail, *_when(at, zone), files=(file,)
+    )
 
 
 def _done(session: Session, party_id: int, zone: ZoneInfo) -> Iterator[JournalLine]:
     for task in notes.tasks(session, party_id, done=True):
         assert task.done_at is not None
-        yield JournalLine(f"task:{task.id}", None, "check", "ok", task.text,
-                          _joined(_("Task done"), _first_name(task.assignee)), *_when(task.done_at, zone), task=task)
+        yield JournalLine(
+            f"task:{task.id}",
+            None,
+            "check",
+            "ok",
+            task.text,
+            _joined(_("Task done"), _first_name(task.assignee)),
+            *_when(task.done_at, zone),
+            task=task,
+        )
 
 
 def _written(sheet: MemberSheet, zone: ZoneInfo) -> Iterator[JournalLine]:
     """The notes of the record itself, which lists brought, and what the association wrote."""
     if text := sheet.detail.notes.strip():
-        yield JournalLine(NOTES_OF_RECORD, Topic.EXCHANGES, "note", "neutral", _("Notes of the record"),
-                          squeeze(text[:_DETAIL]), text=text)  # fmt: skip
+        yield JournalLine(
+            NOTES_OF_RECORD,
+            Topic.EXCHANGES,
+            "note",
+            "neutral",
+            _("Notes of the record"),
+            squeeze(text[:_DETAIL]),
+            text=text,
+        )
     for message in sheet.written:
         day, hour = _when(message.state_at, zone)
         when = (day, hour) if message.sent_on in (None, day) else (message.sent_on, None)
-        yield JournalLine(f"message:{message.id}", Topic.EXCHANGES, "mail", "bad" if message.state in TO_REDO else
-                          "accent", message.title, "", *when, text=message.subject, message=message)  # fmt: skip
+        yield JournalLine(
+            f"message:{message.id}",
+            Topic.EXCHANGES,
+            "mail",
+            "bad" if message.state in TO_REDO else "accent",
+            message.title,
+            "",
+            *when,
+            text=message.subject,
+            message=message,
+        )
 
 
 def _payments(session: Session, party_id: int, currency: str) -> Iterator[JournalLine]:
@@ -141,36 +174,62 @@ def _payments(session: Session, party_id: int, currency: str) -> Iterator[Journa
         amount, place = money(each.amount, currency), OnePayment(each.id)
         title = _("Cheque of {amount} kept") if each.kept_until else _("Payment of {amount} received")
         payer = each.party_id != party_id and _("paid by {name}", name=each.name)
-        fate = each.cancelled_on and _("Cancelled on {day}: {reason}", day=short_date(each.cancelled_on),
-                                       reason=each.cancel_reason)  # fmt: skip
+        fate = each.cancelled_on and _(
+            "Cancelled on {day}: {reason}", day=short_date(each.cancelled_on), reason=each.cancel_reason
+        )
         for rank, refund in enumerate(each.refunds):
             said = _("{amount} refunded", amount=money(refund.amount, currency))
-            yield JournalLine(f"refund:{each.id}:{rank}", Topic.MONEY, "euro", "ok", said, each.number,
-                              refund.refunded_on, place=place)  # fmt: skip
+            yield JournalLine(
+                f"refund:{each.id}:{rank}",
+                Topic.MONEY,
+                "euro",
+                "ok",
+                said,
+                each.number,
+                refund.refunded_on,
+                place=place,
+            )
         yield JournalLine(
-            f"payment:{each.id}", Topic.MONEY, "euro", "bad" if fate else "ok", title.format(amount=amount),
-            _joined(fate, _(METHODS[each.method]), payer, each.allocated_to, each.number), each.paid_on,
-            text=_joined(each.cheque_number, each.reference, each.note), place=place,
-        )  # fmt: skip
+            f"payment:{each.id}",
+            Topic.MONEY,
+            "euro",
+            "bad" if fate else "ok",
+            title.format(amount=amount),
+            _joined(fate, _(METHODS[each.method]), payer, each.allocated_to, each.number),
+            each.paid_on,
+            text=_joined(each.cheque_number, each.reference, each.note),
+            place=place,
+        )
 
 
 def _places(session: Session, party_id: int, currency: str) -> Iterator[JournalLine]:
     for paid, places in sums(places_of(session, party_id)):
         title = _("Payment of {amount} received") if paid.amount > 0 else _("{amount} refunded")
         yield JournalLine(
-            f"place:{places[0].id}:{paid.on}:{paid.method}:{paid.amount}", Topic.MONEY, "euro", "ok",
+            f"place:{places[0].id}:{paid.on}:{paid.method}:{paid.amount}",
+            Topic.MONEY,
+            "euro",
+            "ok",
             title.format(amount=money(abs(paid.amount), currency)),
-            _joined(_(METHODS[paid.method]), places[0].title, ", ".join(each.name for each in places)), paid.on,
+            _joined(_(METHODS[paid.method]), places[0].title, ", ".join(each.name for each in places)),
+            paid.on,
             place=OneEvent(places[0].event_id),
-        )  # fmt: skip
+        )
 
 
 def _invoices(session: Session, party_id: int, currency: str) -> Iterator[JournalLine]:
     for each in session.scalars(select(Invoice).where(Invoice.party_id == party_id).order_by(Invoice.id.desc())):
         title = _("Credit note {number}") if each.cancels_id else _("Invoice {number}")
-        yield JournalLine(f"invoice:{each.id}", Topic.MONEY, "euro", "ok", title.format(number=each.number),
-                          _joined(money(each.net + each.tax, currency), each.reason), each.issued_on,
-                          place=Invoicing((each.id,)))  # fmt: skip
+        yield JournalLine(
+            f"invoice:{each.id}",
+            Topic.MONEY,
+            "euro",
+            "ok",
+            title.format(number=each.number),
+            _joined(money(each.net + each.tax, currency), each.reason),
+            each.issued_on,
+            place=Invoicing((each.id,)),
+        )
 
 
 def _dues(sheet: MemberSheet, currency: str) -> Iterator[JournalLine]:
@@ -178,9 +237,16 @@ def _dues(sheet: MemberSheet, currency: str) -> Iterator[JournalLine]:
         left = due.balance > 0 and _("{amount} left", amount=money(due.balance, currency))
         changes = (_joined(money(line.amount, currency), line.reason) for line in due.lines)
         state = _joined(_("cancelled"), due.reason) if due.is_cancelled else left
-        yield JournalLine(f"due:{due.id}", Topic.MONEY, "euro", "ok", _("Call of the dues of {year}", year=due.label),
-                          _joined(money(due.called, currency), state, due.reference, *changes), due.called_on,
-                          place=DuesOf(due.party_id))  # fmt: skip
+        yield JournalLine(
+            f"due:{due.id}",
+            Topic.MONEY,
+            "euro",
+            "ok",
+            _("Call of the dues of {year}", year=due.label),
+            _joined(money(due.called, currency), state, due.reference, *changes),
+            due.called_on,
+            place=DuesOf(due.party_id),
+        )
 
 
 def _attended(sheet: MemberSheet, on: date, zone: ZoneInfo) -> Iterator[JournalLine]:
@@ -189,15 +255,31 @@ def _attended(sheet: MemberSheet, on: date, zone: ZoneInfo) -> Iterator[JournalL
         person, key = each.person != sheet.detail.name and each.person, f"{each.occasion}:{each.id}:{each.person}"
         if each.occasion is Occasion.MEETING:
             place = OneMeeting(each.id, MeetingStep.MINUTES if each.has_minutes else MeetingStep.PREPARE)
-            yield JournalLine(key, Topic.GATHERINGS, "meeting", "plum", each.title, _joined(person, each.presence),
-                              each.held_on, place=place)  # fmt: skip
+            yield JournalLine(
+                key,
+                Topic.GATHERINGS,
+                "meeting",
+                "plum",
+                each.title,
+                _joined(person, each.presence),
+                each.held_on,
+                place=place,
+            )
             continue
         arrived = _when(each.arrived_at, zone)[1] if each.arrived_at else None
         when, said = (each.held_on, arrived), arrived and _("checked in at {time}", time=time_text(arrived))
         if each.held_on > on and each.registered_at is not None:
             when, said = _when(each.registered_at, zone), _("for {day}", day=full_day_month(each.held_on))
-        yield JournalLine(key, Topic.GATHERINGS, "calendar", "info", each.title,
-                          _joined(person, each.presence, said), *when, place=OneEvent(each.id))  # fmt: skip
+        yield JournalLine(
+            key,
+            Topic.GATHERINGS,
+            "calendar",
+            "info",
+            each.title,
+            _joined(person, each.presence, said),
+            *when,
+            place=OneEvent(each.id),
+        )
 
 
 def _mandates(session: Session, party_id: int) -> Iterator[JournalLine]:
@@ -206,12 +288,27 @@ def _mandates(session: Session, party_id: int) -> Iterator[JournalLine]:
     held = (Mandate.organisation_id == party_id) | (Mandate.person_id == party_id)
     for each, body, name, civility in session.execute(query.where(held)):
         detail = _joined(body.name, printed_title(each.function, each.title, civility, body.kind))
-        yield JournalLine(f"mandate:{each.id}", Topic.GATHERINGS, "meeting", "plum",
-                          _("Mandate of {name} begins", name=name), detail, each.starts_on, place=Bodies())
+        yield JournalLine(
+            f"mandate:{each.id}",
+            Topic.GATHERINGS,
+            "meeting",
+            "plum",
+            _("Mandate of {name} begins", name=name),
+            detail,
+            each.starts_on,
+            place=Bodies(),
+        )
         if each.ended_on is not None:
-            yield JournalLine(f"ended:{each.id}", Topic.GATHERINGS, "meeting", "plum",
-                              _("Mandate of {name} ends", name=name), _joined(detail, each.end_reason), each.ended_on,
-                              place=Bodies())  # fmt: skip
+            yield JournalLine(
+                f"ended:{each.id}",
+                Topic.GATHERINGS,
+                "meeting",
+                "plum",
+                _("Mandate of {name} ends", name=name),
+                _joined(detail, each.end_reason),
+                each.ended_on,
+                place=Bodies(),
+            )
 
 
 def _decisions(session: Session, sheet: MemberSheet, on: date) -> Iterator[JournalLine]:
@@ -221,10 +318,16 @@ def _decisions(session: Session, sheet: MemberSheet, on: date) -> Iterator[Journ
     for each, title, held_on in session.execute(query.where(Decision.person_id.in_([sheet.detail.id, *people]))):
         if each.person_id not in people or people[each.person_id].is_present(held_on):
             yield JournalLine(
-                f"decision:{each.id}", Topic.GATHERINGS, "meeting", "plum", squeeze(each.text[:_DETAIL]),
+                f"decision:{each.id}",
+                Topic.GATHERINGS,
+                "meeting",
+                "plum",
+                squeeze(each.text[:_DETAIL]),
                 _joined(_("Decision {reference}", reference=each.reference), each.responsible, title),
-                min(held_on, on), text=each.text, place=OneMeeting(each.meeting_id, MeetingStep.DECISIONS, each.id),
-            )  # fmt: skip
+                min(held_on, on),
+                text=each.text,
+                place=OneMeeting(each.meeting_id, MeetingStep.DECISIONS, each.id),
+            )
 
 
 def _merges(session: Session, party_id: int, zone: ZoneInfo) -> Iterator[JournalLine]:
@@ -232,9 +335,17 @@ def _merges(session: Session, party_id: int, zone: ZoneInfo) -> Iterator[Journal
     query = query.where(PartyMerge.kept_id == party_id, PartyMerge.within_id.is_(None))
     for each, name in session.execute(query).all():
         at = made_at(session, PartyMerge.__tablename__, [each.id]).get(each.id)
-        yield JournalLine(f"merge:{each.id}", None, "link", "neutral", _("Merged with “{name}”", name=name),
-                          _("Separate…"), each.merged_on, _when(at, zone)[1] if at else None,
-                          place=Separating(each.id))  # fmt: skip
+        yield JournalLine(
+            f"merge:{each.id}",
+            None,
+            "link",
+            "neutral",
+            _("Merged with “{name}”", name=name),
+            _("Separate…"),
+            each.merged_on,
+            _when(at, zone)[1] if at else None,
+            place=Separating(each.id),
+        )
 
 
 def _changes(sheet: MemberSheet, zone: ZoneInfo) -> Iterator[JournalLine]:
@@ -242,15 +353,28 @@ def _changes(sheet: MemberSheet, zone: ZoneInfo) -> Iterator[JournalLine]:
     for each in sheet.history:
         if each.is_creation or not (each.details or each.is_merge):
             title, origin = (_("Record created"), each.label) if each.is_creation else (each.label, "")
-            yield JournalLine(f"act:{each.entry_id}", None, "edit", "neutral", title,
-                              _joined(origin, _first_name(each.actor)), *_when(each.at, zone),
-                              text="\n".join(each.details or (each.label,)))  # fmt: skip
+            yield JournalLine(
+                f"act:{each.entry_id}",
+                None,
+                "edit",
+                "neutral",
+                title,
+                _joined(origin, _first_name(each.actor)),
+                *_when(each.at, zone),
+                text="\n".join(each.details or (each.label,)),
+            )
     changed = (each for each in sheet.history if each.details and not each.is_creation)
     for day, group in groupby(changed, key=lambda each: _when(each.at, zone)[0]):
         entries = list(group)
         said = [line for each in entries[::-1] for line in each.details]
         authors = ", ".join(dict.fromkeys(_first_name(each.actor) for each in entries if each.actor))
         yield JournalLine(
-            f"changes:{day}", None, "edit", "neutral", entries[0].label if len(entries) == 1 else _("Record changed"),
-            _joined(*said, authors)[:_DETAIL], *_when(entries[0].at, zone), text="\n".join(said),
-        )  # fmt: skip
+            f"changes:{day}",
+            None,
+            "edit",
+            "neutral",
+            entries[0].label if len(entries) == 1 else _("Record changed"),
+            _joined(*said, authors)[:_DETAIL],
+            *_when(entries[0].at, zone),
+            text="\n".join(said),
+        )

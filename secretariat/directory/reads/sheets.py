@@ -44,8 +44,15 @@ def attended(session: Session, party_id: int) -> tuple[AttendedRow, ...]:
     """The events and meetings of a member or of a person, latest first."""
     zone = ZoneInfo(time_zone(session))
     registrations = (
-        select(Event.id, Event.title, Event.starts_at, Registration.name, Registration.state,
-               Registration.registered_at, Registration.arrived_at)
+        select(
+            Event.id,
+            Event.title,
+            Event.starts_at,
+            Registration.name,
+            Registration.state,
+            Registration.registered_at,
+            Registration.arrived_at,
+        )
         .join(Event, Event.id == Registration.event_id)
         .where((Registration.organisation_id == party_id) | (Registration.person_id == party_id))
         .order_by(Event.starts_at.desc(), Registration.id)

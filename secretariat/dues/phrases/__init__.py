@@ -54,8 +54,13 @@ def _named(dues: Sequence[DueRow], reader: Reader) -> str:
     is_own = dues[0].party_id == reader.party_id
     if is_own and not reader.is_organisation:
         return ngettext("your {years} dues", "your {years} dues", len(dues), years=years)
-    return ngettext("the {years} dues of {member}", "the {years} dues of {member}", len(dues), years=years,
-                    member=reader.name if is_own else dues[0].name)  # fmt: skip
+    return ngettext(
+        "the {years} dues of {member}",
+        "the {years} dues of {member}",
+        len(dues),
+        years=years,
+        member=reader.name if is_own else dues[0].name,
+    )
 
 
 def dues_title(dues: Collection[DueRow]) -> str:

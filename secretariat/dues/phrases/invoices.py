@@ -19,5 +19,6 @@ def unaddressed_text(dues: Iterable[DueRow], book: InvoiceBook, taxation: Taxati
         return ""
     return _(
         "The SIRET is missing (for a person, the e-mail): {names}. Without it the invoice can be printed or e-mailed, "
-        "but no platform can deliver it.", names=", ".join(names[:_NAMED]) + "…" * (len(names) > _NAMED),
-    )  # fmt: skip
+        "but no platform can deliver it.",
+        names=", ".join(names[:_NAMED]) + "…" * (len(names) > _NAMED),
+    )

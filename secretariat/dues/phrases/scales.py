@@ -71,8 +71,11 @@ def basis_text(sheet: ForecastSheet) -> str:
     found, called = sheet.forecast, sheet.called_before
     if found.former is None or called is None or called == found.total.before:
         return ""
-    return _("The members of today, for a whole year. The call of {year} came to {amount}.", year=found.former.label,
-             amount=money(called, sheet.currency))  # fmt: skip
+    return _(
+        "The members of today, for a whole year. The call of {year} came to {amount}.",
+        year=found.former.label,
+        amount=money(called, sheet.currency),
+    )
 
 
 def left_out_texts(found: Forecast) -> Iterator[str]:
@@ -86,8 +89,9 @@ def left_out_texts(found: Forecast) -> Iterator[str]:
         yield ngettext(
             "Without the member of “{line}”: its amount is missing.",
             "Without the {count} members of “{line}”: their amount is missing.",
-            count, line=name,
-        )  # fmt: skip
+            count,
+            line=name,
+        )
     if count := found.without_headcount:
         yield ngettext(
             "Without {count} member whose headcount is not known.",

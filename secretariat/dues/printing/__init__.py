@@ -64,10 +64,25 @@ def payments_table(payments: Sequence[PaymentRow], currency: str) -> Table:
     total = sum((payment.received for payment in payments), ZERO)
     rows: list[tuple[str, ...]] = []
     for each in payments:
-        rows.append((each.number, short_date(each.paid_on), means_text(each.method, each.cheque_number),
-                     each.allocated_to or NOTHING, money(each.amount, currency)))  # fmt: skip
-        rows += [(each.number, short_date(back.refunded_on), means_text(back.method, ""), _("Refunded"),
-                  money(-back.amount, currency)) for back in each.refunds]  # fmt: skip
+        rows.append(
+            (
+                each.number,
+                short_date(each.paid_on),
+                means_text(each.method, each.cheque_number),
+                each.allocated_to or NOTHING,
+                money(each.amount, currency),
+            )
+        )
+        rows += [
+            (
+                each.number,
+                short_date(back.refunded_on),
+                means_text(back.method, ""),
+                _("Refunded"),
+                money(-back.amount, currency),
+            )
+            for back in each.refunds
+        ]
     return Table(
         titles=(_("Receipt no."), _("Date"), _("Means"), _("For"), _("Amount")),
         rows=tuple(rows),

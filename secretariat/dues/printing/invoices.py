@@ -69,10 +69,17 @@ class InvoiceLetters(WrittenLetters):
             return b""
         (seller, buyer), day = (Trader(**each) for each in invoice.traders), invoice.cancelled_issue_on
         bill = Bill(
-            number=invoice.number, issued_on=invoice.issued_on, due_on=invoice.due_on, seller=seller, buyer=buyer,
-            period=(due.starts_on, due.ends_on), lines=invoice.lines, rate=invoice.taxation.rate, tax=invoice.tax,
+            number=invoice.number,
+            issued_on=invoice.issued_on,
+            due_on=invoice.due_on,
+            seller=seller,
+            buyer=buyer,
+            period=(due.starts_on, due.ends_on),
+            lines=invoice.lines,
+            rate=invoice.taxation.rate,
+            tax=invoice.tax,
             order_reference=invoice.order_reference,
-        )  # fmt: skip
+        )
         if day is not None:
             return bill_xml(replace(bill, cancels=(invoice.cancels, day)))
         return bill_xml(replace(bill, paid=due.paid, paid_on=due.last_paid_on, iban=self.stationery.association.iban))

@@ -60,10 +60,10 @@ class CertificateLetters(ReceiptLetters):
             "year": due.label,
             "period": period_text(due),
             "called": self._money(due.called),
-            "paid": paid_text([
-                each for each in self.payers[addressee.party_id].payments if due.reference in each.allocated_to
-            ]),
-        }  # fmt: skip
+            "paid": paid_text(
+                [each for each in self.payers[addressee.party_id].payments if due.reference in each.allocated_to]
+            ),
+        }
 
     def _due(self, addressee: Addressee) -> DueRow:
         return next(due for due in self.payers[addressee.party_id].dues if due.year == self.year)

@@ -23,34 +23,53 @@ from secretariat.dues.rules.scales import ScaleLineRow, bracket_text
 def scale_paper(head: Letterhead, scale: SaveScale, found: Forecast, currency: Currency, on: date, vote: str) -> Tabled:
     """``found`` is what ``scale`` would bring with the members of the day ``on``; ``vote`` says where its vote is."""
     titles, *lines, total = sums(found, currency.code)
-    brought = Table(title=_("What it would bring"), titles=titles, rows=tuple(lines), total=total,
-                    figures=frozenset(range(1, len(titles))))  # fmt: skip
-    examples = Table(title=_("Examples"), titles=(_("For"), _("Amount")), figures=frozenset({1}),
-                     rows=tuple(_examples(scale, found, currency)))  # fmt: skip
+    brought = Table(
+        title=_("What it would bring"),
+        titles=titles,
+        rows=tuple(lines),
+        total=total,
+        figures=frozenset(range(1, len(titles))),
+    )
+    examples = Table(
+        title=_("Examples"),
+        titles=(_("For"), _("Amount")),
+        figures=frozenset({1}),
+        rows=tuple(_examples(scale, found, currency)),
+    )
     compared = f"{change_text(found.total.change, currency.code)} {against_text(found)}"
     return Tabled(
         letterhead=head,
         title=scale.name,
-        facts=tuple(filter(None, (
-            " · ".join(filter(None, (_("In force from {day}", day=date_text(scale.effective_on)), vote))),
-            _("Who joins during the year pays: {how}", how=_(PRORATAS[scale.prorata]).lower()),
-        ))),
+        facts=tuple(
+            filter(
+                None,
+                (
+                    " · ".join(filter(None, (_("In force from {day}", day=date_text(scale.effective_on)), vote))),
+                    _("Who joins during the year pays: {how}", how=_(PRORATAS[scale.prorata]).lower()),
+                ),
+            )
+        ),
         tables=(_amounts(found, currency), *_reductions(found, currency), brought, *[examples] * bool(examples.rows)),
         closing=(
-            *([_("In all: {change}. Members: {shares}.", change=compared, shares=", ".join(shares_texts(found)))]
-              if found.former else []),
+            *(
+                [_("In all: {change}. Members: {shares}.", change=compared, shares=", ".join(shares_texts(found)))]
+                if found.former
+                else []
+            ),
             _("Computed with the members and the headcounts known on {day}, for a whole year.", day=date_text(on)),
             *left_out_texts(found),
             *_undated(found),
         ),
-    )  # fmt: skip
+    )
 
 
 def _undated(found: Forecast) -> Iterator[str]:
     if found.undated and any(rule.is_applied and rule.kind is ReductionKind.YOUNG for rule in found.tariff.reductions):
-        yield ngettext("The founding day of {count} member is not known: it is counted as not young.",
-                       "The founding days of {count} members are not known: they are counted as not young.",
-                       found.undated)  # fmt: skip
+        yield ngettext(
+            "The founding day of {count} member is not known: it is counted as not young.",
+            "The founding days of {count} members are not known: they are counted as not young.",
+            found.undated,
+        )
 
 
 def _line_name(line: ScaleLineRow) -> str:
@@ -72,12 +91,14 @@ def _amounts(found: Forecast, currency: Currency) -> Table:
 
     titles = (_("Category"), _("Members"), *(each.label for each in (found.former, found.tariff) if each))
     return Table(
-        title=_("Yearly dues"), titles=titles, figures=frozenset(range(1, len(titles))),
+        title=_("Yearly dues"),
+        titles=titles,
+        figures=frozenset(range(1, len(titles))),
         rows=tuple(
             (_line_name(line), str(effect.count or NOTHING), *before(line), money(line.amount, currency))
             for line, effect in zip(found.tariff.lines, found.lines, strict=True)
         ),
-    )  # fmt: skip
+    )
 
 
 def _reductions(found: Forecast, currency: Currency) -> Iterator[Table]:

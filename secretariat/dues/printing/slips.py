@@ -52,9 +52,13 @@ def slip_paper(
             _("Day of the deposit: {day}", day=date_text(slip.deposited_on)),
         ),
         copies=(SlipCopy(name=_("Copy for the bank"), columns=columns, rows=rows), kept),
-        total=ngettext("{count} cheque, in all {total}", "{count} cheques, in all {total}", slip.cheque_count,
-                       total=money(slip.total, unit)),
+        total=ngettext(
+            "{count} cheque, in all {total}",
+            "{count} cheques, in all {total}",
+            slip.cheque_count,
+            total=money(slip.total, unit),
+        ),
         in_words=money_in_words(slip.total, unit),
         advice=_("Sign each cheque on its back, and write the number of the account there."),
         signatory=Signatory(role=_("Signature of the depositor"), name=""),
-    )  # fmt: skip
+    )

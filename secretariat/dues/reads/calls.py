@@ -111,11 +111,21 @@ def plan_calls(session: Session, terms: Terms) -> Plan:
         if rule := rules and strongest(rules, known[party_id], starts_on, line.amount):
             owed = prorated(less(line.amount, rule.percent), prorata, joined_on, starts_on, ends_on, currency)
         return PlannedDue(
-            party_id=party_id, membership_id=membership_id, category_id=category_id, category=category,
-            headcount=headcount, bracket=line.bracket, full_amount=line.amount, amount=amount, starts_on=starts_on,
-            ends_on=ends_on, due_on=max(terms.due_on, starts_on), reduction=rule.name if rule else "",
-            reduction_percent=rule.percent if rule else None, taken_off=amount - owed,
-        )  # fmt: skip
+            party_id=party_id,
+            membership_id=membership_id,
+            category_id=category_id,
+            category=category,
+            headcount=headcount,
+            bracket=line.bracket,
+            full_amount=line.amount,
+            amount=amount,
+            starts_on=starts_on,
+            ends_on=ends_on,
+            due_on=max(terms.due_on, starts_on),
+            reduction=rule.name if rule else "",
+            reduction_percent=rule.percent if rule else None,
+            taken_off=amount - owed,
+        )
 
     dues: list[PlannedDue] = []
     left_out: list[LeftOut] = []

@@ -37,9 +37,12 @@ def debts_sheet(session: Session, on: date, at_bank: AtBank | None = None) -> De
     latest = next(iter(campaign_rows(session)), None)
     settled = select(func.count(Due.id)).where(Due.campaign_id == latest.id, stands(on)) if latest else None
     return DebtsSheet(
-        rows=tuple(rows), label=latest.label if latest else "", currency=currency_of(session).code, on=on,
+        rows=tuple(rows),
+        label=latest.label if latest else "",
+        currency=currency_of(session).code,
+        on=on,
         settled_count=0 if rows or settled is None else session.scalar(settled) or 0,
-    )  # fmt: skip
+    )
 
 
 def owing(session: Session, on: date) -> tuple[int, str]:
@@ -65,10 +68,22 @@ def _row(debtor: Debtor, on: date, refused: Container[str], held_as_credit: Mapp
     if late.dues and held is None and not (has_email or reader.address_lines):
         held = Held(Hold.NO_ADDRESS)
     return DebtRow(
-        id=reader.party_id, number=reader.number, name=reader.name, sort_key=reader.sort_key,
+        id=reader.party_id,
+        number=reader.number,
+        name=reader.name,
+        sort_key=reader.sort_key,
         search_key="\n".join((*(due.search_key for due in debtor.dues), search_key(reader.representative))),
-        person=reader.representative, email=reader.email, dues=debtor.dues, owed=debtor.owed,
-        late=sum((due.overdue for due in late.dues), ZERO), since=since, level=level, held=held, reminded=reminded,
-        next_on=next_on, phone=reader.facts[_PHONE], bounced_on=debtor.bounce.on if debtor.bounce else None,
+        person=reader.representative,
+        email=reader.email,
+        dues=debtor.dues,
+        owed=debtor.owed,
+        late=sum((due.overdue for due in late.dues), ZERO),
+        since=since,
+        level=level,
+        held=held,
+        reminded=reminded,
+        next_on=next_on,
+        phone=reader.facts[_PHONE],
+        bounced_on=debtor.bounce.on if debtor.bounce else None,
         credit=held_as_credit.get(reader.party_id, ZERO),
-    )  # fmt: skip
+    )

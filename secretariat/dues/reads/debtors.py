@@ -73,9 +73,7 @@ def reminder_cycle(session: Session) -> Cycle:
     return Cycle(timedelta(row.reminder_after_days), timedelta(row.reminder_every_days), row.reminder_count)
 
 
-def payers(
-    session: Session, on: date, payment_ids: Collection[int], *, are_debtors: bool = False
-) -> tuple[Payer, ...]:
+def payers(session: Session, on: date, payment_ids: Collection[int], *, are_debtors: bool = False) -> tuple[Payer, ...]:
     """Those who made these payments, or those whose dues they paid, in the order of names.
 
     What was cancelled, or is not at the bank yet, counts for nothing.

@@ -118,11 +118,41 @@ def dues_where(
     folded = cache(fold)
     rows: list[DueRow] = []
     for (
-        id_, version, party_id, number, name, sort_key, folded_name, reference, year, label, category, bracket,
-        headcount, full_amount, reduction_percent, amount, starts_on, ends_on, called_on, due_on, promised_on,
-        debited_on, is_disputed, cancelled_on, reason, sent_on, received, last_paid_on, reminded_on, kept_until,
-        is_member, invoice, _is_parted, _is_changed,
-    ) in found:  # fmt: skip
+        id_,
+        version,
+        party_id,
+        number,
+        name,
+        sort_key,
+        folded_name,
+        reference,
+        year,
+        label,
+        category,
+        bracket,
+        headcount,
+        full_amount,
+        reduction_percent,
+        amount,
+        starts_on,
+        ends_on,
+        called_on,
+        due_on,
+        promised_on,
+        debited_on,
+        is_disputed,
+        cancelled_on,
+        reason,
+        sent_on,
+        received,
+        last_paid_on,
+        reminded_on,
+        kept_until,
+        is_member,
+        invoice,
+        _is_parted,
+        _is_changed,
+    ) in found:
         is_cancelled = cancelled_on is not None and cancelled_on <= on
         lines, parts = changes.get(id_, ()), agreed.get(id_, ())
         balance = ZERO if is_cancelled else amount - received

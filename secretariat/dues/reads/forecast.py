@@ -72,11 +72,19 @@ def _liable(session: Session, on: date) -> list[Liable]:
         .order_by(Party.sort_key, Party.id)
     )
     return [
-        Liable(id=id_, number=number, name=name, sort_key=sort_key, category_id=category_id, category=category,
-               headcount=headcount, circumstances=known[id_])
+        Liable(
+            id=id_,
+            number=number,
+            name=name,
+            sort_key=sort_key,
+            category_id=category_id,
+            category=category,
+            headcount=headcount,
+            circumstances=known[id_],
+        )
         for id_, number, name, sort_key, category_id, category, headcount in session.execute(query)
         if id_ in known
-    ]  # fmt: skip
+    ]
 
 
 def _result(session: Session, campaign: CampaignRow, on: date) -> YearResult:

@@ -75,12 +75,25 @@ def _told(session: Session, frame: HeadcountSheet, on: date, *which: ColumnEleme
     latest = select(Headcount.count).where(*own).order_by(Headcount.counted_on.desc()).limit(1).correlate(Due)
     day = select(func.max(Headcount.counted_on)).where(*own).correlate(Due)
     query = (
-        select(Due.id, Due.category_id, Due.headcount, Due.full_amount, Membership.joined_on,
-               latest.scalar_subquery().label("latest"), day.scalar_subquery().label("counted_on"))
+        select(
+            Due.id,
+            Due.category_id,
+            Due.headcount,
+            Due.full_amount,
+            Membership.joined_on,
+            latest.scalar_subquery().label("latest"),
+            day.scalar_subquery().label("counted_on"),
+        )
         .join(Membership, Membership.id == Due.membership_id)
-        .where(Due.campaign_id == frame.campaign.id, Due.bracket != "", Due.category_id.in_(frame.lines), stands(on),
-               Membership.state.not_in(ENDED), *which)
-    )  # fmt: skip
+        .where(
+            Due.campaign_id == frame.campaign.id,
+            Due.bracket != "",
+            Due.category_id.in_(frame.lines),
+            stands(on),
+            Membership.state.not_in(ENDED),
+            *which,
+        )
+    )
     return {row.id: row for row in session.execute(query)}
 
 
@@ -113,21 +126,39 @@ def _row(frame: HeadcountSheet, due: DueRow, told: Any) -> HeadcountRow:
     assert frame.campaign is not None
     later = [line for line in due.lines[bool(due.reduction) :] if line.former_headcount is None]
     basis = made_from(
-        Basis, due, prorata=frame.campaign.prorata, joined_on=told.joined_on, is_invoiced=bool(due.invoice),
-        tax=_of(due.lines, LineKind.VAT), by_hand=_of(later, LineKind.COMPLEMENT, LineKind.REDUCTION),
-    )  # fmt: skip
+        Basis,
+        due,
+        prorata=frame.campaign.prorata,
+        joined_on=told.joined_on,
+        is_invoiced=bool(due.invoice),
+        tax=_of(due.lines, LineKind.VAT),
+        by_hand=_of(later, LineKind.COMPLEMENT, LineKind.REDUCTION),
+    )
     row = made_from(
-        HeadcountRow, due, id=due.party_id, due_id=due.id, category_id=told.category_id, known=due.headcount,
-        former_bracket=due.bracket, price=due.called, outcome=Outcome.SILENT, basis=basis,
-    )  # fmt: skip
+        HeadcountRow,
+        due,
+        id=due.party_id,
+        due_id=due.id,
+        category_id=told.category_id,
+        known=due.headcount,
+        former_bracket=due.bracket,
+        price=due.called,
+        outcome=Outcome.SILENT,
+        basis=basis,
+    )
     if (declared := _declared(told, frame)) is None:
         return row
     row = frame.at(row, declared)
     if row.outcome is not Outcome.SAME or not due.corrections:
         return row
     known = due.corrections[0].former_headcount
-    return replace(row, outcome=Outcome.CORRECTED, known=known, change=sum((c.amount for c in due.corrections), ZERO),
-                   former_bracket=line_for(frame.lines[row.category_id], known, "").bracket)  # fmt: skip
+    return replace(
+        row,
+        outcome=Outcome.CORRECTED,
+        known=known,
+        change=sum((c.amount for c in due.corrections), ZERO),
+        former_bracket=line_for(frame.lines[row.category_id], known, "").bracket,
+    )
 
 
 def _of(lines: Sequence[Any], *kinds: LineKind) -> Decimal:

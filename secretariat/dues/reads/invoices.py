@@ -39,13 +39,19 @@ def invoice_rows(
     )
     return tuple(
         made_from(
-            InvoiceRow, each, name=each.particulars["name"], parties=tuple(map(tuple, each.particulars["parties"])),
+            InvoiceRow,
+            each,
+            name=each.particulars["name"],
+            parties=tuple(map(tuple, each.particulars["parties"])),
             lines=tuple((text, Decimal(amount)) for text, amount in each.particulars["lines"]),
-            cancels=cancels or "", cancelled_issue_on=day, cancelled_by=credited or "",
-            traders=tuple(each.particulars.get("traders", ())), received=_received(each.particulars.get("received")),
+            cancels=cancels or "",
+            cancelled_issue_on=day,
+            cancelled_by=credited or "",
+            traders=tuple(each.particulars.get("traders", ())),
+            received=_received(each.particulars.get("received")),
         )
         for each, cancels, day, credited in session.execute(query)
-    )  # fmt: skip
+    )
 
 
 def _received(kept: Sequence[str] | None) -> tuple[Decimal, date | None] | None:
@@ -57,6 +63,8 @@ def invoice_book(session: Session) -> InvoiceBook:
     unnumbered = select(Party.id).where(Party.siret == "", Party.vat_number == "")
     unaddressed = session.scalars(unnumbered.where((Party.kind != PartyKind.PERSON) | (Party.email == "")))
     return InvoiceBook(
-        unaddressed=frozenset(unaddressed), rows=invoice_rows(session), territory=territory(session),
+        unaddressed=frozenset(unaddressed),
+        rows=invoice_rows(session),
+        territory=territory(session),
         currency=currency_of(session).code,
-    )  # fmt: skip
+    )

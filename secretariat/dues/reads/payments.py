@@ -28,10 +28,24 @@ from secretariat.store.types import Cents
 
 _MOST_BANKS, _RECENT = 12, 2_000  # of so many payments
 _PAYMENT_COLUMNS = (
-    Payment.id, Payment.version, Payment.party_id, Payment.number, Payment.paid_on, Payment.amount, Payment.method,
-    Payment.cheque_number, Payment.bank, Payment.reference, Payment.note, Payment.cancelled_on, Payment.cancel_reason,
-    Payment.payer, Payment.deposit_from, Payment.slip_id, Payment.ending,
-)  # fmt: skip
+    Payment.id,
+    Payment.version,
+    Payment.party_id,
+    Payment.number,
+    Payment.paid_on,
+    Payment.amount,
+    Payment.method,
+    Payment.cheque_number,
+    Payment.bank,
+    Payment.reference,
+    Payment.note,
+    Payment.cancelled_on,
+    Payment.cancel_reason,
+    Payment.payer,
+    Payment.deposit_from,
+    Payment.slip_id,
+    Payment.ending,
+)
 
 
 def open_charges(
@@ -49,12 +63,19 @@ def open_charges(
     ledger = Ledger(LATEST, *which)
     query = (
         ledger.dues(
-            Due.party_id, Due.id, Campaign.year, ledger.amount, Due.called_on, Due.due_on, Due.starts_on, Due.ends_on,
+            Due.party_id,
+            Due.id,
+            Campaign.year,
+            ledger.amount,
+            Due.called_on,
+            Due.due_on,
+            Due.starts_on,
+            Due.ends_on,
             ledger.paid,
         )
         .where(stands(), or_(ledger.amount > ledger.paid, *(Due.id == each for each in settled)))
         .order_by(Due.due_on, Due.id)
-    )  # fmt: skip
+    )
     charges: dict[int, list[Charge]] = {}
     for party_id, id_, year, amount, called_on, due_on, starts_on, ends_on, paid in session.execute(query):
         charges.setdefault(party_id, []).append(
@@ -105,8 +126,10 @@ def refuse_refunded(session: Session, payment_ids: Collection[int]) -> None:
     if (found := session.execute(query.limit(1)).first()) is not None:
         raise PartRefunded(
             N_("{amount} of the payment {number} were refunded on {date}: first take that refund away."),
-            amount=money(found.amount, currency_of(session)), number=found.number, date=short_date(found.refunded_on),
-        )  # fmt: skip
+            amount=money(found.amount, currency_of(session)),
+            number=found.number,
+            date=short_date(found.refunded_on),
+        )
 
 
 def payments_rows(
@@ -152,9 +175,27 @@ def payments_rows(
     number_of = dict(session.execute(numbers).all())
     rows = []
     for (
-        id_, version, party_id, number, paid_on, amount, method, cheque_number, bank, reference, note, cancelled_on,
-        cancel_reason, payer, deposit_from, slip_id, ending, name, sort_key, slip,
-    ) in session.execute(query):  # fmt: skip
+        id_,
+        version,
+        party_id,
+        number,
+        paid_on,
+        amount,
+        method,
+        cheque_number,
+        bank,
+        reference,
+        note,
+        cancelled_on,
+        cancel_reason,
+        payer,
+        deposit_from,
+        slip_id,
+        ending,
+        name,
+        sort_key,
+        slip,
+    ) in session.execute(query):
         member_number = number_of.get(party_id or 0, "")
         name = name or payer
         named = ", ".join(references.get(id_, ()))
@@ -185,8 +226,16 @@ def payments_rows(
                 is_waiting=id_ in waiting,
                 refunds=refunds.get(id_, ()),
                 search_key=search_key(
-                    name, member_number, number, cheque_number, bank, reference, named, short_date(paid_on),
-                    money(amount, currency), slip or "",
+                    name,
+                    member_number,
+                    number,
+                    cheque_number,
+                    bank,
+                    reference,
+                    named,
+                    short_date(paid_on),
+                    money(amount, currency),
+                    slip or "",
                 ),
             )
         )
@@ -267,7 +316,11 @@ def called_dues(session: Session, years: Collection[int]) -> dict[tuple[int, int
     ever = select(func.coalesce(func.sum(Allocation.amount), 0, type_=Cents)).where(Allocation.due_id == Due.id)
     ledger = Ledger()
     query = ledger.dues(
-        Due.party_id, Campaign.year, Due.id, ledger.amount.label("amount"), ledger.paid.label("received"),
+        Due.party_id,
+        Campaign.year,
+        Due.id,
+        ledger.amount.label("amount"),
+        ledger.paid.label("received"),
         ever.correlate(Due).scalar_subquery().label("ever"),
-    ).where(stands(), Campaign.year.in_(years))  # fmt: skip
+    ).where(stands(), Campaign.year.in_(years))
     return {(row.party_id, row.year): row for row in session.execute(query)}

@@ -29,9 +29,11 @@ def circumstances(session: Session) -> dict[int, Circumstances]:
         (row.id for row in sorted(members, key=lambda row: (row.joined_on or date.min, row.id))),
         {id_: parent_id for id_, parent_id in parents if parent_id is not None},
     )
-    came_back = set(session.scalars(select(Membership.party_id).group_by(Membership.party_id).having(
-        func.count(Membership.joined_on) > 1
-    )))  # fmt: skip
+    came_back = set(
+        session.scalars(
+            select(Membership.party_id).group_by(Membership.party_id).having(func.count(Membership.joined_on) > 1)
+        )
+    )
     held = (
         select(Payment.party_id, func.sum(Allocation.amount, type_=Cents), func.max(Payment.amount))
         .join(Payment, Payment.id == Allocation.payment_id)
@@ -43,7 +45,11 @@ def circumstances(session: Session) -> dict[int, Circumstances]:
     for id_, kind, founded_on, joined_on in members:
         credit, advance = ahead.get(id_, (ZERO, ZERO))
         found[id_] = Circumstances(
-            founded_on=founded_on, is_organisation=kind is PartyKind.ORGANISATION, group_rank=ranks[id_],
-            first_joined_on=None if id_ in came_back else joined_on, credit=credit, advance=advance,
-        )  # fmt: skip
+            founded_on=founded_on,
+            is_organisation=kind is PartyKind.ORGANISATION,
+            group_rank=ranks[id_],
+            first_joined_on=None if id_ in came_back else joined_on,
+            credit=credit,
+            advance=advance,
+        )
     return found

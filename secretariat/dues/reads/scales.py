@@ -60,10 +60,15 @@ def scale_rows(session: Session) -> tuple[ScaleRow, ...]:
     for scale_id, year in session.execute(select(Campaign.scale_id, Campaign.year).order_by(Campaign.year)):
         years.setdefault(scale_id, []).append(year)
     return tuple(
-        made_from(ScaleRow, scale, lines=lines.get(scale.id, ()), years=tuple(years.get(scale.id, ())),
-                  reductions=rules.get(scale.id, ()))
+        made_from(
+            ScaleRow,
+            scale,
+            lines=lines.get(scale.id, ()),
+            years=tuple(years.get(scale.id, ())),
+            reductions=rules.get(scale.id, ()),
+        )
         for scale in session.scalars(select(Scale).order_by(Scale.effective_on.desc(), Scale.id.desc()))
-    )  # fmt: skip
+    )
 
 
 def scale_sheet(session: Session) -> ScaleSheet:

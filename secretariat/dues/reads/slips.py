@@ -50,8 +50,9 @@ def slip_rows(
 ) -> tuple[SlipRow, ...]:
     """The slips that fulfil the conditions, the latest first."""
     query = select(Slip, exists().where(matches.c.slip_id == Slip.id)).where(*which).order_by(Slip.id.desc())
-    return tuple(made_from(SlipRow, slip, is_matched=bool(is_matched))
-                 for slip, is_matched in session.execute(query.limit(most)))  # fmt: skip
+    return tuple(
+        made_from(SlipRow, slip, is_matched=bool(is_matched)) for slip, is_matched in session.execute(query.limit(most))
+    )
 
 
 def waiting_cheques(session: Session, matches: Subquery, on: date, but: Collection[int] = ()) -> Waiting:
@@ -86,10 +87,13 @@ def kept_cheques(session: Session) -> tuple[KeptCheque, ...]:
         so_far, room = found.get(payment.id), left.get(due_id, ZERO)
         left[due_id] = max(room - amount, ZERO)
         found[payment.id] = made_from(
-            KeptCheque, payment, name=name, until=payment.deposit_from,
+            KeptCheque,
+            payment,
+            name=name,
+            until=payment.deposit_from,
             party_ids=frozenset(filter(None, (payment.party_id, party_id, *(so_far.party_ids if so_far else ())))),
             spare=(so_far.spare if so_far else ZERO) + (max(amount - room, ZERO) if due_id else ZERO),
-        )  # fmt: skip
+        )
     return tuple(found.values())
 
 
@@ -99,28 +103,45 @@ def pile_lines(session: Session, on: date, *which: ColumnElement[bool]) -> tuple
     ledger = Ledger(LATEST, Due.id.in_(select(Allocation.due_id).where(*theirs).correlate(None)))
     parts = (
         ledger.dues(
-            Allocation.payment_id, Due.party_id, Party.name, Campaign.label, Campaign.year, Due.reference,
-            Allocation.amount, ledger.amount.label("called"), ledger.paid.label("paid"), Allocation.begins_on,
+            Allocation.payment_id,
+            Due.party_id,
+            Party.name,
+            Campaign.label,
+            Campaign.year,
+            Due.reference,
+            Allocation.amount,
+            ledger.amount.label("called"),
+            ledger.paid.label("paid"),
+            Allocation.begins_on,
         )
         .join(Allocation, Allocation.due_id == Due.id)
         .join(Party, Party.id == Due.party_id)
         .where(*theirs)
         .order_by(Allocation.id)
-    )  # fmt: skip
+    )
     shares: dict[int, list[Share]] = {}
     for payment_id, party_id, name, label, year, reference, amount, called, paid, since in session.execute(parts):
         shares.setdefault(payment_id, []).append(
-            Share(party_id=party_id, name=name, label=label or str(year), reference=reference, amount=amount,
-                  left=called - paid if since else max(called - paid - amount, ZERO))  # kept: once it is banked
-        )  # fmt: skip
+            Share(
+                party_id=party_id,
+                name=name,
+                label=label or str(year),
+                reference=reference,
+                amount=amount,
+                left=called - paid if since else max(called - paid - amount, ZERO),
+            )  # kept: once it is banked
+        )
     query = select(Payment, Party.name).outerjoin(Party, Party.id == Payment.party_id).where(*which)
     return tuple(
         made_from(
-            PileLine, payment, name=name or payment.payer, shares=tuple(shares.get(payment.id, ())),
+            PileLine,
+            payment,
+            name=name or payment.payer,
+            shares=tuple(shares.get(payment.id, ())),
             kept_until=payment.deposit_from if (payment.deposit_from or on) > on else None,
         )
         for payment, name in session.execute(query.order_by(Payment.id))
-    )  # fmt: skip
+    )
 
 
 def pile_sheet(session: Session, matches: Subquery, on: date, ids: Collection[int]) -> PileSheet:

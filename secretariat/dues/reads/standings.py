@@ -119,8 +119,16 @@ def _deciding(on: date, *which: ColumnElement[bool]) -> Select[Any]:
     ledger = Ledger(on, *which)
     return (
         ledger.dues(
-            Due.party_id, Due.id, Campaign.year, ledger.amount, Due.called_on, Due.due_on, Due.starts_on, Due.ends_on,
-            ledger.paid, exists(select(Instalment.id)),
+            Due.party_id,
+            Due.id,
+            Campaign.year,
+            ledger.amount,
+            Due.called_on,
+            Due.due_on,
+            Due.starts_on,
+            Due.ends_on,
+            ledger.paid,
+            exists(select(Instalment.id)),
         )
         .where(
             stands(on),
@@ -128,7 +136,7 @@ def _deciding(on: date, *which: ColumnElement[bool]) -> Select[Any]:
             or_(ledger.amount > ledger.paid, and_(Due.starts_on <= on, Due.ends_on >= on)),
         )
         .order_by(Due.due_on, Due.id)
-    )  # fmt: skip
+    )
 
 
 _all_deciding = built_once(_deciding)

@@ -63,12 +63,18 @@ class Debtor:
     def held(self, on: date, *, is_notice: bool) -> Held | None:
         """Why no reminder of these dues, which are late, is written on a day, or no formal notice."""
         return left_out(
-            self.since, self.written, on, self.cycle, is_notice=is_notice, at_bank_on=self.at_bank_on,
+            self.since,
+            self.written,
+            on,
+            self.cycle,
+            is_notice=is_notice,
+            at_bank_on=self.at_bank_on,
             is_disputed=any(due.is_disputed for due in self.dues),
             promised_on=max((due.promised_on for due in self.dues if due.promised_on), default=None),
             debited_on=self.debited_on,
-            kept_until=max((due.kept_until for due in self.dues if due.kept_until), default=None), left_on=self.left_on,
-        )  # fmt: skip
+            kept_until=max((due.kept_until for due in self.dues if due.kept_until), default=None),
+            left_on=self.left_on,
+        )
 
     def next_on(self, *, is_notice: bool) -> date | None:
         """The first day on which that letter is written, unless something else than time holds it back."""

@@ -71,8 +71,16 @@ class HeadcountSheet:
             outcome = Outcome.SAME
         else:
             outcome = basis.outcome(change + tax) if self.is_open else Outcome.NEXT_CALL
-        return replace(row, declared=declared, bracket=line.bracket, full_amount=line.amount, outcome=outcome,
-                       price=basis.called + change + tax, change=change + tax, tax=tax)  # fmt: skip
+        return replace(
+            row,
+            declared=declared,
+            bracket=line.bracket,
+            full_amount=line.amount,
+            outcome=outcome,
+            price=basis.called + change + tax,
+            change=change + tax,
+            tax=tax,
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

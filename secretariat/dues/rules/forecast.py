@@ -165,18 +165,26 @@ def forecast(members: Iterable[Liable], tariff: Tariff, former: Tariff | None, c
         if of_line[line]:
             of_category[of_line[line][0].member.category] += of_line[line]
     whole = _gross(rows, len(rows))
-    total = Effect(count=len(rows), before=_sum(row.before for row in rows),
-                   after=_sum(row.price.amount for row in rows))  # fmt: skip
+    total = Effect(
+        count=len(rows), before=_sum(row.before for row in rows), after=_sum(row.price.amount for row in rows)
+    )
     return Forecast(
-        tariff=tariff, former=former, rows=tuple(rows), total=total,
+        tariff=tariff,
+        former=former,
+        rows=tuple(rows),
+        total=total,
         lines=tuple(_gross(of_line[line], in_line[line]) for line in tariff.lines),
         rules=tuple(_of_rule(rule, rows, tariff.starts_on) for rule in tariff.reductions),
         categories={name: _gross(own, len(own)) for name, own in of_category.items()},
-        reductions=Effect(count=sum(row.price.reduction is not None for row in rows),
-                          before=total.before - whole.before, after=total.after - whole.after),
-        without_line=without_line, without_headcount=without_headcount,
+        reductions=Effect(
+            count=sum(row.price.reduction is not None for row in rows),
+            before=total.before - whole.before,
+            after=total.after - whole.after,
+        ),
+        without_line=without_line,
+        without_headcount=without_headcount,
         undated=sum(_is_undated(row.member.circumstances) for row in rows),
-    )  # fmt: skip
+    )
 
 
 def probable(total: Decimal, shares: Sequence[Decimal]) -> Decimal:

@@ -63,10 +63,11 @@ class Basis:
         did by hand is not done again.
         """
         new, old = (
-            prorated(less(each, self.reduction_percent), self.prorata, self.joined_on, self.starts_on, self.ends_on,
-                     currency)
+            prorated(
+                less(each, self.reduction_percent), self.prorata, self.joined_on, self.starts_on, self.ends_on, currency
+            )
             for each in (full_amount, self.full_amount)
-        )  # fmt: skip
+        )
         net = self.called - self.tax
         change = ZERO if new - old == self.by_hand else max(new - old, -net)
         if not (self.tax and net and change):

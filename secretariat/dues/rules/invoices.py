@@ -44,9 +44,11 @@ class Taxation(Labelled):
         if self.territory is Territory.CALEDONIE:
             return N_("Electronic invoicing does not concern an association of New Caledonia.")
         if self.is_vat or self is Taxation.FRANCHISE:
-            return N_("Electronic invoicing concerns the association: through an approved platform, it must be able to "
-                      "receive invoices from 1 September 2026, and send its own from 1 September 2027, which this "
-                      "program does not do.")  # fmt: skip
+            return N_(
+                "Electronic invoicing concerns the association: through an approved platform, it must be able to "
+                "receive invoices from 1 September 2026, and send its own from 1 September 2027, which this "
+                "program does not do."
+            )
         return N_("Electronic invoicing does not concern dues that are outside VAT or exempt: this invoice is enough.")
 
     @property

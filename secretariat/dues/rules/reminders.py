@@ -58,8 +58,10 @@ class Hold(Labelled):
     DEBIT = "debit", N_("a direct debit is planned for {date}"), N_("Debited on {day}")
     CHEQUE = "cheque", N_("gave a cheque that is kept until {date}"), N_("Cheque kept until {day}")
     AT_BANK = (
-        "at_bank", N_("seems to have paid: a bank line of {date} is still to be decided"), N_("At the bank on {day}")
-    )  # fmt: skip
+        "at_bank",
+        N_("seems to have paid: a bank line of {date} is still to be decided"),
+        N_("At the bank on {day}"),
+    )
     UNSENT = "unsent", N_("the letter of {date} has not left yet"), N_("Letter still to leave")
     REMINDED = "reminded", N_("reminded on {date}"), N_("Reminded on {day}")
     RECENT = "recent", N_("late since {date} only")

@@ -127,7 +127,8 @@ class CampaignActions(Actions):
             campaign = _open_campaign(unit, command.campaign_id)
             plan = reads.plan_calls(unit.session, called_again(campaign, command))
             unit.label(
-                N_("Dues {year} called from one more member") if len(plan.dues) == 1
+                N_("Dues {year} called from one more member")
+                if len(plan.dues) == 1
                 else N_("Dues {year} called from {count} more members"),
                 year=campaign.label or str(campaign.year),
                 count=len(plan.dues),
@@ -170,10 +171,20 @@ def raise_dues(
             Due, [Due.told_by(due) | shared | {"reference": f"{series}-{number:04d}"} for number, due in block]
         )
     on = min(called_on, unit.now.astimezone(ZoneInfo(time_zone(unit.session))).date())  # a call may be dated ahead
-    unit.insert_rows(DueLine, [
-        {"due_id": id_, "kind": LineKind.REDUCTION, "amount": -due.taken_off, "reason": due.reduction, "noted_on": on}
-        for due, id_ in zip(plan.dues, ids, strict=True) if due.reduction
-    ])  # fmt: skip
+    unit.insert_rows(
+        DueLine,
+        [
+            {
+                "due_id": id_,
+                "kind": LineKind.REDUCTION,
+                "amount": -due.taken_off,
+                "reason": due.reduction,
+                "noted_on": on,
+            }
+            for due, id_ in zip(plan.dues, ids, strict=True)
+            if due.reduction
+        ],
+    )
     _spend_credit(unit, dict(zip((due.party_id for due in plan.dues), ids, strict=True)), plan, on)
     if progress is not None:
         progress.update(len(ids), len(ids))

@@ -42,8 +42,12 @@ def refuse_same(unit: WriteUnit, command: RecordPayment, currency: Currency, but
         numbered = is_numbered & (func.ltrim(Payment.cheque_number, "0") == command.cheque_number.lstrip("0"))
         for each in unit.session.scalars(standing.where(numbered)).all() if command.bank else ():
             if bare(each.bank) == bare(command.bank):
-                raise SameCheque(N_("This cheque is typed already: {name}, {date}."), name=payer_of(unit, each),
-                                 date=short_date(each.paid_on), number=each.number)  # fmt: skip
+                raise SameCheque(
+                    N_("This cheque is typed already: {name}, {date}."),
+                    name=payer_of(unit, each),
+                    date=short_date(each.paid_on),
+                    number=each.number,
+                )
         # It may have been put under a namesake, or typed without its number.
         found_by = (numbered & (by_same | (Payment.amount == command.amount))) | (~is_numbered & by_same & same)
     else:

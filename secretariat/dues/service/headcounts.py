@@ -82,8 +82,9 @@ class HeadcountActions(Actions):
             campaigns = reads.campaign_rows(session)
             sheet = changed_calls(session, campaigns[0], today) if campaigns else None
             if sheet is not None and not sheet.is_open:
-                raise YearClosed(N_("The year {year} is over: its calls are no longer corrected."),
-                                 year=campaigns[0].label)  # fmt: skip
+                raise YearClosed(
+                    N_("The year {year} is over: its calls are no longer corrected."), year=campaigns[0].label
+                )
             found = sheet.rows if sheet else ()
             rows = [row for row in found if row.due_id in command.changes and row.outcome in CORRECTED_ALONE]
             if sheet is None or not rows or {row.due_id: row.change for row in rows} != dict(command.changes):
@@ -108,8 +109,9 @@ def _correct(unit: WriteUnit, row: HeadcountRow, sheet: HeadcountSheet, on: date
     kind = LineKind.COMPLEMENT if row.change > 0 else LineKind.REDUCTION
     for each, amount in ((kind, row.change - row.tax), (LineKind.VAT, row.tax)):
         if amount:
-            unit.add(DueLine(due_id=due.id, kind=each, amount=amount, reason=reason, noted_on=on,
-                             former_headcount=former))  # fmt: skip
+            unit.add(
+                DueLine(due_id=due.id, kind=each, amount=amount, reason=reason, noted_on=on, former_headcount=former)
+            )
     due.headcount, due.bracket, due.full_amount = row.declared, row.bracket, row.full_amount
     left = basis.called - basis.paid
     if row.change > 0:

@@ -37,8 +37,10 @@ from secretariat.store.units import WriteUnit
 
 INVOICES_COUNTER = "dues.credit_invoices"
 _LINES = {
-    LineKind.ENTRY_FEE: N_("Entry fee"), LineKind.COMPLEMENT: N_("Complement"), LineKind.REDUCTION: N_("Reduction"),
-}  # fmt: skip
+    LineKind.ENTRY_FEE: N_("Entry fee"),
+    LineKind.COMPLEMENT: N_("Complement"),
+    LineKind.REDUCTION: N_("Reduction"),
+}
 
 
 class Invoiced(Refusal):
@@ -112,8 +114,9 @@ def refuse_invoiced(unit: WriteUnit, due: Due) -> None:
         if row.stands:
             raise Invoiced(
                 N_("{reference} has its invoice, {number}: first cancel that by a credit note."),
-                reference=due.reference, number=row.number,
-            )  # fmt: skip
+                reference=due.reference,
+                number=row.number,
+            )
 
 
 def _check_seller(association: AssociationSheet, taxation: Taxation) -> None:
@@ -151,12 +154,18 @@ def _issue(
     unit.touch(unit.get(Due, due.id))  # what changed it before is no longer undone
     return unit.add(
         Invoice(
-            number=_number(unit, "FAC", today), due_id=due.id, party_id=due.party_id, issued_on=today,
+            number=_number(unit, "FAC", today),
+            due_id=due.id,
+            party_id=due.party_id,
+            issued_on=today,
             due_on=max(today, due.due_on, *(part.due_on for part in due.instalments)),
-            taxation=command.taxation, net=sum(nets, ZERO), tax=due.called - sum(nets),
-            order_reference=command.order_reference, particulars=particulars,
+            taxation=command.taxation,
+            net=sum(nets, ZERO),
+            tax=due.called - sum(nets),
+            order_reference=command.order_reference,
+            particulars=particulars,
         )
-    )  # fmt: skip
+    )
 
 
 def credit_note(unit: WriteUnit, invoice: Invoice, reason: str, today: date) -> Invoice:

@@ -106,8 +106,13 @@ class DuesLettersService(WritingActions):
 
             had = already(session, DUES_CALL.name, Campaign.__tablename__, campaign.id, on)
             return CallLetters(
-                **self._frame(unit, DUES_CALL, [each.reader for each in found], with_bank=True,
-                              annexes=self._with_call(self._store, unit, year, called)),
+                **self._frame(
+                    unit,
+                    DUES_CALL,
+                    [each.reader for each in found],
+                    with_bank=True,
+                    annexes=self._with_call(self._store, unit, year, called),
+                ),
                 title=_("Call for {year} dues", year=campaign.label or str(year)),
                 about_table=Campaign.__tablename__,
                 about_id=campaign.id,
@@ -319,9 +324,11 @@ def _latest(session: Session) -> CampaignRow:
 def _about(campaign: CampaignRow, people: Iterable[Debtor]) -> dict[str, Any]:
     """What letters about the dues of one campaign have in common."""
     return {
-        "about_table": Campaign.__tablename__, "about_id": campaign.id, "year": campaign.year,
+        "about_table": Campaign.__tablename__,
+        "about_id": campaign.id,
+        "year": campaign.year,
         "debtors": {each.reader.party_id: each for each in people},
-    }  # fmt: skip
+    }
 
 
 def _asked(
@@ -330,8 +337,7 @@ def _asked(
     """Those who owe, each with the amount and why he is left out, if he is."""
     currency = currency_of(session)
     return tuple(
-        addressee(each.reader, money(each.owed, currency), aside(each), is_registered=is_registered)
-        for each in people
+        addressee(each.reader, money(each.owed, currency), aside(each), is_registered=is_registered) for each in people
     )
 
 

@@ -169,8 +169,11 @@ class ListedDues:
         try:
             line_for(self._scales[scale_id].get(category_id, ()), values.get("headcount"), category)
         except Refusal as problem:
-            return _("What was paid for {year} only stays written on the record. {reason}", year=str(year),
-                     reason=str(problem))  # fmt: skip
+            return _(
+                "What was paid for {year} only stays written on the record. {reason}",
+                year=str(year),
+                reason=str(problem),
+            )
         return ""
 
     @cached_property
@@ -260,14 +263,20 @@ class ListedDues:
                 warnings.append(_("{label}: the payment was cancelled here, it is not recorded again.", label=label))
             elif told.paid_on and due.received < due.amount and (party_id, told.paid_on) not in self._days:
                 warnings.append(
-                    _("{label}: as much is recorded, but not on {day}. If this is one more payment, type it.",
-                      label=label, day=short_date(told.paid_on))
-                )  # fmt: skip
+                    _(
+                        "{label}: as much is recorded, but not on {day}. If this is one more payment, type it.",
+                        label=label,
+                        day=short_date(told.paid_on),
+                    )
+                )
             elif owed := [str(year) for year in self._campaigns if self._owes(party_id, year, told.amount)]:
                 warnings.append(
-                    _("{label} is paid here already: nothing is recorded. As much is owed for {years}.", label=label,
-                      years=enumeration(owed))
-                )  # fmt: skip
+                    _(
+                        "{label} is paid here already: nothing is recorded. As much is owed for {years}.",
+                        label=label,
+                        years=enumeration(owed),
+                    )
+                )
             if due is not None and said.amount and said.amount > due.amount:
                 warnings.append(
                     _(

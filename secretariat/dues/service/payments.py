@@ -176,8 +176,10 @@ class PaymentActions(Actions):
             first = min(max(payment.paid_on, first_open_day(unit.session)), today)
             ended_on = command.ended_on or (today if command.ending else first)
             if not payment.paid_on <= ended_on <= today:
-                refusal = Refusal(N_("The payment was received on {date}: type a day from then until today."),
-                                  date=short_date(payment.paid_on))  # fmt: skip
+                refusal = Refusal(
+                    N_("The payment was received on {date}: type a day from then until today."),
+                    date=short_date(payment.paid_on),
+                )
                 raise Invalid({"ended_on": refusal})
             end_payment(unit, payment, command.reason, today, ended_on, command.ending)
 
@@ -195,9 +197,13 @@ class PaymentActions(Actions):
 
 
 def end_payment(
-    unit: WriteUnit, payment: Payment, reason: str, today: date, ended_on: date | None = None,
+    unit: WriteUnit,
+    payment: Payment,
+    reason: str,
+    today: date,
+    ended_on: date | None = None,
     ending: Ending | None = None,
-) -> None:  # fmt: skip
+) -> None:
     """Give back what a payment paid since a day; one that was never made counts for no day at all.
 
     What was refunded of it stays so. The rest does not go back before that, nor a cheque before the day of its slip.
@@ -224,8 +230,11 @@ def refuse_gone(unit: WriteUnit, payment: Payment, *, is_matched: bool = False) 
     if payment.cancelled_on is not None:
         raise NotAtHand(N_("The payment {number} was cancelled already."), number=payment.number)
     if payment.slip_id is not None:
-        raise NotAtHand(N_("The cheque of {name} is on the slip {number}: first undo that."),
-                        name=payer_of(unit, payment), number=unit.get(Slip, payment.slip_id).number)  # fmt: skip
+        raise NotAtHand(
+            N_("The cheque of {name} is on the slip {number}: first undo that."),
+            name=payer_of(unit, payment),
+            number=unit.get(Slip, payment.slip_id).number,
+        )
     if is_matched:
         raise NotAtHand(N_("The payment of {name} is on a statement of the bank."), name=payer_of(unit, payment))
 

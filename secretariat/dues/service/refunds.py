@@ -37,8 +37,11 @@ class RefundActions(SlipActions):
                 first = refund.refunded_on if refund.refunded_on > command.refunded_on else payment.paid_on
                 message = N_("This credit is of {date}: type a day from then until today.")
                 raise Invalid({"refunded_on": Refusal(message, date=short_date(first))})
-            unit.label(N_("{amount} refunded to {name}"), amount=money(refund.amount, currency_of(unit.session)),
-                       name=payer_of(unit, payment))  # fmt: skip
+            unit.label(
+                N_("{amount} refunded to {name}"),
+                amount=money(refund.amount, currency_of(unit.session)),
+                name=payer_of(unit, payment),
+            )
             return refund.id
 
     def withdraw_refund(self, refund_id: int) -> None:

@@ -142,8 +142,10 @@ class DueActions(Actions):
             currency, today = currency_of(unit.session), self._today(unit)
             called, paid = called_and_paid(unit, due)
             if command.parts and sum(part.amount for part in command.parts) != called - paid:
-                refusal = Refusal(N_("{amount} are left to pay: the instalments add up to that."),
-                                  amount=money(called - paid, currency))  # fmt: skip
+                refusal = Refusal(
+                    N_("{amount} are left to pay: the instalments add up to that."),
+                    amount=money(called - paid, currency),
+                )
                 raise Invalid({"parts": refusal})
             agreed = select(Instalment).where(Instalment.due_id == due.id, Instalment.ended_on.is_(None))
             for each in unit.session.scalars(agreed).all():

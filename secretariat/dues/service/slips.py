@@ -134,11 +134,13 @@ class SlipActions(PaymentActions):
             cheques = self._banked(unit, payment_ids, today)
             slip = unit.add(
                 Slip(
-                    number=slips.slip_number(today, unit.take_number(slips.slip_series(today))), deposited_on=today,
-                    account=association_sheet(unit.session).iban, cheque_count=len(cheques),
+                    number=slips.slip_number(today, unit.take_number(slips.slip_series(today))),
+                    deposited_on=today,
+                    account=association_sheet(unit.session).iban,
+                    cheque_count=len(cheques),
                     total=sum((each.amount for each in cheques), ZERO),
                 )
-            )  # fmt: skip
+            )
             for each in cheques:
                 each.slip_id = slip.id
             total = money(slip.total, currency_of(unit.session))
@@ -162,8 +164,10 @@ class SlipActions(PaymentActions):
             unit.label(N_("Cheque {number} brought to the bank"), number=payment.cheque_number or payment.number)
             first = payment.deposit_from
             if first is not None and not first <= command.banked_on <= self._today(unit):
-                refusal = Refusal(N_("This cheque goes to the bank from {date} on: type a day from then until today."),
-                                  date=short_date(first))  # fmt: skip
+                refusal = Refusal(
+                    N_("This cheque goes to the bank from {date} on: type a day from then until today."),
+                    date=short_date(first),
+                )
                 raise Invalid({"banked_on": refusal})
             self._banked(unit, (payment.id,), command.banked_on)[0].deposit_from = None
 
@@ -189,8 +193,11 @@ class SlipActions(PaymentActions):
             if cheque.deposit_from is None:
                 raise NothingLeft(N_("The payment {number} is no cheque that waits."), number=cheque.number)
             if cheque.deposit_from > on:
-                raise NothingLeft(N_("The cheque of {name} is kept until {date}."), name=payer_of(unit, cheque),
-                                  date=short_date(cheque.deposit_from))  # fmt: skip
+                raise NothingLeft(
+                    N_("The cheque of {name} is kept until {date}."),
+                    name=payer_of(unit, cheque),
+                    date=short_date(cheque.deposit_from),
+                )
         query = select(Allocation).where(Allocation.payment_id.in_(payment_ids), is_kept()).order_by(Allocation.id)
         held = unit.session.scalars(query).all()
         due_ids = [each.due_id for each in held if each.due_id is not None]
@@ -215,8 +222,11 @@ class SlipActions(PaymentActions):
             raise SlipStays(N_("The bank has credited the slip {number}: it is no longer undone."), number=slip.number)
         back = select(Payment).where(Payment.slip_id == slip.id, Payment.ending == Ending.BOUNCED)
         if (unpaid := unit.session.scalar(back.limit(1))) is not None:
-            raise SlipStays(N_("The cheque of {name} came back unpaid: the slip {number} went to the bank, and stays."),
-                            name=payer_of(unit, unpaid), number=slip.number)  # fmt: skip
+            raise SlipStays(
+                N_("The cheque of {name} came back unpaid: the slip {number} went to the bank, and stays."),
+                name=payer_of(unit, unpaid),
+                number=slip.number,
+            )
         slip.cancelled_on = self._today(unit)
         for cheque in unit.session.scalars(select(Payment).where(Payment.slip_id == slip.id)).all():
             cheque.slip_id = None

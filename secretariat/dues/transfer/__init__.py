@@ -52,13 +52,25 @@ _RECEIVED, _ASKED, _LEFT, _PLAIN, _YES, _NO = (
 )
 _PRICES = frozenset(("montant", "tarif"))
 _METHODS = {
-    "carte": PaymentMethod.CARD, "carte bancaire": PaymentMethod.CARD, "cb": PaymentMethod.CARD,
-    "helloasso": PaymentMethod.CARD, "en ligne": PaymentMethod.CARD, "paypal": PaymentMethod.CARD,
-    "cheque": PaymentMethod.CHEQUE, "chq": PaymentMethod.CHEQUE, "ch": PaymentMethod.CHEQUE,
-    "especes": PaymentMethod.CASH, "espece": PaymentMethod.CASH, "esp": PaymentMethod.CASH,
-    "liquide": PaymentMethod.CASH, "virement": PaymentMethod.TRANSFER, "vir": PaymentMethod.TRANSFER,
-    "virement bancaire": PaymentMethod.TRANSFER, "prelevement": PaymentMethod.DEBIT, "prlv": PaymentMethod.DEBIT,
-}  # fmt: skip
+    "carte": PaymentMethod.CARD,
+    "carte bancaire": PaymentMethod.CARD,
+    "cb": PaymentMethod.CARD,
+    "helloasso": PaymentMethod.CARD,
+    "en ligne": PaymentMethod.CARD,
+    "paypal": PaymentMethod.CARD,
+    "cheque": PaymentMethod.CHEQUE,
+    "chq": PaymentMethod.CHEQUE,
+    "ch": PaymentMethod.CHEQUE,
+    "especes": PaymentMethod.CASH,
+    "espece": PaymentMethod.CASH,
+    "esp": PaymentMethod.CASH,
+    "liquide": PaymentMethod.CASH,
+    "virement": PaymentMethod.TRANSFER,
+    "vir": PaymentMethod.TRANSFER,
+    "virement bancaire": PaymentMethod.TRANSFER,
+    "prelevement": PaymentMethod.DEBIT,
+    "prlv": PaymentMethod.DEBIT,
+}
 _YES_OR_NO = re.compile(r"\b(?:oui|o) ?/ ?(?:non|n)\b", re.IGNORECASE)
 _HOW = frozenset(("mode", "moyen", "par", "type"))
 _HOW_AND_WHEN = re.compile(r"(\D+?)\.?,? (?:le |du )?(\d\d?[/.]\d\d?(?:[/.]\d{2,4})?)")
@@ -274,8 +286,9 @@ class DuesColumns:
             is_part = read == self._paid and is_received and any(map(_RANK.fullmatch, said))
             reader = self._part if is_part else self._paid_or_when if read == self._paid else read
             reader = _means if read is _method_of else reader
-            return _Column(at=at, read=reader, is_proof=is_proof, tells=tells, is_part=is_part,
-                           is_means=read is _method_of)  # fmt: skip
+            return _Column(
+                at=at, read=reader, is_proof=is_proof, tells=tells, is_part=is_part, is_means=read is _method_of
+            )
         if is_of_dues and not is_received and any(type(self._paid_or_when(cell)) in (Decimal, tuple) for cell in cells):
             return _Column(at=at, read=self._paid_or_when, tells=True)  # a few amounts among remarks
         if not is_received or words & _HOW:

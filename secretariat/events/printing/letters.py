@@ -69,8 +69,12 @@ class EventLetters(WrittenLetters):
         price, paid = (person.price, person.paid) if person is not None else (self.sheet.member_price, ZERO)
         if not 0 < paid < price:
             return money(price, currency)
-        return _("{price}, of which {paid} received: {left} left to pay", price=money(price, currency),
-                 paid=money(paid, currency), left=money(price - paid, currency))  # fmt: skip
+        return _(
+            "{price}, of which {paid} received: {left} left to pay",
+            price=money(price, currency),
+            paid=money(paid, currency),
+            left=money(price - paid, currency),
+        )
 
     def _how_to_pay(self) -> str:
         association = self.stationery.association

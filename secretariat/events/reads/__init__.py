@@ -215,10 +215,8 @@ def _member_organisations(*columns: Any) -> Select[Any]:
     return (
         select(*columns)
         .join(Membership, Membership.party_id == Party.id)
-        .where(
-            Party.kind == PartyKind.ORGANISATION, Party.is_archived.is_(False), Membership.state == State.ACTIVE
-        )
-    )  # fmt: skip
+        .where(Party.kind == PartyKind.ORGANISATION, Party.is_archived.is_(False), Membership.state == State.ACTIVE)
+    )
 
 
 def _without_people(session: Session, text: str, limit: int) -> tuple[PersonChoice, ...]:
@@ -250,9 +248,13 @@ def _persons(session: Session, text: str, limit: int) -> tuple[PersonChoice, ...
 
 def _person_choices() -> Select[Any]:
     columns: list[Any] = [
-        Party.id, Party.name, Contact.organisation_id, _ORGANISATION.name.label("organisation_name"), Contact.email,
+        Party.id,
+        Party.name,
+        Contact.organisation_id,
+        _ORGANISATION.name.label("organisation_name"),
+        Contact.email,
         Party.email.label("own_email"),
-    ]  # fmt: skip
+    ]
     return (
         select(*columns)
         .outerjoin(Contact, and_(Contact.person_id == Party.id, Contact.until.is_(None)))

@@ -53,8 +53,19 @@ def unknown_reader(key: int, called: str, email: str, organisation: str = "") ->
     """A guest known by name and address only; his ``key`` is below zero."""
     name = split_full_name(called)
     return Reader(
-        party_id=key, number="", name=called, sort_key=fold(f"{name.last_name} {name.first_name}"),
-        is_organisation=False, civility=name.civility, first_name=name.first_name, last_name=name.last_name,
-        function="", representative=organisation, channel=Channel.EMAIL, email=email,
-        address=PostalAddress(), address_lines=(), address_problem=(N_("has no e-mail address"), {}),
-    )  # fmt: skip
+        party_id=key,
+        number="",
+        name=called,
+        sort_key=fold(f"{name.last_name} {name.first_name}"),
+        is_organisation=False,
+        civility=name.civility,
+        first_name=name.first_name,
+        last_name=name.last_name,
+        function="",
+        representative=organisation,
+        channel=Channel.EMAIL,
+        email=email,
+        address=PostalAddress(),
+        address_lines=(),
+        address_problem=(N_("has no e-mail address"), {}),
+    )

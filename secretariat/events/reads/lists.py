@@ -65,10 +65,14 @@ def ground(session: Session, event: Event, command: TakeList, now: datetime) -> 
     found = recognise(_lines(session, event, prices, command, known), known)
     seats = [_seat(row) for row in reads.registration_rows(session, event.id)]
     read = Ground(
-        lines=found, seats=seats, prices=prices, capacity=event.capacity, is_over=now >= event.ends_at,
+        lines=found,
+        seats=seats,
+        prices=prices,
+        capacity=event.capacity,
+        is_over=now >= event.ends_at,
         today=now.astimezone(ZoneInfo(event.time_zone)).date(),
         gives_places=gives_places(event.state, event.starts_at, now),
-    )  # fmt: skip
+    )
     asked: defaultdict[date, set[int | None]] = defaultdict(set)
     for each in found:
         for who in each.choices:
@@ -121,13 +125,29 @@ def _seat(row: RegistrationRow) -> Seat:
         if each.ticket:
             by_ticket[each.ticket] = by_ticket.get(each.ticket, ZERO) + each.amount
     who = Who(
-        Sort.KNOWN if row.person_id else Sort.GUEST, row.name, row.person_id, row.organisation_id,
-        row.organisation_name, is_feminine=row.is_feminine,
-    )  # fmt: skip
+        Sort.KNOWN if row.person_id else Sort.GUEST,
+        row.name,
+        row.person_id,
+        row.organisation_id,
+        row.organisation_name,
+        is_feminine=row.is_feminine,
+    )
     return Seat(
-        key=row.id, id=row.id, who=who, email=row.email, state=row.state, price=row.price, paid=row.paid,
+        key=row.id,
+        id=row.id,
+        who=who,
+        email=row.email,
+        state=row.state,
+        price=row.price,
+        paid=row.paid,
         at_bank=row.paid - paid_of([each for each in row.moneys if not (each.is_at_bank and each.is_online)]),
-        by_ticket=by_ticket, ticket=row.ticket, tariff=row.tariff, options=dict(row.options), note=row.note,
-        channel=row.channel, registered_on=row.registered_at.date(), by_hand=by_hand(row.moneys),
+        by_ticket=by_ticket,
+        ticket=row.ticket,
+        tariff=row.tariff,
+        options=dict(row.options),
+        note=row.note,
+        channel=row.channel,
+        registered_on=row.registered_at.date(),
+        by_hand=by_hand(row.moneys),
         refunds=tuple(-each.amount for each in row.moneys if each.amount < ZERO),
-    )  # fmt: skip
+    )

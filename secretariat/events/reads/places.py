@@ -23,23 +23,43 @@ from secretariat.events.rules.tickets import ZERO, counted, left_of, paid_of, un
 def place_rows(session: Session, *which: ColumnElement[bool], last_on: date | None = None) -> list[PlaceRow]:
     """Of the registrations that ``which`` keeps, those that cost or received something; the latest event first."""
     has_money = (Registration.id.in_(select(each.registration_id)) for each in (RegistrationPayment, BankMatch))
-    query = select(
-        Registration.id, Registration.name, Registration.person_id, Registration.organisation_id, Registration.price,
-        Registration.organisation_name, Registration.kept, Registration.state, Registration.event_id, Event.title,
-        Event.starts_at, Event.time_zone, Event.state.label("event_state"),
-    ).join(Event).where(or_(Registration.price > ZERO, *has_money), *which)  # fmt: skip
+    query = (
+        select(
+            Registration.id,
+            Registration.name,
+            Registration.person_id,
+            Registration.organisation_id,
+            Registration.price,
+            Registration.organisation_name,
+            Registration.kept,
+            Registration.state,
+            Registration.event_id,
+            Event.title,
+            Event.starts_at,
+            Event.time_zone,
+            Event.state.label("event_state"),
+        )
+        .join(Event)
+        .where(or_(Registration.price > ZERO, *has_money), *which)
+    )
     if not (rows := session.execute(query.order_by(Event.starts_at.desc(), Event.id, Registration.id)).all()):
         return []
     paid, code = moneys(session, *which, last_on=last_on), currency_of(session).code
     return [
         PlaceRow(
-            id=row.id, name=row.name, organisation_name=row.organisation_name, event_id=row.event_id, title=row.title,
-            party_ids=tuple(filter(None, (row.organisation_id, row.person_id))), currency=code,
-            held_on=row.starts_at.astimezone(ZoneInfo(row.time_zone)).date(), moneys=counted(paid[row.id]),
+            id=row.id,
+            name=row.name,
+            organisation_name=row.organisation_name,
+            event_id=row.event_id,
+            title=row.title,
+            party_ids=tuple(filter(None, (row.organisation_id, row.person_id))),
+            currency=code,
+            held_on=row.starts_at.astimezone(ZoneInfo(row.time_zone)).date(),
+            moneys=counted(paid[row.id]),
             left=left_of(row.price, paid_of(paid[row.id]), row.kept, row.state, row.event_state),
         )
         for row in rows
-    ]  # fmt: skip
+    ]
 
 
 def places_of(session: Session, party_id: int) -> list[PlaceRow]:
@@ -49,14 +69,20 @@ def places_of(session: Session, party_id: int) -> list[PlaceRow]:
 
 def to_give_back(session: Session) -> tuple[PlaceRow, ...]:
     """The places that hold money which is not the association's. Only those that may are read."""
-    came = union_all(*(
-        select(each.registration_id, each.amount).where(each.amount > ZERO) for each in (RegistrationPayment, BankMatch)
-    )).subquery()  # fmt: skip
+    came = union_all(
+        *(
+            select(each.registration_id, each.amount).where(each.amount > ZERO)
+            for each in (RegistrationPayment, BankMatch)
+        )
+    ).subquery()
     may = select(Registration.id).join(Event).join(came, came.c.registration_id == Registration.id)
-    may = may.group_by(Registration.id, Event.state).having(or_(
-        func.sum(came.c.amount) > Registration.price, Registration.state.not_in(CHARGED),
-        Event.state == EventState.CANCELLED,
-    ))  # fmt: skip
+    may = may.group_by(Registration.id, Event.state).having(
+        or_(
+            func.sum(came.c.amount) > Registration.price,
+            Registration.state.not_in(CHARGED),
+            Event.state == EventState.CANCELLED,
+        )
+    )
     return tuple(each for each in place_rows(session, Registration.id.in_(may.correlate(None))) if each.left < 0)
 
 
@@ -79,9 +105,16 @@ def cheques_unseen(session: Session) -> list[Decimal]:
 def paid_places(session: Session, first_on: date, last_on: date) -> tuple[PaidPlace, ...]:
     """What came or went for places from one day to another, event by event; a firm stands for its people."""
     return tuple(
-        PaidPlace(on=each.on, title=place.title, held_on=place.held_on, name=place.organisation_name or place.name,
-                  method=each.method, amount=each.amount, is_at_bank=each.is_at_bank)
+        PaidPlace(
+            on=each.on,
+            title=place.title,
+            held_on=place.held_on,
+            name=place.organisation_name or place.name,
+            method=each.method,
+            amount=each.amount,
+            is_at_bank=each.is_at_bank,
+        )
         for place in sorted(place_rows(session, last_on=last_on), key=lambda place: place.held_on)
         for each in place.moneys
         if first_on <= each.on <= last_on
-    )  # fmt: skip
+    )

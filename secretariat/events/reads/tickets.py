@@ -101,9 +101,12 @@ def in_no_account(session: Session, first_on: date, last_on: date) -> Decimal:
         sent += max(ZERO, sum((each.amount for each in waiting if each.method not in _IN_THE_BOX), ZERO))
     by_hand = select(BankMatch.amount, BankLine.text, BankAccount.is_online).select_from(BankMatch).join(BankLine)
     by_hand = by_hand.join(BankAccount, BankAccount.id == BankLine.account_id).where(
-        BankMatch.heading == Heading.EVENT, BankMatch.registration_id.is_(None), BankMatch.amount > ZERO,
-        BankLine.booked_on.between(first_on, last_on), _known(session, last_on),
-    )  # fmt: skip
+        BankMatch.heading == Heading.EVENT,
+        BankMatch.registration_id.is_(None),
+        BankMatch.amount > ZERO,
+        BankLine.booked_on.between(first_on, last_on),
+        _known(session, last_on),
+    )
     for amount, text, is_online in session.execute(by_hand):
         if is_online or means_in(text) is PaymentMethod.TRANSFER:
             sent -= amount

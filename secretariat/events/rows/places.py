@@ -35,7 +35,9 @@ def sums(places: Iterable[PlaceRow]) -> list[tuple[Money, list[PlaceRow]]]:
         for each in place.moneys:
             found[place.event_id, payer, each.on, each.method, each.amount > 0].append((each, place))
     return [
-        (parts[0][0]._replace(amount=sum((each.amount for each, _place in parts), ZERO)),
-         list({place.id: place for _each, place in parts}.values()))
+        (
+            parts[0][0]._replace(amount=sum((each.amount for each, _place in parts), ZERO)),
+            list({place.id: place for _each, place in parts}.values()),
+        )
         for parts in found.values()
-    ]  # fmt: skip
+    ]

@@ -9,9 +9,26 @@ from secretariat.base.text import bare, words
 from secretariat.events.rules.tickets import Offer, is_taken
 
 _FOOD = (
-    "repas", "dejeun", "diner", "menu", "regime", "allerg", "intoleran", "vege", "aliment", "buffet", "cocktail",
-    "dessert", "boisson", "plateau", "meal", "diet", "food", "lunch", "dinner",
-)  # fmt: skip
+    "repas",
+    "dejeun",
+    "diner",
+    "menu",
+    "regime",
+    "allerg",
+    "intoleran",
+    "vege",
+    "aliment",
+    "buffet",
+    "cocktail",
+    "dessert",
+    "boisson",
+    "plateau",
+    "meal",
+    "diet",
+    "food",
+    "lunch",
+    "dinner",
+)
 
 
 def questions(offers: Iterable[Offer], answers: Iterable[Mapping[str, str]]) -> list[str]:

@@ -14,11 +14,18 @@ PLAIN_KINDS = {
 }
 _OWN = "own-"
 PLURALS = {
-    EventKind.BREAKFAST: N_("Breakfasts"), EventKind.AFTERWORK: N_("After-works"),
-    EventKind.CONFERENCE: N_("Conferences"), EventKind.TRAINING: N_("Trainings"), EventKind.WORKSHOP: N_("Workshops"),
-    EventKind.CLUB: N_("Clubs"), EventKind.COMMISSION: N_("Commissions"), EventKind.FAIR: N_("Fairs"),
-    EventKind.VISIT: N_("Visits"), EventKind.WEBINAR: N_("Webinars"), EventKind.OTHER: N_("Other gatherings"),
-}  # fmt: skip
+    EventKind.BREAKFAST: N_("Breakfasts"),
+    EventKind.AFTERWORK: N_("After-works"),
+    EventKind.CONFERENCE: N_("Conferences"),
+    EventKind.TRAINING: N_("Trainings"),
+    EventKind.WORKSHOP: N_("Workshops"),
+    EventKind.CLUB: N_("Clubs"),
+    EventKind.COMMISSION: N_("Commissions"),
+    EventKind.FAIR: N_("Fairs"),
+    EventKind.VISIT: N_("Visits"),
+    EventKind.WEBINAR: N_("Webinars"),
+    EventKind.OTHER: N_("Other gatherings"),
+}
 _DELIVERED = {each.value: each for each in EventKind}
 
 

@@ -115,9 +115,11 @@ def unbanked(moneys: Sequence[Money]) -> list[Money]:
     rests = [each.amount for each in moneys]
     pairs = (
         (rank, at, other)
-        for at, line in enumerate(moneys) if line.is_at_bank
-        for other, noted in enumerate(moneys) if not noted.is_at_bank and (rank := _rank(line, noted))
-    )  # fmt: skip
+        for at, line in enumerate(moneys)
+        if line.is_at_bank
+        for other, noted in enumerate(moneys)
+        if not noted.is_at_bank and (rank := _rank(line, noted))
+    )
     for _first, at, other in sorted(pairs):
         if rests[at] * rests[other] > 0:
             same = min(rests[at], rests[other], key=abs)

@@ -108,11 +108,16 @@ def _is_to_tell(session: Session, sheet: EventSheet, on: date) -> bool:
 def _moved_at(session: Session, event_id: int, states: frozenset[EventState] = frozenset()) -> datetime | None:
     """When the hours or the place of an event last changed, or it came into one of these states or out of it."""
     announced = Event.announced()
-    return next((
-        row.at for row in history(session, table=Event.__tablename__, row_id=event_id)
-        if row.kind != "undo" and not row.is_undone
-        and not (row.changed.keys().isdisjoint(announced) and states.isdisjoint(row.changed.get("state", ())))
-    ), None)  # fmt: skip
+    return next(
+        (
+            row.at
+            for row in history(session, table=Event.__tablename__, row_id=event_id)
+            if row.kind != "undo"
+            and not row.is_undone
+            and not (row.changed.keys().isdisjoint(announced) and states.isdisjoint(row.changed.get("state", ())))
+        ),
+        None,
+    )
 
 
 def event_is_moot(it: Leaving) -> bool:

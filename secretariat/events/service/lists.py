@@ -85,9 +85,13 @@ class ListActions(Actions):
             session, now = unit.session, self._store.clock.now()
             row = reads.event_row(session, command.event_id, now=now)
             found = ground(session, _not_cancelled(unit.get(Event, row.id)), command, now)
-            return ListSheet(event=row, currency=reads.zone_and_currency(session)[1], ground=found,
-                             named=self._named_instead(unit, command.file, row) if command.file else None,
-                             elsewhere=taken_elsewhere(session, row.id, found))  # fmt: skip
+            return ListSheet(
+                event=row,
+                currency=reads.zone_and_currency(session)[1],
+                ground=found,
+                named=self._named_instead(unit, command.file, row) if command.file else None,
+                elsewhere=taken_elsewhere(session, row.id, found),
+            )
 
     @collector_paused()
     def take_list(self, command: TakeList) -> ListTaken:
@@ -171,10 +175,11 @@ def _write_money(unit: WriteUnit, found: Ground, steps: Sequence[Step], ids: dic
         if step.seat is None or not step.money:
             continue
         told = RegistrationPayment.told_by(step.line) | {
-            "registration_id": ids[step.seat.key], "amount": step.money,
+            "registration_id": ids[step.seat.key],
+            "amount": step.money,
             "paid_on": max(open_on, found.day(step.line) if step.money > 0 else found.today),
             "payer_email": step.line.payer_email if step.line.is_online else "",
-        }  # fmt: skip
+        }
         if step.same is None:
             rows.append(told)
         else:

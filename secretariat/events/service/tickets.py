@@ -141,11 +141,18 @@ def _refuse_same(row: RegistrationRow, new: Money, shown: Decimal | None, code: 
         if each.amount == new.amount and (each.on == new.on or is_beyond):
             said = N_("{amount} from {name} are noted already, received on {date}.")
             back = N_("{amount} were given back to {name} already, on {date}.")
-            raise SamePayment(said if new.amount > 0 else back, amount=money(abs(new.amount), code), name=row.name,
-                              date=short_date(each.on))  # fmt: skip
+            raise SamePayment(
+                said if new.amount > 0 else back,
+                amount=money(abs(new.amount), code),
+                name=row.name,
+                date=short_date(each.on),
+            )
     if shown not in (None, row.paid):
-        raise SamePayment(N_("What {name} has paid changed meanwhile: it is {amount} now."), name=row.name,
-                          amount=money(row.paid, code))  # fmt: skip
+        raise SamePayment(
+            N_("What {name} has paid changed meanwhile: it is {amount} now."),
+            name=row.name,
+            amount=money(row.paid, code),
+        )
 
 
 def _amount(unit: WriteUnit, field: str, amount: Decimal) -> Decimal:

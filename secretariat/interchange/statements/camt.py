@@ -100,10 +100,14 @@ def _entry(entry: Element) -> Event:
     references = (text.strip() for text in _texts(entry, "EndToEndId", "AcctSvcrRef"))
     texts = joined(_texts(entry, "Ustrd", "Ref", "AddtlTxInf", "AddtlNtryInf"))
     return Line(
-        day, amount, texts, payer=next(filter(None, payers), ""), iban=next(filter(None, ibans), ""),
+        day,
+        amount,
+        texts,
+        payer=next(filter(None, payers), ""),
+        iban=next(filter(None, ibans), ""),
         reference=next((text for text in references if text and text != "NOTPROVIDED"), ""),
         value_on=_day(entry, "ValDt"),
-    )  # fmt: skip
+    )
 
 
 def _party(entry: Element, side: str, name: str) -> str:

@@ -120,13 +120,26 @@ class Judge:
         is_sold = is_online and reference is not None and any(said & words.ORDER for said in self._said)
         tickets = (at for at, said in enumerate(self._said) if words.TICKET in said and said & {"n", *words.REFERENCE})
         return Columns(
-            headers=self._headers, day=day, order=order, moves=moves, balance=balance,
-            sign=sign, newest_first=newest_first, texts=self._sold() if is_sold else self._texts(), payer=payer,
-            iban=iban, ticket=next(tickets, None) if is_sold else None,
-            value_day=next((at for at in self._days[1:] if words.day_rank(self._said[at]) > 2), None), email=email,
-            reference=reference, sieve=sieve, account=account, is_online=is_online, fee=fee,
+            headers=self._headers,
+            day=day,
+            order=order,
+            moves=moves,
+            balance=balance,
+            sign=sign,
+            newest_first=newest_first,
+            texts=self._sold() if is_sold else self._texts(),
+            payer=payer,
+            iban=iban,
+            ticket=next(tickets, None) if is_sold else None,
+            value_day=next((at for at in self._days[1:] if words.day_rank(self._said[at]) > 2), None),
+            email=email,
+            reference=reference,
+            sieve=sieve,
+            account=account,
+            is_online=is_online,
+            fee=fee,
             sale=sale if sale and sale.tariff.at == moves[0].at else None,
-        )  # fmt: skip
+        )
 
     def _take(self, at: int | None) -> int | None:
         """A column that is nothing else from here on."""
@@ -296,17 +309,19 @@ class Judge:
     def _shaped(self, shape: re.Pattern[str], meaning: Collection[str] = ()) -> int | None:
         """The first column whose cells look so, one that is called so before the others."""
         found = [
-            at for at, cells in enumerate(self._columns)
+            at
+            for at, cells in enumerate(self._columns)
             if cells and at not in self._taken and sum(map(bool, map(shape.fullmatch, cells))) * 5 >= len(cells) * 3
-        ]  # fmt: skip
+        ]
         return min(found, key=lambda at: self._said[at].isdisjoint(meaning), default=None)
 
     def _called(self, meaning: Collection[str], but: Collection[str] = ()) -> int | None:
         """The column whose header means this, and little else; what it holds this time does not matter."""
         found = [
-            at for at, said in enumerate(self._said)
+            at
+            for at, said in enumerate(self._said)
             if at not in self._taken and not said.isdisjoint(meaning) and said.isdisjoint(but)
-        ]  # fmt: skip
+        ]
         return min(found, key=lambda at: bool(self._said[at] & (words.ASIDE | words.TEXT)), default=None)
 
     def _payer(self) -> tuple[int, ...]:

@@ -94,12 +94,17 @@ def _read(row: Row, columns: Columns) -> Event | None:
     if ticket := cell_at(cells, columns.ticket):
         text = joined([text, f"{words.TICKET} {ticket}"])
     line = Line(
-        day, amount, text or payer, payer=payer, email=cell_at(cells, columns.email),
-        iban=cell_at(cells, columns.iban).replace(" ", ""), reference=cell_at(cells, columns.reference),
+        day,
+        amount,
+        text or payer,
+        payer=payer,
+        email=cell_at(cells, columns.email),
+        iban=cell_at(cells, columns.iban).replace(" ", ""),
+        reference=cell_at(cells, columns.reference),
         value_on=day_of(cell_at(cells, columns.value_day), columns.order),
         balance=columns.balance.read(cells) if columns.balance and cell_at(cells, columns.balance.at) else None,
         tariff=amounts[0] if sale else None,
-    )  # fmt: skip
+    )
     return Unread(row.line, refunded=line) if is_refunded else line
 
 

@@ -48,9 +48,12 @@ def _line(told: dict[str, str], text: str, at: int) -> Event:
     if day is None or amount is None:
         return Unread(text.count("\n", 0, at) + 1, written if day is None else told.get("TRNAMT", "?"))
     return Line(
-        day, amount, joined(told.get(each, "") for each in ("NAME", "MEMO")), payer=told.get("PAYEE", ""),
+        day,
+        amount,
+        joined(told.get(each, "") for each in ("NAME", "MEMO")),
+        payer=told.get("PAYEE", ""),
         reference=told.get("CHECKNUM", "") or told.get("REFNUM", ""),
-    )  # fmt: skip
+    )
 
 
 def _ended(about: dict[str, str]) -> Ended:

@@ -51,9 +51,11 @@ def parts(
             N_("“{file}” holds no line that can be read: download the statement once more."), file=file_name
         )
     yield {
-        "layout": reader.layout, "is_online": reader.is_online, "is_doubled": is_doubled,
+        "layout": reader.layout,
+        "is_online": reader.is_online,
+        "is_doubled": is_doubled,
         "sections": [asdict(each) for each in walk.sections],
-    }  # fmt: skip
+    }
     is_sorted = [not {1, -1} <= turns for turns in walk.turns]
     yield from _blocks(_Walk(reader.newest_first).lines(reader.events()), is_sorted)
 
@@ -89,9 +91,11 @@ def _reader(
     except Unclear as unclear:
         raise _Asked(layout, unclear.question) from None
     return Reader(
-        layout=layout, events=lambda: lists.read(rows(), columns), is_online=columns.is_online,
+        layout=layout,
+        events=lambda: lists.read(rows(), columns),
+        is_online=columns.is_online,
         newest_first=columns.newest_first,
-    )  # fmt: skip
+    )
 
 
 def _is_doubled(data: bytes) -> bool:

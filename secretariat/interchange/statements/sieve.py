@@ -77,15 +77,22 @@ def sieve_of(lines: Sequence[Row], places: Places, last: Row | None, answers: Ma
     is_worded = all(row in (lines[0], lines[-1]) for row in bare)
     names_account = is_worded and not any(said)
     doubted = [
-        row for row in lines
-        if not cell_at(row.cells, balance) and not (names_account and account_in(row.cells))
+        row
+        for row in lines
+        if not cell_at(row.cells, balance)
+        and not (names_account and account_in(row.cells))
         and ((is_worded and len(lines) > len(bare) and row in bare) or _says_balance(row))
-    ]  # fmt: skip
+    ]
     return Sieve(
-        status=status, left_states=_left_states(lines, status, balance, answers), currencies=currencies,
-        currency=currency, balances=_balances(doubted, answers), names_account=names_account,
-        cut=_cut(lines, places.day, last, answers), again=_again(lines, places.day),
-    )  # fmt: skip
+        status=status,
+        left_states=_left_states(lines, status, balance, answers),
+        currencies=currencies,
+        currency=currency,
+        balances=_balances(doubted, answers),
+        names_account=names_account,
+        cut=_cut(lines, places.day, last, answers),
+        again=_again(lines, places.day),
+    )
 
 
 def account_in(cells: Sequence[str]) -> str:
@@ -97,10 +104,11 @@ def account_in(cells: Sequence[str]) -> str:
 def _words(cells: Sequence[str]) -> list[str]:
     """The cells that people read."""
     return [
-        cell for cell in filter(None, cells)
+        cell
+        for cell in filter(None, cells)
         if (sum(map(str.isalpha, cell)) > 2 or not any(map(str.isdecimal, cell)))
         and not (is_day(cell) or CURRENCY.fullmatch(cell) or amount_of(cell) is not None)
-    ]  # fmt: skip
+    ]
 
 
 def _says_balance(row: Row) -> bool:

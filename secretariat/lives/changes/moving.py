@@ -52,17 +52,30 @@ def change_firm(unit: WriteUnit, command: ChangeFirm, today: date, add_item: Add
         goes_to = unit.session.query(Contact).filter_by(person_id=person.id, since=contact.until + timedelta(days=1))
         if (planned := goes_to.first()) is not None:
             said = N_("{person} is to go to {name} on {date}: first remove this contact from that record.")
-            raise CannotMove(said, person=person.name, name=unit.get(Party, planned.organisation_id).name,
-                             date=short_date(contact.until + timedelta(days=1)))  # fmt: skip
+            raise CannotMove(
+                said,
+                person=person.name,
+                name=unit.get(Party, planned.organisation_id).name,
+                date=short_date(contact.until + timedelta(days=1)),
+            )
     if contact.since is not None and since < contact.since:
-        raise _wrong("since", N_("{person} is known there since {date} only: choose a later day."), person=person.name,
-                     date=short_date(contact.since))  # fmt: skip
+        raise _wrong(
+            "since",
+            N_("{person} is known there since {date} only: choose a later day."),
+            person=person.name,
+            date=short_date(contact.since),
+        )
     had = departure(unit.session, contact.id, since, today, command.organisation_id)
     firm = join(unit, person, command)
     unit.label(N_("{person} goes from {former} to {name}"), person=person.name, former=had.leaves.name, name=firm.name)
     if since > today:
-        unit.label(N_("{person} will go from {former} to {name} on {day}"), person=person.name, former=had.leaves.name,
-                   name=firm.name, day=short_date(since))  # fmt: skip
+        unit.label(
+            N_("{person} will go from {former} to {name} on {day}"),
+            person=person.name,
+            former=had.leaves.name,
+            name=firm.name,
+            day=short_date(since),
+        )
     if contact.email and person.email.lower() == contact.email.lower():
         # Until a day that lies ahead, and from then on, letters go where the contact of their day says.
         person.email = command.email if since <= today else ""
@@ -102,11 +115,16 @@ def hand_over(unit: WriteUnit, had: Departure, successor_id: int | None, since: 
     elif successor_id is not None:
         raise CannotMove(N_("This person is no contact of {name} any more: choose another."), name=had.leaves.name)
     else:
-        remind(unit, had, since, _("Seat to fill: ask who represents {name} after {person}", name=had.leaves.name,
-                                   person=had.name))  # fmt: skip
+        remind(
+            unit,
+            had,
+            since,
+            _("Seat to fill: ask who represents {name} after {person}", name=had.leaves.name, person=had.name),
+        )
     if successor is not None and had.is_convened:
-        remind(unit, had, today, _("Send the convocation to {person}: {title}", person=successor.name,
-                                   title=had.assembly))  # fmt: skip
+        remind(
+            unit, had, today, _("Send the convocation to {person}: {title}", person=successor.name, title=had.assembly)
+        )
     assembly = next_meeting(unit.session, max(since, today), Meeting.kind.in_(ASSEMBLIES))
     if (roll := assembly and roll_record(unit.session, assembly.id)) is not None:
         for line in unit.session.query(RollLine).filter_by(roll_id=roll.id, party_id=had.leaves.id):

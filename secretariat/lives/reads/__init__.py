@@ -95,8 +95,10 @@ def merges(session: Session, party_id: int | None = None) -> tuple[MergeRow, ...
         .where(PartyMerge.within_id.is_(None), *([] if party_id is None else [PartyMerge.kept_id == party_id]))
         .order_by(PartyMerge.id.desc())
     )
-    return tuple(made_from(MergeRow, merge, name=name, number=number or "", kept=holder)
-                 for merge, name, number, holder in session.execute(query))  # fmt: skip
+    return tuple(
+        made_from(MergeRow, merge, name=name, number=number or "", kept=holder)
+        for merge, name, number, holder in session.execute(query)
+    )
 
 
 def numbered(session: Session, number: str) -> int:

@@ -30,19 +30,27 @@ def bereavement(session: Session, contact_id: int, on: date, today: date) -> Dep
     if (board := next_board(session, today)) is None:
         vacant = _("Ends that day; a task reminds you of the vacant seat")
     else:
-        vacant = _("Ends that day; the vacant seat goes on the board's agenda of {date}",
-                   date=full_day_month(board.held_on))  # fmt: skip
+        vacant = _(
+            "Ends that day; the vacant seat goes on the board's agenda of {date}", date=full_day_month(board.held_on)
+        )
     return replace(
-        had, registrations=tuple(_withdrawn(session, person_id, today)),
+        had,
+        registrations=tuple(_withdrawn(session, person_id, today)),
         clubs=tuple(_told(mandate.id, body.name, ends) for mandate, body in held if body.kind in GROUPS),
-        seats=tuple(_told(mandate.id, seat_title(session, mandate, body), vacant)
-                    for mandate, body in held if body.kind not in GROUPS),
+        seats=tuple(
+            _told(mandate.id, seat_title(session, mandate, body), vacant)
+            for mandate, body in held
+            if body.kind not in GROUPS
+        ),
         others=(
-            *(_told(each.id, _("Contact of {name}", name=session.get_one(Party, each.organisation_id).name), ends)
-              for each in posts(session, person_id, on) if each.id != contact_id),
+            *(
+                _told(each.id, _("Contact of {name}", name=session.get_one(Party, each.organisation_id).name), ends)
+                for each in posts(session, person_id, on)
+                if each.id != contact_id
+            ),
             *([_told(own.id, _("Member in person"), ends)] if (own := own_membership(session, person_id)) else []),
         ),
-    )  # fmt: skip
+    )
 
 
 def posts(session: Session, person_id: int, on: date) -> list[Contact]:

@@ -52,7 +52,11 @@ def departure(session: Session, contact_id: int, on: date, today: date, joins_id
     is_member = joins_id is None or session.scalar(joins) is State.ACTIVE
     held = mandates(session, on, Mandate.person_id == own.person_id, Mandate.organisation_id == firm.id)
     return Departure(
-        contact_id=contact_id, version=contact.version, name=own.name, function=own.function, leaves=card_of(firm),
+        contact_id=contact_id,
+        version=contact.version,
+        name=own.name,
+        function=own.function,
+        leaves=card_of(firm),
         is_representative=Role.REPRESENTATIVE in own.roles,
         colleagues=tuple(sorted(colleagues, key=lambda each: not each.is_alternate)),
         assembly=assembly.title if assembly else "",
@@ -60,7 +64,7 @@ def departure(session: Session, contact_id: int, on: date, today: date, joins_id
         registrations=tuple(_registrations(session, contact, firm.name, max(on, today))),
         clubs=tuple(_club(*each, is_member=is_member) for each in held if each[1].kind in GROUPS),
         seats=tuple(_seat(session, *each, firm.name, today) for each in held if each[1].kind not in GROUPS),
-    )  # fmt: skip
+    )
 
 
 def namesakes(session: Session, name: str, but_id: int, on: date) -> tuple[Namesake, ...]:
@@ -128,10 +132,12 @@ def _registrations(session: Session, contact: Contact, firm: str, on: date) -> I
 def _club(mandate: Mandate, body: Body, *, is_member: bool) -> Belonging:
     joining = _(JOINING_LABELS[body.is_by_admission])
     return Belonging(
-        id=mandate.id, title=_("{body}, since {year}", body=body.name, year=mandate.starts_on.year),
+        id=mandate.id,
+        title=_("{body}, since {year}", body=body.name, year=mandate.starts_on.year),
         detail=joining if is_member else _("Ends that day: the new organisation is not a member"),
-        follows=is_member and not body.is_by_admission, is_open=is_member,
-    )  # fmt: skip
+        follows=is_member and not body.is_by_admission,
+        is_open=is_member,
+    )
 
 
 def _seat(session: Session, mandate: Mandate, body: Body, firm: str, today: date) -> Belonging:
@@ -142,5 +148,9 @@ def _seat(session: Session, mandate: Mandate, body: Body, firm: str, today: date
         detail = _("The board decides: a task reminds you of it")
     else:
         detail = _("The board decides: added to its agenda of {date}", date=full_day_month(board.held_on))
-    return Belonging(id=mandate.id, title=_("{mandate}, in the name of {name}", mandate=what, name=firm), detail=detail,
-                     is_open=False)  # fmt: skip
+    return Belonging(
+        id=mandate.id,
+        title=_("{mandate}, in the name of {name}", mandate=what, name=firm),
+        detail=detail,
+        is_open=False,
+    )

@@ -52,19 +52,44 @@ SEALED = frozenset((*(kind.__tablename__ for kind, _column, _through in OF_MEETI
 
 _SAID: dict[Fate, tuple[Any, ...]] = {
     Fate.FOLLOWS: (
-        Party.parent_id, PartyAddress.party_id, PartyDomain.party_id, PartyName.party_id, Headcount.party_id,
-        Consent.party_id, Contact.organisation_id, Contact.person_id, PartyMerge.kept_id, NotTwins.one_id,
-        Action.person_id, Project.carrier_id, ProjectPartner.party_id, Review.person_id,
-        NotTwins.other_id, Note.person_id, Message.party_id, Invoice.party_id, Registration.person_id,
-        Registration.organisation_id, Mandate.person_id, Mandate.organisation_id, HoursGiven.person_id,
-        HoursGiven.organisation_id, Decision.person_id, DataRequest.party_id, Reprieve.party_id,
+        Party.parent_id,
+        PartyAddress.party_id,
+        PartyDomain.party_id,
+        PartyName.party_id,
+        Headcount.party_id,
+        Consent.party_id,
+        Contact.organisation_id,
+        Contact.person_id,
+        PartyMerge.kept_id,
+        NotTwins.one_id,
+        Action.person_id,
+        Project.carrier_id,
+        ProjectPartner.party_id,
+        Review.person_id,
+        NotTwins.other_id,
+        Note.person_id,
+        Message.party_id,
+        Invoice.party_id,
+        Registration.person_id,
+        Registration.organisation_id,
+        Mandate.person_id,
+        Mandate.organisation_id,
+        HoursGiven.person_id,
+        HoursGiven.organisation_id,
+        Decision.person_id,
+        DataRequest.party_id,
+        Reprieve.party_id,
     ),
     Fate.OWN_RULE: (
-        Due.party_id, Due.membership_id, Payment.party_id, RollLine.party_id, RollLine.membership_id,
+        Due.party_id,
+        Due.membership_id,
+        Payment.party_id,
+        RollLine.party_id,
+        RollLine.membership_id,
         ContactRole.contact_id,
     ),
     Fate.STAYS: (Membership.party_id, MembershipState.membership_id, PartyMerge.absorbed_id),
-}  # fmt: skip
+}
 
 
 @cache

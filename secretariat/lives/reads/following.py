@@ -48,18 +48,27 @@ def comparison(session: Session, kept: MemberDetail, absorbed: MemberDetail, on:
     telling_points = (*telling(REGISTER), "born_on")
     against = [each.title for each in differing if each.key in telling_points and each.kept.text and each.absorbed.text]
     return Comparison(
-        kept=card_of(kept), absorbed=card_of(absorbed), is_person=kept.kind is PartyKind.PERSON,
+        kept=card_of(kept),
+        absorbed=card_of(absorbed),
+        is_person=kept.kind is PartyKind.PERSON,
         can_swap=bool(kept.memberships) == bool(absorbed.memberships),
         signs=tuple(each.title for each in same if each.key in (*telling_points, *telling(ANSWERS))),
         doubt=_("They differ by this: {fields}. Are they really one?", fields=enumeration(against)) if against else "",
         obstacle=str(obstacle(session, (*ids, *(each.person_id for both in shared for each in both))) or ""),
-        points=differing, same=same, doubles=doubles(session, *ids), currency=currency_of(session).code,
+        points=differing,
+        same=same,
+        doubles=doubles(session, *ids),
+        currency=currency_of(session).code,
         consequences=(
-            *_assemblies(session, ids, on), *_contacts(kept, absorbed, shared, on), *_money(session, ids),
-            *_events(session, ids, shared, now), *_others(session, absorbed.id), *_held(session, absorbed.id),
+            *_assemblies(session, ids, on),
+            *_contacts(kept, absorbed, shared, on),
+            *_money(session, ids),
+            *_events(session, ids, shared, now),
+            *_others(session, absorbed.id),
+            *_held(session, absorbed.id),
             *_ways_back(kept, absorbed),
         ),
-    )  # fmt: skip
+    )
 
 
 def obstacle(session: Session, party_ids: Sequence[int]) -> UnderWay | None:
@@ -124,9 +133,10 @@ def _assemblies(session: Session, ids: tuple[int, int], on: date) -> Iterator[Co
         if convened_ids(session, meeting) >= {*ids}:
             is_frozen = session.scalar(select(Roll.id).where(Roll.meeting_id == meeting.id)) is not None
             yield Consequence(
-                icon="vote", title=_("One convocation and one vote: {title}", title=meeting.title),
+                icon="vote",
+                title=_("One convocation and one vote: {title}", title=meeting.title),
                 detail=_("instead of two; the electoral roll is corrected") if is_frozen else _("instead of two"),
-            )  # fmt: skip
+            )
 
 
 def _contacts(kept: MemberDetail, absorbed: MemberDetail, shared: _Shared, on: date) -> Iterator[Consequence]:
@@ -140,10 +150,15 @@ def _contacts(kept: MemberDetail, absorbed: MemberDetail, shared: _Shared, on: d
         details.append(ngettext("{names} was in both records", "{names} were in both records", len(shared), names=who))
     heads = [each for each in present if Role.REPRESENTATIVE in each.roles]
     if len(heads) > 1 and not any({heads[0].id, heads[-1].id} == {one.id, other.id} for one, other in shared):
-        details.append(_("{name} remains representative, {other} becomes alternate", name=heads[0].name,
-                         other=heads[-1].name))  # fmt: skip
-    yield Consequence(icon="people", title=_said((Contact, len(people))), detail=" · ".join(details),
-                      rows=tuple(each.name for each in people))  # fmt: skip
+        details.append(
+            _("{name} remains representative, {other} becomes alternate", name=heads[0].name, other=heads[-1].name)
+        )
+    yield Consequence(
+        icon="people",
+        title=_said((Contact, len(people))),
+        detail=" · ".join(details),
+        rows=tuple(each.name for each in people),
+    )
 
 
 def _money(session: Session, ids: tuple[int, int]) -> Iterator[Consequence]:
@@ -155,13 +170,14 @@ def _money(session: Session, ids: tuple[int, int]) -> Iterator[Consequence]:
         return
     received = money(sum((each.amount for each in payments), ZERO), currency)
     yield Consequence(
-        icon="euro", title=_said((Due, len({due.year for due in dues})), (Payment, len(payments))),
+        icon="euro",
+        title=_said((Due, len({due.year for due in dues})), (Payment, len(payments))),
         detail=_("{amount} received since {year}", amount=received, year=payments[0].paid_on.year) if payments else "",
         rows=(
             *(f"{due.reference} · {money(due.called, currency)}" for due in dues),
             *(f"{each.number} · {short_date(each.paid_on)} · {money(each.amount, currency)}" for each in payments),
         ),
-    )  # fmt: skip
+    )
 
 
 def _events(session: Session, ids: tuple[int, int], shared: _Shared, now: datetime) -> Iterator[Consequence]:
@@ -184,8 +200,12 @@ def _events(session: Session, ids: tuple[int, int], shared: _Shared, now: dateti
     else:
         detail = _("none is there twice")
     if came or coming:
-        yield Consequence(icon="calendar", title=", ".join(filter(None, parts)), detail=detail,
-                          rows=tuple(f"{event.title} · {each.name}" for each, event in (*coming, *came)))  # fmt: skip
+        yield Consequence(
+            icon="calendar",
+            title=", ".join(filter(None, parts)),
+            detail=detail,
+            rows=tuple(f"{event.title} · {each.name}" for each, event in (*coming, *came)),
+        )
 
 
 def _others(session: Session, absorbed_id: int) -> Iterator[Consequence]:
@@ -203,8 +223,11 @@ def _held(session: Session, absorbed_id: int) -> Iterator[Consequence]:
     came = select(Attendance.meeting_id).where(Attendance.party_id == absorbed_id)
     query = select(Meeting).where(Meeting.id.in_(rolls) | Meeting.id.in_(came)).order_by(Meeting.held_on.desc())
     if held := [each.title for each in session.scalars(query) if is_held(session, each)]:
-        title = ngettext("{count} meeting that was held stays as it is",
-                         "{count} meetings that were held stay as they are", len(held))  # fmt: skip
+        title = ngettext(
+            "{count} meeting that was held stays as it is",
+            "{count} meetings that were held stay as they are",
+            len(held),
+        )
         yield Consequence(icon="lock", title=title, detail=_("minutes quote the name of their day"), rows=tuple(held))
 
 

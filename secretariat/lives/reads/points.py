@@ -70,8 +70,11 @@ def _title(key: str, kind: PartyKind) -> str:
 
 
 def _values(session: Session, detail: MemberDetail, twin: MemberDetail) -> Iterator[tuple[str, Value]]:
-    told = [each for each in history(session, table=Party.__tablename__, row_id=detail.id, limit=_CHANGES)
-            if each.kind == "do" and not each.is_undone]  # fmt: skip
+    told = [
+        each
+        for each in history(session, table=Party.__tablename__, row_id=detail.id, limit=_CHANGES)
+        if each.kind == "do" and not each.is_undone
+    ]
 
     def age(*columns: str) -> int:
         """The entry of the journal that last wrote one of these columns, else the one that made the record."""

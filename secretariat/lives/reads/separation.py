@@ -40,9 +40,10 @@ class Merged:
         is_open = is_open and not any(self._is_called_again(session, each) for each in cancelled)
         self.still_cancelled = [] if is_open else [each.first_id for each in cancelled]
         self.images = [
-            each for each in every
+            each
+            for each in every
             if not _is_made(each, Invoice) and (is_open or each not in money) and not _is_held(session, each)
-        ]  # fmt: skip
+        ]
         self.obstacle = _obstacle(session, [each for each in every if _is_made(each, PartyMerge)])
 
     def _is_called_again(self, session: Session, image: Image) -> bool:
@@ -72,11 +73,14 @@ def separation(session: Session, merge_id: int) -> Separation:
         if counted(kind, 1)
     }
     return Separation(
-        merge=merge, obstacle=str(merged.obstacle or ""),
-        returns=(Consequence(icon="card", title=_("Its fields and its number, as they were")),
-                 *_lines({kind: len(ids) for kind, ids in own.items()})),
+        merge=merge,
+        obstacle=str(merged.obstacle or ""),
+        returns=(
+            Consequence(icon="card", title=_("Its fields and its number, as they were")),
+            *_lines({kind: len(ids) for kind, ids in own.items()}),
+        ),
         stays=(*_lines(since), *_money_that_stays(session, merged)),
-    )  # fmt: skip
+    )
 
 
 def _lines(counts: Mapping[type[Record], int]) -> Iterator[Consequence]:
@@ -86,12 +90,19 @@ def _lines(counts: Mapping[type[Record], int]) -> Iterator[Consequence]:
 
 def _money_that_stays(session: Session, merged: Merged) -> Iterator[Consequence]:
     if references := [session.get_one(Due, id_).reference for id_ in merged.still_cancelled]:
-        title = ngettext("The call {references} stays cancelled", "The calls {references} stay cancelled",
-                         len(references), references=enumeration(references))  # fmt: skip
+        title = ngettext(
+            "The call {references} stays cancelled",
+            "The calls {references} stay cancelled",
+            len(references),
+            references=enumeration(references),
+        )
         yield Consequence(icon="alert", title=title, detail=_("the money has moved since, or its day is locked"))
     for number in (session.get_one(Invoice, id_).number for id_ in merged.credit_notes):
-        yield Consequence(icon="alert", title=_("The credit note {number} is not erased", number=number),
-                          detail=_("issue the invoice anew"))  # fmt: skip
+        yield Consequence(
+            icon="alert",
+            title=_("The credit note {number} is not erased", number=number),
+            detail=_("issue the invoice anew"),
+        )
 
 
 def _is_made(image: Image, kind: type[Record]) -> bool:

@@ -26,37 +26,45 @@ READER: Mapping[str, MergeField] = {
     "civility_call": MergeField(label=N_("Madam, Sir"), is_personal=True),
     "e": MergeField(label=N_("Feminine ending"), sign="e", is_personal=True),
     "first_name": MergeField(
-        label=N_("First name"), is_personal=True,
-        if_so=N_("the first name is known"), if_not=N_("the first name is not known"),
+        label=N_("First name"),
+        is_personal=True,
+        if_so=N_("the first name is known"),
+        if_not=N_("the first name is not known"),
     ),
     "member": MergeField(label=N_("Name of the member"), is_personal=True),
     "giver": MergeField(label=N_("First and last name"), is_personal=True),
     "member_address": MergeField(
-        label=N_("Address of the member"), is_personal=True,
-        if_so=N_("the address is known"), if_not=N_("the address is not known"),
+        label=N_("Address of the member"),
+        is_personal=True,
+        if_so=N_("the address is known"),
+        if_not=N_("the address is not known"),
     ),
     "number": MergeField(
-        label=N_("Member number"), is_personal=True,
-        if_so=N_("the member number is known"), if_not=N_("the member number is not known"),
+        label=N_("Member number"),
+        is_personal=True,
+        if_so=N_("the member number is known"),
+        if_not=N_("the member number is not known"),
     ),
     "by_email": MergeField(if_so=N_("it goes by e-mail"), if_not=N_("it is printed")),
     "represents": MergeField(
         is_personal=True, if_so=N_("the member is an organisation"), if_not=N_("the member is a person")
     ),
-}  # fmt: skip
+}
 
 ASSOCIATION: Mapping[str, MergeField] = {
     "association": MergeField(label=N_("Name of the association")),
     "association_address": MergeField(label=N_("Address of the association")),
     "association_email": MergeField(
         label=N_("E-mail of the association"),
-        if_so=N_("the association has an e-mail address"), if_not=N_("the association has no e-mail address"),
+        if_so=N_("the association has an e-mail address"),
+        if_not=N_("the association has no e-mail address"),
     ),
     "association_phone": MergeField(
         label=N_("Phone of the association"),
-        if_so=N_("the association has a phone number"), if_not=N_("the association has no phone number"),
+        if_so=N_("the association has a phone number"),
+        if_not=N_("the association has no phone number"),
     ),
-}  # fmt: skip
+}
 
 _OF_THE_DAY: Mapping[str, MergeField] = {
     "today": MergeField(label=N_("Day of the letter")),

@@ -52,10 +52,18 @@ STILL_HERE = BY_ITSELF | BY_A_PERSON
 ASKING_AGAIN = ("reminder", "formal_notice")
 """The kinds of mailing that ask for all that is late, whatever the year."""
 
-ABOUT_MONEY = frozenset({
-    "dues_call", *ASKING_AGAIN, "receipt", "payment_certificate", "invoice", "credit_note", "headcount_request",
-    "dues_correction",
-})  # fmt: skip
+ABOUT_MONEY = frozenset(
+    {
+        "dues_call",
+        *ASKING_AGAIN,
+        "receipt",
+        "payment_certificate",
+        "invoice",
+        "credit_note",
+        "headcount_request",
+        "dues_correction",
+    }
+)
 """The kinds of mailing that go to whoever settles the invoices."""
 
 

@@ -45,11 +45,20 @@ PROVIDERS = (
     Provider(name="Orange", server="smtp.orange.fr", domains=("orange.fr", "wanadoo.fr")),
     Provider(name="OVHcloud", server="ssl0.ovh.net", exchangers=("ovh.net",), most=200),
     Provider(
-        name="Google", server="smtp.gmail.com", domains=("gmail.com", "googlemail.com"), wants_app_password=True,
-        exchangers=("google.com", "googlemail.com"), most=500, hours=24,
+        name="Google",
+        server="smtp.gmail.com",
+        domains=("gmail.com", "googlemail.com"),
+        wants_app_password=True,
+        exchangers=("google.com", "googlemail.com"),
+        most=500,
+        hours=24,
     ),
     Provider(
-        name="Microsoft 365", server="smtp.office365.com", port=587, encryption=Encryption.STARTTLS, wants_sign_in=True,
+        name="Microsoft 365",
+        server="smtp.office365.com",
+        port=587,
+        encryption=Encryption.STARTTLS,
+        wants_sign_in=True,
         domains=("outlook.com", "outlook.fr", "hotmail.com", "hotmail.fr", "live.com", "live.fr", "msn.com"),
         exchangers=("outlook.com",),
     ),
@@ -58,7 +67,7 @@ PROVIDERS = (
     Provider(name="IONOS", server="smtp.ionos.fr", exchangers=("ionos.fr", "kundenserver.de")),
     Provider(name="SFR", server="smtp.sfr.fr", domains=("sfr.fr", "neuf.fr", "cegetel.net")),
     Provider(name="Gandi", server="mail.gandi.net", exchangers=("gandi.net",)),
-)  # fmt: skip
+)
 
 
 def host_of(domain: str) -> Provider | None:

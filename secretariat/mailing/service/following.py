@@ -92,9 +92,7 @@ class FollowingActions(OutboxPart):
                 raise code.refusal
             return reads.posted_letters(unit.session, text, code.member_numbers if code else (), today)
 
-    def record_left(
-        self, mailing_id: int, on: date | None = None, message_ids: Collection[int] | None = None
-    ) -> int:
+    def record_left(self, mailing_id: int, on: date | None = None, message_ids: Collection[int] | None = None) -> int:
         """« C’est posté », « Tout est parti »: note what a person sent, all of it or these messages; how many.
 
         What is uncertain is said to have arrived only by its id. Raises ``NothingToSay``.
@@ -235,9 +233,13 @@ class FollowingActions(OutboxPart):
                 if by_post and not addresses[message.id]:
                     raise NothingToSay(N_("{name} has no postal address: complete the record."), name=message.name)
                 copy = made_from(
-                    OutgoingMessage, message, address=addresses[message.id] or message.address, replaces_id=message.id,
-                    channel=Channel.PAPER if by_post else message.channel, party_id=message.party_id or 0,
-                )  # fmt: skip
+                    OutgoingMessage,
+                    message,
+                    address=addresses[message.id] or message.address,
+                    replaces_id=message.id,
+                    channel=Channel.PAPER if by_post else message.channel,
+                    party_id=message.party_id or 0,
+                )
                 if copy.channel is not Channel.EMAIL:  # an e-mail is looked at when it leaves
                     self._refuse_untrue(unit, message, mailing)
                 next_at = unit.now + timedelta(seconds=held_s) if copy.channel is Channel.EMAIL else None
@@ -255,9 +257,14 @@ class FollowingActions(OutboxPart):
 
 
 def _write_again(
-    unit: WriteUnit, message: Message, mailing: Mailing, copy: OutgoingMessage, written: dict[tuple[str, str], str],
-    *, next_at: datetime | None,
-) -> None:  # fmt: skip
+    unit: WriteUnit,
+    message: Message,
+    mailing: Mailing,
+    copy: OutgoingMessage,
+    written: dict[tuple[str, str], str],
+    *,
+    next_at: datetime | None,
+) -> None:
     row, address = row_of(copy, mailing.sender), copy.address
     again = unit.add(Message(**row, mailing_id=mailing.id, state_at=unit.now, next_at=next_at))
     if message.number and (known := written.get((message.number, address))):

@@ -191,18 +191,34 @@ def _claim(unit: WriteUnit, sender: str) -> list[Any]:
 
 
 def _become(
-    unit: WriteUnit, number: str, states: Collection[MessageState], state: MessageState, *, more: int = 0,
-    reply: str = "", next_at: datetime | None = None, sent_on: date | None = None,
-) -> Sequence[Any]:  # fmt: skip
+    unit: WriteUnit,
+    number: str,
+    states: Collection[MessageState],
+    state: MessageState,
+    *,
+    more: int = 0,
+    reply: str = "",
+    next_at: datetime | None = None,
+    sent_on: date | None = None,
+) -> Sequence[Any]:
     """Change the state of an e-mail, if it is one of these two still; ``more`` attempts were made.
 
     Gives its mailing, for each of its readers.
     """
     changed = unit.session.connection().execute(
         _BECOME,
-        {"of": number, "either": min(states), "other": max(states), "to": state, "at": unit.now, "more": more,
-         "said": reply, "again": next_at, "left": sent_on},
-    )  # fmt: skip
+        {
+            "of": number,
+            "either": min(states),
+            "other": max(states),
+            "to": state,
+            "at": unit.now,
+            "more": more,
+            "said": reply,
+            "again": next_at,
+            "left": sent_on,
+        },
+    )
     return changed.all()
 
 

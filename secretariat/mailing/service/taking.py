@@ -154,9 +154,7 @@ def _replace_waiting(unit: WriteUnit, mailing: Mailing) -> None:
     is_reader = Message.party_id.in_(again) | (Message.party_id.is_(None) & Message.address.in_(guests))
     is_here = Message.state.in_({MessageState.WAITING, *BY_A_PERSON}) & (Message.attempts == 0)
     withdrawn = {"state": MessageState.WITHDRAWN, "state_at": mailing.created_at, "version": Message.version + 1}
-    unit.session.execute(
-        update(Message).where(_earlier(mailing), is_here, is_reader).values(withdrawn)
-    )
+    unit.session.execute(update(Message).where(_earlier(mailing), is_here, is_reader).values(withdrawn))
     # What it speaks of can no longer be unmade: it was told.
     unit.images.append(Image(mailing.about_table, mailing.about_id, mailing.about_id, "update", {}, {}))
 
@@ -195,8 +193,10 @@ def _keep_sent(unit: WriteUnit, images: Sequence[Image]) -> None:
         at = min(each.state_at for each in left).astimezone(ZoneInfo(time_zone(unit.session)))
         raise LeftAlready(
             N_("Sent to {name} on {date} at {time} already: what has left cannot be called back."),
-            name=names_of(left), date=date_text(at.date()), time=time_text(at.time()),
-        )  # fmt: skip
+            name=names_of(left),
+            date=date_text(at.date()),
+            time=time_text(at.time()),
+        )
 
 
 def _put_by(command: TakeMailing, waiting: IO[bytes], progress: Progress | None) -> int:

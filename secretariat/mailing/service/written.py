@@ -20,9 +20,16 @@ class WritingActions(Actions):
     """Actions that make letters."""
 
     def _frame(
-        self, unit: ReadUnit, kind: WordingKind, readers: Iterable[Reader], *, is_paper: bool = True,
-        with_card: bool = False, with_bank: bool = False, annexes: Iterable[Enclosure] = (),
-    ) -> dict[str, Any]:  # fmt: skip
+        self,
+        unit: ReadUnit,
+        kind: WordingKind,
+        readers: Iterable[Reader],
+        *,
+        is_paper: bool = True,
+        with_card: bool = False,
+        with_bank: bool = False,
+        annexes: Iterable[Enclosure] = (),
+    ) -> dict[str, Any]:
         """What any ``WrittenLetters`` are made from: their text in force, who writes and who reads.
 
         One that is a paper to keep goes with its own e-mail, unless somebody unticks it; the membership card, the bank

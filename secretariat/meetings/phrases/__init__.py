@@ -288,9 +288,11 @@ def majorities_text(statutes: Statutes, dissolving: Statutes | None) -> str:
         return majority_text(statutes)
     article = dissolving.articles.get("majority")
     return _(
-        "{own} to dissolve{article}; otherwise {usual}", own=majority_text(dissolving), usual=majority_text(statutes),
+        "{own} to dissolve{article}; otherwise {usual}",
+        own=majority_text(dissolving),
+        usual=majority_text(statutes),
         article=f"{NO_BREAK}({article})" if article else "",
-    )  # fmt: skip
+    )
 
 
 def gap_text(statutes: Statutes) -> str:

@@ -122,8 +122,9 @@ class ConvocationLetters(Correspondence):
         registered = [(row,) for row in rows if mentions[row.id]]  # each is signed for by its own reader
         titles = {each.key: each.label for each in self.enclosures}
         files = {**self.documents, **{file.name: file for file in self.joined}}
-        joined = [(titles.get(key, key), file.content) for key, file in files.items()
-                  if key in keys and is_pdf(file.content)]  # fmt: skip
+        joined = [
+            (titles.get(key, key), file.content) for key, file in files.items() if key in keys and is_pdf(file.content)
+        ]
         made, behind = [], []
         for rank, envelope in enumerate((*in_envelopes(posted), *registered, *in_envelopes(handed)), start=1):
             count = len(envelope)
@@ -173,9 +174,10 @@ def convocation_letters(
     entry = meeting_entry(meeting, [item.title for item in meeting.agenda], association.card_key, now)
     date_name = safe_file_name(f"{meeting.title}, {date_text(meeting.held_on)}")
     date_file = File(
-        name=f"{date_name}.ics", content=calendar_bytes([entry], name=association.name),
+        name=f"{date_name}.ics",
+        content=calendar_bytes([entry], name=association.name),
         media_type="text/calendar",
-    )  # fmt: skip
+    )
     titles = {each.id: each.title for each in meeting.documents}
     files = {f"document-{id_}": file for id_, file in documents.items()}
     allows_proxies = meeting.kind in ASSEMBLIES and meeting.statutes.proxies_allowed
@@ -241,7 +243,14 @@ def _addressee(row: RecipientRow, is_erratum: bool) -> Addressee:
     elif aside is None and not is_erratum and row.made_on is not None:
         aside = N_("convocation of {date} still to leave"), {"date": short_date(row.made_on)}
     return Addressee(
-        party_id=row.id, name=row.name, sort_key=row.sort_key, number=row.number, person=row.representative,
-        email=row.email, address_lines=row.address_lines, channel=row.channel, aside=aside,
+        party_id=row.id,
+        name=row.name,
+        sort_key=row.sort_key,
+        number=row.number,
+        person=row.representative,
+        email=row.email,
+        address_lines=row.address_lines,
+        channel=row.channel,
+        aside=aside,
         may_be_included=row.address_problem is None,
-    )  # fmt: skip
+    )

@@ -20,9 +20,12 @@ def candidacy_text(draft: ConvocationDraft) -> tuple[str, ...]:
         text = _("{title}: {seats}.", title=each.title, seats=seats)
         if each.candidates and not is_written:
             text += " " + ngettext(
-                "Candidacy received by {date}: {names}.", "Candidacies received by {date}: {names}.",
-                len(each.candidates), date=date_text(draft.issued_on), names=enumeration(each.candidates),
-            )  # fmt: skip
+                "Candidacy received by {date}: {names}.",
+                "Candidacies received by {date}: {names}.",
+                len(each.candidates),
+                date=date_text(draft.issued_on),
+                names=enumeration(each.candidates),
+            )
         said.append(text)
     return tuple(said)
 

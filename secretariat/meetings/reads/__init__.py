@@ -220,12 +220,27 @@ def gaps_of(session: Session, meeting: Meeting, agenda_count: int) -> tuple[Reas
 def stamp_of(sheet: MeetingSheet) -> str:
     """A digest of all that the convocations say of the meeting: another stamp means that something changed."""
     content = (
-        sheet.kind.value, sheet.title, sheet.held_on, sheet.starts, sheet.room, sheet.street, sheet.postcode,
-        sheet.city, sheet.video_link, sheet.video_opens, sheet.rank, sheet.convened_by, sheet.candidacy_text,
-        sheet.proxies_due_on, sheet.proxies_due_at, sheet.roll_on, sheet.statutes.to_json(), sheet.candidacies_due_on,
+        sheet.kind.value,
+        sheet.title,
+        sheet.held_on,
+        sheet.starts,
+        sheet.room,
+        sheet.street,
+        sheet.postcode,
+        sheet.city,
+        sheet.video_link,
+        sheet.video_opens,
+        sheet.rank,
+        sheet.convened_by,
+        sheet.candidacy_text,
+        sheet.proxies_due_on,
+        sheet.proxies_due_at,
+        sheet.roll_on,
+        sheet.statutes.to_json(),
+        sheet.candidacies_due_on,
         tuple((item.title, item.details, item.ballot.value, item.part.value) for item in sheet.agenda),
         tuple((document.title, document.state.value) for document in sheet.documents),
-    )  # fmt: skip
+    )
     return hashlib.sha256(repr(content).encode()).hexdigest()
 
 
@@ -280,9 +295,15 @@ def _meetings() -> Query:
 @built_once
 def _convocations(meeting_id: int) -> Query:
     return convocations(
-        meeting_id, Message.party_id, Message.mailing_id, Message.channel, Message.state, Message.sent_on,
-        Mailing.is_erratum, Mailing.is_paused,
-    )  # fmt: skip
+        meeting_id,
+        Message.party_id,
+        Message.mailing_id,
+        Message.channel,
+        Message.state,
+        Message.sent_on,
+        Mailing.is_erratum,
+        Mailing.is_paused,
+    )
 
 
 @built_once

@@ -30,9 +30,14 @@ def absence_warnings(session: Session, meeting: Meeting) -> tuple[Reason, ...]:
         return ()
     seats = {seat.person_id: seat for seat in seats_at(session, meeting)}
     found = _absences(
-        session, seats, body_id=meeting.body_id, kind=meeting.kind, before=meeting.held_on,
-        limit=statutes.absences_limit, article=statutes.articles.get("absences_limit", ""),
-    )  # fmt: skip
+        session,
+        seats,
+        body_id=meeting.body_id,
+        kind=meeting.kind,
+        before=meeting.held_on,
+        limit=statutes.absences_limit,
+        article=statutes.articles.get("absences_limit", ""),
+    )
     return tuple(each.reason for each in found)
 
 
@@ -46,9 +51,14 @@ def absence_rows(session: Session, on: date) -> tuple[AbsenceRow, ...]:
             continue
         seats = {seat.person_id: seat for seat in sitting(session, body.id, on)}
         found += _absences(
-            session, seats, body_id=body.id, kind=kind, before=on + timedelta(days=1),
-            limit=statutes.absences_limit, article=statutes.articles.get("absences_limit", ""),
-        )  # fmt: skip
+            session,
+            seats,
+            body_id=body.id,
+            kind=kind,
+            before=on + timedelta(days=1),
+            limit=statutes.absences_limit,
+            article=statutes.articles.get("absences_limit", ""),
+        )
     return tuple(found)
 
 

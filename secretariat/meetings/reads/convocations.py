@@ -21,9 +21,11 @@ CONVOCATION = "convocation"
 
 def written(meeting_id: int | None, *columns: Any) -> Select[Any]:
     """Everything written to convene to a meeting, or to any (``Mailing.about_id``); one message for each member."""
-    query = select(*columns).join_from(Message, Mailing).where(
-        Mailing.kind == CONVOCATION, Mailing.about_table == Meeting.__tablename__
-    )  # fmt: skip
+    query = (
+        select(*columns)
+        .join_from(Message, Mailing)
+        .where(Mailing.kind == CONVOCATION, Mailing.about_table == Meeting.__tablename__)
+    )
     return query if meeting_id is None else query.where(Mailing.about_id == meeting_id)
 
 
@@ -36,10 +38,14 @@ def convocations(meeting_id: int | None, *columns: Any) -> Select[Any]:
 def _stands() -> ColumnElement[bool]:
     later, its = alias(Message, "later"), alias(Mailing, "its")
     is_followed = exists().where(
-        later.party_id == Message.party_id, later.id > Message.id, later.state != MessageState.WITHDRAWN,
-        its.id == later.mailing_id, its.kind == Mailing.kind, its.about_table == Mailing.about_table,
+        later.party_id == Message.party_id,
+        later.id > Message.id,
+        later.state != MessageState.WITHDRAWN,
+        its.id == later.mailing_id,
+        its.kind == Mailing.kind,
+        its.about_table == Mailing.about_table,
         its.about_id == Mailing.about_id,
-    )  # fmt: skip
+    )
     return (Message.state != MessageState.WITHDRAWN) & (Message.sent_on.is_not(None) | ~is_followed)
 
 
@@ -65,8 +71,12 @@ def issued_rows(session: Session, meeting_id: int) -> tuple[IssuedRow, ...]:
     )
     return tuple(
         made_from(
-            IssuedRow, message, number=found or "", name=name, issued_at=mailing.created_at,
+            IssuedRow,
+            message,
+            number=found or "",
+            name=name,
+            issued_at=mailing.created_at,
             is_erratum=mailing.is_erratum,
         )
         for message, mailing, name, found in session.execute(query)
-    )  # fmt: skip
+    )

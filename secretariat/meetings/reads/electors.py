@@ -85,9 +85,11 @@ def _attended(session: Session, held_on: date) -> frozenset[int] | None:
     """Who came to an assembly in the year before a day; None where the file knows of no such attendance at all."""
     query = select(Attendance.party_id).join(Meeting, Meeting.id == Attendance.meeting_id)
     query = query.where(
-        Meeting.kind.in_(ASSEMBLIES), Meeting.held_on >= add_months(held_on, -12), Meeting.held_on < held_on,
+        Meeting.kind.in_(ASSEMBLIES),
+        Meeting.held_on >= add_months(held_on, -12),
+        Meeting.held_on < held_on,
         Attendance.presence.in_((Presence.PRESENT, Presence.REMOTE)),
-    )  # fmt: skip
+    )
     kept = select(PartyMerge.kept_id).where(PartyMerge.absorbed_id.in_(query))
     return frozenset(filter(None, session.scalars(query.union(kept)))) or None
 
@@ -96,9 +98,17 @@ def frozen_entries(session: Session, roll_id: int) -> tuple[RollEntry, ...]:
     """The lines of a frozen roll, in the order of names."""
     # Plain columns: it is read at each moment of a sitting.
     query = select(
-        RollLine.membership_id, RollLine.party_id, RollLine.number, RollLine.name, RollLine.sort_key,
-        RollLine.representative, RollLine.college, RollLine.votes, RollLine.may_vote, RollLine.reasons,
-    ).where(RollLine.roll_id == roll_id)  # fmt: skip
+        RollLine.membership_id,
+        RollLine.party_id,
+        RollLine.number,
+        RollLine.name,
+        RollLine.sort_key,
+        RollLine.representative,
+        RollLine.college,
+        RollLine.votes,
+        RollLine.may_vote,
+        RollLine.reasons,
+    ).where(RollLine.roll_id == roll_id)
     lines = sorted(session.execute(query), key=lambda line: (line.sort_key, line.number))
     return tuple(
         RollEntry(
@@ -125,23 +135,48 @@ def voters(session: Session, on: date, asks_dues: bool, *, held_on: date) -> lis
     # Plain columns: an assembly of ten thousand members is read each time its roll is forecast.
     query = (
         select(
-            Membership.id, Membership.party_id, Membership.number, Membership.state, Membership.state_since,
-            Membership.joined_on, Party.name, Party.sort_key, Category.name, Category.is_voting, Category.votes,
-            College.name, Membership.admitted_on, Membership.admitted_by, Party.kind,
+            Membership.id,
+            Membership.party_id,
+            Membership.number,
+            Membership.state,
+            Membership.state_since,
+            Membership.joined_on,
+            Party.name,
+            Party.sort_key,
+            Category.name,
+            Category.is_voting,
+            Category.votes,
+            College.name,
+            Membership.admitted_on,
+            Membership.admitted_by,
+            Party.kind,
         )
         .join(Party, Party.id == Membership.party_id)
         .join(Category, Category.id == Membership.category_id)
         .outerjoin(College, College.id == Membership.college_id)
         .where(stays_until(max(on, held_on)))
-    )  # fmt: skip
+    )
     earlier = _earlier_states(session, on)
     found = standings(session, on) if asks_dues else {}
     people = contacts(session, on)
     rows: list[Voter] = []
     for (
-        membership_id, party_id, number, present_state, state_since, joined_on, name, sort_key, category, is_voting,
-        votes, college, admitted_on, admitted_by, kind,
-    ) in session.execute(query):  # fmt: skip
+        membership_id,
+        party_id,
+        number,
+        present_state,
+        state_since,
+        joined_on,
+        name,
+        sort_key,
+        category,
+        is_voting,
+        votes,
+        college,
+        admitted_on,
+        admitted_by,
+        kind,
+    ) in session.execute(query):
         is_later = state_since is not None and state_since > on
         state = earlier.get(membership_id, present_state) if is_later else present_state
         if state not in (State.ACTIVE, State.SUSPENDED):

@@ -66,12 +66,17 @@ def _meetings(
     kept = {each.absorbed_id: each.kept_id for each in session.scalars(select(PartyMerge))}
     came: dict[Meeting, list[int]] = defaultdict(list)
     for meeting, person_id in session.execute(
-        select(Meeting, Attendance.party_id).join(Attendance, Attendance.meeting_id == Meeting.id).where(
-            Meeting.held_on.between(date(year, 1, 1), date(year, 12, 31)), Meeting.kind.not_in(ASSEMBLIES),
-            Meeting.state == MeetingState.CLOSED, Attendance.party_id.is_not(None),
+        select(Meeting, Attendance.party_id)
+        .join(Attendance, Attendance.meeting_id == Meeting.id)
+        .where(
+            Meeting.held_on.between(date(year, 1, 1), date(year, 12, 31)),
+            Meeting.kind.not_in(ASSEMBLIES),
+            Meeting.state == MeetingState.CLOSED,
+            Attendance.party_id.is_not(None),
             Attendance.presence.in_((Presence.PRESENT, Presence.REMOTE)),
-        ).order_by(Attendance.id)
-    ):  # fmt: skip
+        )
+        .order_by(Attendance.id)
+    ):
         assert person_id is not None
         while person_id in kept:
             person_id = kept[person_id]
@@ -81,10 +86,14 @@ def _meetings(
         planned = next_hour(on, meeting.starts, meeting.ends) - starts if meeting.ends else timedelta()
         firms = {each: _held(mandates[meeting.body_id, each], on) for each in people}
         yield Occasion(
-            key=f"meeting:{meeting.id}", title=meeting.title, on=on, body_id=meeting.body_id, event_id=None,
+            key=f"meeting:{meeting.id}",
+            title=meeting.title,
+            on=on,
+            body_id=meeting.body_id,
+            event_id=None,
             minutes=_minutes(lasted.get(meeting.id, planned)),
             people=tuple((each, held[0].organisation_id if held else None) for each, held in firms.items()),
-        )  # fmt: skip
+        )
 
 
 def _events(
@@ -95,11 +104,18 @@ def _events(
     came: dict[Event, dict[int, int | None]] = defaultdict(dict)
     for event, kind, person_id, organisation_id in session.execute(
         select(Event, Body.kind, Registration.person_id, Registration.organisation_id)
-        .join(Body, Body.id == Event.body_id).join(Registration, Registration.event_id == Event.id)
-        .where(Event.starts_at >= first, Event.starts_at < after, Event.ends_at <= now, Event.state.not_in(NOT_COUNTED),
-               Registration.state == RegistrationState.PRESENT, Registration.person_id.is_not(None))
+        .join(Body, Body.id == Event.body_id)
+        .join(Registration, Registration.event_id == Event.id)
+        .where(
+            Event.starts_at >= first,
+            Event.starts_at < after,
+            Event.ends_at <= now,
+            Event.state.not_in(NOT_COUNTED),
+            Registration.state == RegistrationState.PRESENT,
+            Registration.person_id.is_not(None),
+        )
         .order_by(Registration.id)
-    ):  # fmt: skip
+    ):
         assert event.body_id is not None
         assert person_id is not None
         held = _held(mandates[event.body_id, person_id], event.starts_at.astimezone(zone).date())
@@ -107,7 +123,11 @@ def _events(
             came[event][person_id] = organisation_id
     for event, people in came.items():
         yield Occasion(
-            key=f"event:{event.id}", title=event.title, on=event.starts_at.astimezone(zone).date(),
-            body_id=event.body_id, event_id=event.id, minutes=_minutes(event.ends_at - event.starts_at),
+            key=f"event:{event.id}",
+            title=event.title,
+            on=event.starts_at.astimezone(zone).date(),
+            body_id=event.body_id,
+            event_id=event.id,
+            minutes=_minutes(event.ends_at - event.starts_at),
             people=tuple(people.items()),
-        )  # fmt: skip
+        )

@@ -87,7 +87,11 @@ def leaving(session: Session, meeting: Meeting) -> tuple[Addressee, ...]:
     )
     return tuple(
         Addressee(
-            party_id=party_id, name=name, sort_key=sort_key, number=number, may_be_included=False,
+            party_id=party_id,
+            name=name,
+            sort_key=sort_key,
+            number=number,
+            may_be_included=False,
             aside=(N_("leaves the association on {date}"), {"date": short_date(left_on)}),
         )
         for party_id, name, sort_key, number, left_on in session.execute(query)

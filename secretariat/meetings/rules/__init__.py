@@ -185,9 +185,13 @@ def electoral_roll(
 
 
 def _entry(
-    voter: Voter, reference_on: date, requires_up_to_date: bool, seniority_months: int, admissions_by_board: bool,
+    voter: Voter,
+    reference_on: date,
+    requires_up_to_date: bool,
+    seniority_months: int,
+    admissions_by_board: bool,
     reasons: list[Reason],
-) -> RollEntry:  # fmt: skip
+) -> RollEntry:
     if not voter.is_voting_category:
         reasons.append((_CONSULTATIVE, {"category": voter.category}))
     if voter.joined_on is not None and voter.joined_on > reference_on:

@@ -163,11 +163,15 @@ def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, body_id: i
     year = command.held_on.year
     number = unit.take_number(f"meeting-{year}-{SERIES[command.kind]}")
     return unit.save(
-        Meeting, None, command, title=title, body_id=body_id,
+        Meeting,
+        None,
+        command,
+        title=title,
+        body_id=body_id,
         reference=reference_of(command.kind, year, number),
         time_zone=association_reads.time_zone(unit.session),
         convened_by=squeeze(command.convened_by) or convener(unit.session, rules, command.held_on),
-    )  # fmt: skip
+    )
 
 
 def end(unit: WriteUnit, meeting: Meeting, state: MeetingState, today: date) -> None:

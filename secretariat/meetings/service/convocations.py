@@ -126,12 +126,13 @@ class ConvocationActions(MeetingsPart, WritingActions):
             subject = association_reads.subject(unit.session, CONVOCATION)
             documents = {
                 each.id: File(
-                    name=safe_file_name(each.file_name or each.title), content=content_of(unit.session, each.digest),
+                    name=safe_file_name(each.file_name or each.title),
+                    content=content_of(unit.session, each.digest),
                     media_type=guess_type(each.file_name)[0] or "application/octet-stream",
                 )
                 for each in draft.meeting.documents
                 if each.digest
-            }  # fmt: skip
+            }
         made = convocation_letters(draft, subject, documents, is_erratum=is_erratum, now=self._store.clock.now())
         if draft.meeting.kind not in ASSEMBLIES:
             return made

@@ -82,8 +82,7 @@ def sitting_sheet(
             for row in records_with(session, SittingPause.meeting_id, meeting.id, SittingPause.from_at)
         ),
         notes=tuple(
-            made_from(NoteRow, row)
-            for row in records_with(session, SittingNote.meeting_id, meeting.id, SittingNote.at)
+            made_from(NoteRow, row) for row in records_with(session, SittingNote.meeting_id, meeting.id, SittingNote.at)
         ),
         president_id=president_of(session, meeting, sitting),
         proxies_due_at=proxy_reads.due_at(meeting, statutes),

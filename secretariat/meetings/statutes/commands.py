@@ -49,9 +49,13 @@ class AnswerQuestion:
             article = self.articles.get(line.key, "").strip() or self.articles.get(question.main.key, "")
             for name in filter(PARAMETER_OF.__contains__, line.names):
                 yield SetStatute(
-                    meeting_kind=line.kind, name=name, value=said.get(name), effective_on=self.effective_on,
-                    article=article if name in said else "", is_silent=name not in said,
-                )  # fmt: skip
+                    meeting_kind=line.kind,
+                    name=name,
+                    value=said.get(name),
+                    effective_on=self.effective_on,
+                    article=article if name in said else "",
+                    is_silent=name not in said,
+                )
 
     def of_board(self) -> dict[str, Any]:
         """The seats and the term of the board, where they are what is answered: its body keeps them."""

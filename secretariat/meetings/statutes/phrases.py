@@ -90,9 +90,11 @@ def _voters(case: Case) -> Effect:
     detail = ""
     if figures.without_vote_count:
         detail = ngettext(
-            "of {all}: {count} has no vote", "of {all}: {count} have no vote", figures.without_vote_count,
+            "of {all}: {count} has no vote",
+            "of {all}: {count} have no vote",
+            figures.without_vote_count,
             all=figures.member_count,
-        )  # fmt: skip
+        )
     if figures.vote_count != figures.voter_count:
         detail = clauses((detail, ngettext("{count} vote", "{count} votes", figures.vote_count)))
     value = ngettext("{count} member", "{count} members", figures.voter_count)

@@ -135,11 +135,16 @@ class _Cases:
     def _effects(self, meeting: Meeting, ordinary: Statutes, extra: Statutes, board: Statutes) -> dict[str, Effect]:
         return effects(
             Case(
-                held_on=meeting.held_on, territory=association_reads.territory(self._session), ordinary=ordinary,
-                extraordinary=extra, board=board, roll=self._roll(meeting, ordinary),
-                extraordinary_roll=self._roll(meeting, extra), board_count=self._board_count,
+                held_on=meeting.held_on,
+                territory=association_reads.territory(self._session),
+                ordinary=ordinary,
+                extraordinary=extra,
+                board=board,
+                roll=self._roll(meeting, ordinary),
+                extraordinary_roll=self._roll(meeting, extra),
+                board_count=self._board_count,
             )
-        )  # fmt: skip
+        )
 
     def _roll(self, meeting: Meeting, rules: Statutes) -> Sequence[RollEntry]:
         key = (meeting.id, *(getattr(rules, name) for name in _WHO_VOTES))

@@ -28,6 +28,8 @@ def opening_of(facts: MeetingFacts, sheet: SittingSheet) -> dict[str, object]:
     return {
         "chaired_by": officers.chaired_by or (facts.chair.text if facts.chair else ""),
         "secretary": officers.secretary or (facts.secretary.text if facts.secretary else ""),
-        "tellers": sheet.tellers, "room": sheet.meeting.room,
-        "opened_at": facts.opened_at, "closed_at": facts.closed_at,
-    }  # fmt: skip
+        "tellers": sheet.tellers,
+        "room": sheet.meeting.room,
+        "opened_at": facts.opened_at,
+        "closed_at": facts.closed_at,
+    }

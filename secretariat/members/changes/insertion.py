@@ -113,9 +113,7 @@ def domain_ids(unit: WriteUnit, names: Iterable[str]) -> dict[str, int]:
         return {}
     known = {row.folded_name: row.id for row in unit.session.query(CompetenceDomain.id, CompetenceDomain.folded_name)}
     missing = sorted(folded for folded in wanted if folded not in known)
-    ids = unit.insert_rows(
-        CompetenceDomain, [{"name": wanted[folded], "folded_name": folded} for folded in missing]
-    )
+    ids = unit.insert_rows(CompetenceDomain, [{"name": wanted[folded], "folded_name": folded} for folded in missing])
     return known | dict(zip(missing, ids, strict=True))
 
 
@@ -238,9 +236,8 @@ def _insert_memberships(unit: WriteUnit, ours: list[int], columns: Columns, toda
             "membership_id": [ids[at] for at in before] + ids,
             "state": [State.ACTIVE] * len(before) + states,
             "since": [joined[at] for at in before] + since,
-            "decided_by": [deciders[at] for at in before] + [
-                "" if has_ended else who for has_ended, who in zip(ended, deciders, strict=True)
-            ],
+            "decided_by": [deciders[at] for at in before]
+            + ["" if has_ended else who for has_ended, who in zip(ended, deciders, strict=True)],
         },
     )
 

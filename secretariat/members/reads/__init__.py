@@ -79,10 +79,7 @@ def colleges(session: Session) -> tuple[CollegeRow, ...]:
         .group_by(College.id)
         .order_by(College.position, College.id)
     )
-    return tuple(
-        made_from(CollegeRow, row, used_count=count)
-        for row, count in session.execute(query)
-    )
+    return tuple(made_from(CollegeRow, row, used_count=count) for row, count in session.execute(query))
 
 
 def domains(session: Session) -> tuple[DomainRow, ...]:

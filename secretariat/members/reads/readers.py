@@ -40,9 +40,13 @@ class ContactInfo:
 
 
 def readers(
-    session: Session, on: date, roles: Sequence[Role] = LETTERS_TO, party_ids: Collection[int] | None = None,
-    *, contact_ids: Collection[int] = (),
-) -> dict[int, Reader]:  # fmt: skip
+    session: Session,
+    on: date,
+    roles: Sequence[Role] = LETTERS_TO,
+    party_ids: Collection[int] | None = None,
+    *,
+    contact_ids: Collection[int] = (),
+) -> dict[int, Reader]:
     """The readers of these members (all of them) on a day, by party: the first of the roles that somebody holds.
 
     What is written about money goes to the billing address where there is one. The contacts of ``contact_ids`` read
@@ -196,17 +200,19 @@ def _address(party: Party, postal: PartyAddress | None, person: str) -> PostalAd
 def _contacts(on: date) -> Query:
     return (
         select(
-            Contact.organisation_id, ContactRole.role, Party.name, Party.civility, Party.first_name, Party.last_name,
+            Contact.organisation_id,
+            ContactRole.role,
+            Party.name,
+            Party.civility,
+            Party.first_name,
+            Party.last_name,
             Contact.function,
         )
         .join(Party, Party.id == Contact.person_id)
         .join(ContactRole, ContactRole.contact_id == Contact.id)
         .where(
-            *(
-                or_(column.is_(None), column <= on)
-                for column in (Contact.since, ContactRole.since)
-            ),
+            *(or_(column.is_(None), column <= on) for column in (Contact.since, ContactRole.since)),
             *(or_(column.is_(None), column >= on) for column in (Contact.until, ContactRole.until)),
         )
         .order_by(Contact.organisation_id, Contact.position, Contact.id)
-    )  # fmt: skip
+    )

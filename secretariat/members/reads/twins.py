@@ -31,13 +31,18 @@ def twins(session: Session) -> tuple[TwinsRow, ...]:
     A legal form is no part of a name. Those put away or told apart are left out, and so are two who both left.
     """
     members = present_memberships(Party.id).join_from(Membership, Party).where(~Party.is_archived)
-    repeated = (members.with_only_columns(sign).where(sign != "").group_by(sign).having(func.count().between(2, _MOST))
-                for sign in _SIGNS)  # fmt: skip
+    repeated = (
+        members.with_only_columns(sign).where(sign != "").group_by(sign).having(func.count().between(2, _MOST))
+        for sign in _SIGNS
+    )
     plain = _without_forms(session, members)
     query = members.add_columns(Party.kind, Party.name, Party.postcode, Party.email, Party.born_on, Membership.state)
-    query = query.add_columns(Membership.number, *_SIGNS).where(or_(Party.id.in_(plain), *(
-        sign.in_(values.correlate(None)) for sign, values in zip(_SIGNS, repeated, strict=True)
-    )))  # fmt: skip
+    query = query.add_columns(Membership.number, *_SIGNS).where(
+        or_(
+            Party.id.in_(plain),
+            *(sign.in_(values.correlate(None)) for sign, values in zip(_SIGNS, repeated, strict=True)),
+        )
+    )
     alike: dict[tuple[str, str], list[Any]] = defaultdict(list)
     for row in session.execute(query.order_by(Party.sort_key, Party.id)):
         for key in (sign.key for sign in _SIGNS if getattr(row, sign.key)):
@@ -46,14 +51,19 @@ def twins(session: Session) -> tuple[TwinsRow, ...]:
     apart = told_apart(session) if alike else set()
     found = {
         frozenset((one.id, other.id)): TwinsRow(
-            one_id=one.id, other_id=other.id, name=one.name, other=other.name, number=one.number,
+            one_id=one.id,
+            other_id=other.id,
+            name=one.name,
+            other=other.name,
+            number=one.number,
             other_number=other.number,
         )
         for (key, _value), rows in alike.items()
         for one, other in combinations(rows[:_MOST], 2)
-        if one.kind is other.kind and not {one.state, other.state} <= ENDED
+        if one.kind is other.kind
+        and not {one.state, other.state} <= ENDED
         and (key != Party.folded_name.key or _is_one(one, other))
-    }  # fmt: skip
+    }
     return tuple(row for pair, row in found.items() if pair not in apart)
 
 

@@ -8,9 +8,24 @@ from typing import NamedTuple
 
 from secretariat.base.text import fold, words
 
-_CIVILITIES = frozenset((
-    "m", "mr", "mme", "mlle", "monsieur", "madame", "dr", "docteur", "me", "maitre", "mrs", "ms", "pr", "professeur",
-))  # fmt: skip
+_CIVILITIES = frozenset(
+    (
+        "m",
+        "mr",
+        "mme",
+        "mlle",
+        "monsieur",
+        "madame",
+        "dr",
+        "docteur",
+        "me",
+        "maitre",
+        "mrs",
+        "ms",
+        "pr",
+        "professeur",
+    )
+)
 _PARTICLES = frozenset(("de", "du", "des", "d", "la", "le", "les", "van", "von", "der", "den", "el", "al", "ben", "di"))
 _INITIALS = re.compile(r"(?:\w{1,2}\.-?)+")
 # Of two names, the one that people are seldom called by is the family's.
@@ -36,9 +51,24 @@ _FIRST_NAMES_TEXT = """
     veronique victor vincent virginie viviane william xavier yann yannick yves yvette yvonne zoe
 """
 _FIRST_NAMES = frozenset(_FIRST_NAMES_TEXT.split())
-LEGAL_FORMS = frozenset((
-    "asso", "association", "ets", "eurl", "sa", "sarl", "sas", "sasu", "sci", "scic", "scop", "snc", "societe", "ste",
-))  # fmt: skip
+LEGAL_FORMS = frozenset(
+    (
+        "asso",
+        "association",
+        "ets",
+        "eurl",
+        "sa",
+        "sarl",
+        "sas",
+        "sasu",
+        "sci",
+        "scic",
+        "scop",
+        "snc",
+        "societe",
+        "ste",
+    )
+)
 _FIRMS_TEXT = """
     agence amicale ateliers boucherie boulangerie brasserie cabinet cie club college comite communaute cooperative earl
     ecole entreprise etablissements federation fondation gaec garage groupe hopital hotel imprimerie institut librairie

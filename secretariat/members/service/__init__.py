@@ -61,9 +61,12 @@ class MembersService(ContactActions, GroupActions, ListActions, OwnFieldActions)
     twins = reading(twins)
 
     def __init__(
-        self, store: Store, *, cancel_dues: Callable[[WriteUnit, int, date, str], None] = lambda *_given: None,
+        self,
+        store: Store,
+        *,
+        cancel_dues: Callable[[WriteUnit, int, date, str], None] = lambda *_given: None,
         add_tasks: Callable[[WriteUnit, int, Tasks], None] = lambda *_given: None,
-    ) -> None:  # fmt: skip
+    ) -> None:
         super().__init__(store)
         self._cancel_dues, self._add_tasks = cancel_dues, add_tasks
 
@@ -146,8 +149,12 @@ class MembersService(ContactActions, GroupActions, ListActions, OwnFieldActions)
                 self._refuse_undecided(unit, decided)
             today = self._today(unit)
             if command.since > today:
-                unit.label(N_("{name}: “{state}” from {day}; the state stays until then"), name=party.name,
-                           state=_(command.state.label), day=short_date(command.since))  # fmt: skip
+                unit.label(
+                    N_("{name}: “{state}” from {day}; the state stays until then"),
+                    name=party.name,
+                    state=_(command.state.label),
+                    day=short_date(command.since),
+                )
             states.move_state(
                 unit, membership, command.state, command.since, command.decided_by, command.reason, today=today
             )

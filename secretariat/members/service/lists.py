@@ -24,11 +24,13 @@ class ListActions(Actions):
         with self._store.read() as unit:
             rows = sorted(unit.session.scalars(select(SavedList)), key=lambda row: fold(row.name))
             return tuple(
-                made_from(SavedListRow, row, criteria=tuple(
-                    Criterion(field, Relation(test), value) for field, test, value in row.criteria
-                ))
+                made_from(
+                    SavedListRow,
+                    row,
+                    criteria=tuple(Criterion(field, Relation(test), value) for field, test, value in row.criteria),
+                )
                 for row in rows
-            )  # fmt: skip
+            )
 
     def save_list(self, command: SaveList) -> int:
         """Add or change a list; its id. Raises ``Invalid`` for a name that another has, ``StaleRecord``."""

@@ -34,8 +34,9 @@ class OwnFieldActions(Actions):
             field = made_from(ExtraField, command)
             _read_again(unit, before, field, self._today(unit))
             for saved in unit.session.query(SavedList):
-                saved.criteria = [[f"extra.{field.name}" if key == f"extra.{before}" else key, *rest]
-                                  for key, *rest in saved.criteria]  # fmt: skip
+                saved.criteria = [
+                    [f"extra.{field.name}" if key == f"extra.{before}" else key, *rest] for key, *rest in saved.criteria
+                ]
             return row.id
 
     def remove_own_field(self, field_id: int) -> None:

@@ -39,10 +39,20 @@ MOBILES = ("+336", "+337")
 _FRENCH_MOBILE = re.compile(r"0[67](?:\W?\d\d){4}$")
 WHOLE_NAMES = ("listed_name", "full_name")
 REACHED = telling(ANSWERS)
-_IN_PERSON = frozenset((
-    "a titre individuel", "a titre personnel", "independant", "independante", "individuel", "individuelle",
-    "particulier", "personne physique", "retraite", "retraitee",
-))  # fmt: skip
+_IN_PERSON = frozenset(
+    (
+        "a titre individuel",
+        "a titre personnel",
+        "independant",
+        "independante",
+        "individuel",
+        "individuelle",
+        "particulier",
+        "personne physique",
+        "retraite",
+        "retraitee",
+    )
+)
 _OF_A_PERSON = ("born_on", "nationality")
 _OF_PERSON = frozenset((*FullName._fields, *_OF_A_PERSON, "profession", *WHOLE_NAMES))
 

@@ -53,9 +53,13 @@ def cells_of(cards: Sequence[VCard]) -> dict[str, str]:
     values = {"name": card.organization, "website": card.url, "notes": "\n".join(notes)}
     for address in card.addresses[:1]:
         values.update(
-            building=address.extended, street=address.street, postcode=address.postcode, city=address.city,
-            country=address.country, locality=address.box,
-        )  # fmt: skip
+            building=address.extended,
+            street=address.street,
+            postcode=address.postcode,
+            city=address.city,
+            country=address.country,
+            locality=address.box,
+        )
     people = [each for each in cards if each.family_name or each.given_name] if card.organization else []
     if not people:
         values.update(_person(card))

@@ -157,5 +157,9 @@ def cancelled(cell: str) -> str:
 
 # Whether a reader leaves all cells of a column as they are.
 KEPT: dict[Reader, Callable[[Sequence[str]], bool]] = {
-    squeeze: _are_texts, check_siret: are_sirets, number: _are_numbers, email: are_emails, check_iban: are_ibans
-}  # fmt: skip
+    squeeze: _are_texts,
+    check_siret: are_sirets,
+    number: _are_numbers,
+    email: are_emails,
+    check_iban: are_ibans,
+}

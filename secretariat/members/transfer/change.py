@@ -69,10 +69,12 @@ class Change:
         told = {"field": label, "before": shown(key, before), "after": shown(key, after)}
         self.is_held |= not is_older
         self.warnings.append(
-            _("{field}: “{before}” stays, somebody typed it in the place of “{after}”.", **told) if before and is_older
-            else _("{field}: “{before}” stays, somebody typed it; the list says “{after}”.", **told) if before
+            _("{field}: “{before}” stays, somebody typed it in the place of “{after}”.", **told)
+            if before and is_older
+            else _("{field}: “{before}” stays, somebody typed it; the list says “{after}”.", **told)
+            if before
             else _("{field}: “{after}” is not put back, somebody erased it.", **told)
-        )  # fmt: skip
+        )
         return True
 
 

@@ -43,10 +43,12 @@ def read_consents(cell: str) -> tuple[NewConsent, ...]:
         purpose, given, withdrawn, wording = parts.groups("")
         found.append(
             NewConsent(
-                purpose=purposes.get(purpose, purpose), given_on=_day(given), wording=wording,
+                purpose=purposes.get(purpose, purpose),
+                given_on=_day(given),
+                wording=wording,
                 withdrawn_on=_day(withdrawn) if withdrawn else None,
             )
-        )  # fmt: skip
+        )
     return tuple(found)
 
 

@@ -24,14 +24,40 @@ _DIALLED = re.compile(r"(?:\D*\d){9}.*", re.S)  # more figures than a day has
 _DATE = re.compile(r"(?:\d{1,2}/\d{1,2}/\d{2,4}|\d{4}-\d\d-\d\d)(?:[ T][\d:.Z+]+)?")
 _SITE = re.compile(r"(?:https?://|www\.)\S+")
 _FLAGS = frozenset(
-    ("1", "0", "x", "oui", "non", "yes", "no", "ja", "nein", "true", "false", "vrai", "faux", "o", "n", "y", "on",
-     "off")
+    (
+        "1",
+        "0",
+        "x",
+        "oui",
+        "non",
+        "yes",
+        "no",
+        "ja",
+        "nein",
+        "true",
+        "false",
+        "vrai",
+        "faux",
+        "o",
+        "n",
+        "y",
+        "on",
+        "off",
+    )
 )
 _COUNT = re.compile(r"\d{1,4}")
 _STAFF = re.compile(r"\d[\d ]*(?:sal|salari[eé]e?s?|etp|employ[eé]e?s?|emplois?|collaborateurs?)\.?", re.IGNORECASE)
 _FIRMS = (
-    "societe", "social", "entreprise", "structure", "organis", "association", "company", "enseigne", "denomination",
-)  # fmt: skip
+    "societe",
+    "social",
+    "entreprise",
+    "structure",
+    "organis",
+    "association",
+    "company",
+    "enseigne",
+    "denomination",
+)
 
 
 def by_content(table: Table) -> list[str]:

@@ -121,8 +121,12 @@ def corrected(session: Session) -> Corrections:
     groups: dict[str, type[Category | College]] = {"category_id": Category, "college_id": College}
     entry, change = journal_entry.c, journal_change.c
     is_typed = (entry.kind == "do") & entry.undone_by.is_(None) & ~entry.message_values.contains('"file"')
-    for kind, owner in ((Party, Party.id), (Membership, Membership.party_id), (Headcount, Headcount.party_id),
-                        (Contact, Contact.person_id)):  # fmt: skip
+    for kind, owner in (
+        (Party, Party.id),
+        (Membership, Membership.party_id),
+        (Headcount, Headcount.party_id),
+        (Contact, Contact.person_id),
+    ):
         done = ("update", "insert") if kind is Headcount else ("update",)  # a new day's count replaces the last one
         query = (
             select(owner, change.before, change.after)
@@ -151,8 +155,11 @@ def _typed_first(session: Session) -> Iterator[tuple[int, str, Any]]:
     of_party = change.table_name == Party.__tablename__
     later = select(change.first_id, change.after).where(of_party, change.operation == "update")
     parties = made.where(of_party)
-    changed = {(id_, name) for id_, after in session.execute(later.where(change.first_id.in_(parties)))
-               for name in unpack(after) or ()}  # fmt: skip
+    changed = {
+        (id_, name)
+        for id_, after in session.execute(later.where(change.first_id.in_(parties)))
+        for name in unpack(after) or ()
+    }
     checked = (key for key in PARTY_FACTS if key in BY_KEY and BY_KEY[key].shape and key not in FullName._fields)
     names = [key for key in dict.fromkeys((*checked, *ADDRESS_FACTS)) if key != "country" and key in PARTY_FACTS]
     columns = select(Party.id, *(getattr(Party, name) for name in names))

@@ -27,9 +27,22 @@ class Draft:
     ``done`` with a line that is nobody of its own."""
 
     __slots__ = (
-        "_aside", "done", "folded_name", "has_left", "is_ordered", "kept", "kind", "line", "match_key", "may_be_member",
-        "name", "reasons", "section", "values", "warnings",
-    )  # fmt: skip
+        "_aside",
+        "done",
+        "folded_name",
+        "has_left",
+        "is_ordered",
+        "kept",
+        "kind",
+        "line",
+        "match_key",
+        "may_be_member",
+        "name",
+        "reasons",
+        "section",
+        "values",
+        "warnings",
+    )
 
     def __init__(self, line: int, values: dict[str, Any]) -> None:
         self.line = line

@@ -78,218 +78,470 @@ BILLING = N_("Billing address")
 OTHER = N_("Other")
 
 
-def _field(
-    key: str, title: str, group: str, headers: str, several: Several = Several.FIRST_ONLY, **more: Any
-) -> Field:
+def _field(key: str, title: str, group: str, headers: str, several: Several = Several.FIRST_ONLY, **more: Any) -> Field:
     found = tuple(" ".join(header.split()) for header in headers.split(",") if header.strip())
     return Field(key=key, title=title, group=group, headers=found, several=several, **more)
 
 
 _SIMPLE = (
-    _field("number", N_("Member number"), IDENTITY,
-           "numero d adherent, numero adherent, n adherent, no adherent, num adherent, num adh, n membre,"
-           "numero de membre, numero membre, member number, membership number, numero, matricule, code adherent,"
-           "id adherent, ref adherent, reference adherent, user id, member id, n client, numero client,"
-           "code client, code tiers, code membre, customer number, mitgliedsnummer, mitglieds nr, kundennummer",
-           read=cells.number, shape=shapes.NUMBER),
+    _field(
+        "number",
+        N_("Member number"),
+        IDENTITY,
+        "numero d adherent, numero adherent, n adherent, no adherent, num adherent, num adh, n membre,"
+        "numero de membre, numero membre, member number, membership number, numero, matricule, code adherent,"
+        "id adherent, ref adherent, reference adherent, user id, member id, n client, numero client,"
+        "code client, code tiers, code membre, customer number, mitgliedsnummer, mitglieds nr, kundennummer",
+        read=cells.number,
+        shape=shapes.NUMBER,
+    ),
     # A word that tells nothing here is often the legal form: no reason to warn.
-    _field("kind", N_("Organisation or person"), IDENTITY,
-           "organisation ou personne, type d adherent, type adherent, nature, type, personne morale ou physique",
-           read=kind_of, shape=shapes.KIND),
-    _field("name", N_("Name of the organisation"), IDENTITY,
-           "nom de l organisation, raison sociale, denomination sociale, denomination, denomination usuelle,"
-           "denomination unite legale, denomination usuelle1 unite legale, denomination usuelle etablissement,"
-           "enseigne1 etablissement, enseigne1, enseigne2 etablissement, enseigne3 etablissement, enseigne,"
-           "nom de l entreprise, nom entreprise, entreprise, nom de la societe, nom societe, societe, societe adh,"
-           "nom de la structure, nom structure, structure, organisme, nom de l organisme, nom organisme,"
-           "organisation, nom organisation, nom de l association, nom association, nom de l etablissement,"
-           "etablissement, company name, organization name, organisation name, name of the organisation, firma,"
-           "firmenname, company, organization, tiers, nom du tiers, client, adherent, membre, nom complet,"
-           "display name, full name, name, personne morale, nom a afficher, nom commercial, intitule", Several.FILLED),
-    _field("listed_name", N_("Family name and first name"), IDENTITY,
-           "nom prenom, nom et prenom, noms prenoms, nom et prenoms, noms et prenoms, nom prenom adherent,"
-           "nom et prenom de l adherent, nom prenom du membre, last name first name, surname and first name",
-           is_written=False),
-    _field("full_name", N_("First name and family name"), IDENTITY,
-           "prenom nom, prenom et nom, prenoms et noms, prenom nom adherent, prenom et nom de l adherent,"
-           "first name last name, first and last name", is_written=False),
-    _field("civility", N_("Civility"), IDENTITY, "civilite, civ, titre adh, name prefix, politesse, salutation, anrede",
-           shape=shapes.CIVILITY),
-    _field("first_name", N_("First name"), IDENTITY,
-           "prenom, prenom adh, prenom adherent, prenom de l adherent, prenom participant, prenom membre, prenoms,"
-           "prenom usuel unite legale, prenom1 unite legale, first name, given name, firstname, vorname"),
-    _field("last_name", N_("Family name"), IDENTITY,
-           "nom de famille, nom adh, nom adherent, nom de l adherent, nom participant, nom usuel, nom d usage,"
-           "nom usage unite legale, nom unite legale, last name, lastname, surname, family name, nachname"),
-    _field("function", N_("Function"), IDENTITY,
-           "fonction, poste, qualite, organization title, job title, position, titre fonction, titre, role, service,"
-           "organization department, position title, job function", Several.FILLED,
-           is_written=False),
-    _field("short_name", N_("Acronym"), IDENTITY,
-           "sigle, acronyme, nom court, titre court, sigle unite legale, nom d usage court, abrege, nom abrege,"
-           "acronym, short name",
-           form=PartyKind.ORGANISATION),
-    _field("legal_form", N_("Legal form"), IDENTITY,
-           "forme juridique, nature juridique, statut juridique, forme, categorie juridique unite legale, legal form"),
-    _field("siret", N_("SIRET"), IDENTITY, "siret, n siret, numero siret, no siret, siret number, code siret,"
-           "siret etablissement, profid2, idprof2", read=check_siret, shape=shapes.SIRET, write=formats.siret,
-           proof=shapes.is_siret),
-    _field("siren", N_("SIREN"), IDENTITY, "siren, n siren, numero siren, no siren, profid1, idprof1",
-           shape=shapes.SIREN, is_written=False),
+    _field(
+        "kind",
+        N_("Organisation or person"),
+        IDENTITY,
+        "organisation ou personne, type d adherent, type adherent, nature, type, personne morale ou physique",
+        read=kind_of,
+        shape=shapes.KIND,
+    ),
+    _field(
+        "name",
+        N_("Name of the organisation"),
+        IDENTITY,
+        "nom de l organisation, raison sociale, denomination sociale, denomination, denomination usuelle,"
+        "denomination unite legale, denomination usuelle1 unite legale, denomination usuelle etablissement,"
+        "enseigne1 etablissement, enseigne1, enseigne2 etablissement, enseigne3 etablissement, enseigne,"
+        "nom de l entreprise, nom entreprise, entreprise, nom de la societe, nom societe, societe, societe adh,"
+        "nom de la structure, nom structure, structure, organisme, nom de l organisme, nom organisme,"
+        "organisation, nom organisation, nom de l association, nom association, nom de l etablissement,"
+        "etablissement, company name, organization name, organisation name, name of the organisation, firma,"
+        "firmenname, company, organization, tiers, nom du tiers, client, adherent, membre, nom complet,"
+        "display name, full name, name, personne morale, nom a afficher, nom commercial, intitule",
+        Several.FILLED,
+    ),
+    _field(
+        "listed_name",
+        N_("Family name and first name"),
+        IDENTITY,
+        "nom prenom, nom et prenom, noms prenoms, nom et prenoms, noms et prenoms, nom prenom adherent,"
+        "nom et prenom de l adherent, nom prenom du membre, last name first name, surname and first name",
+        is_written=False,
+    ),
+    _field(
+        "full_name",
+        N_("First name and family name"),
+        IDENTITY,
+        "prenom nom, prenom et nom, prenoms et noms, prenom nom adherent, prenom et nom de l adherent,"
+        "first name last name, first and last name",
+        is_written=False,
+    ),
+    _field(
+        "civility",
+        N_("Civility"),
+        IDENTITY,
+        "civilite, civ, titre adh, name prefix, politesse, salutation, anrede",
+        shape=shapes.CIVILITY,
+    ),
+    _field(
+        "first_name",
+        N_("First name"),
+        IDENTITY,
+        "prenom, prenom adh, prenom adherent, prenom de l adherent, prenom participant, prenom membre, prenoms,"
+        "prenom usuel unite legale, prenom1 unite legale, first name, given name, firstname, vorname",
+    ),
+    _field(
+        "last_name",
+        N_("Family name"),
+        IDENTITY,
+        "nom de famille, nom adh, nom adherent, nom de l adherent, nom participant, nom usuel, nom d usage,"
+        "nom usage unite legale, nom unite legale, last name, lastname, surname, family name, nachname",
+    ),
+    _field(
+        "function",
+        N_("Function"),
+        IDENTITY,
+        "fonction, poste, qualite, organization title, job title, position, titre fonction, titre, role, service,"
+        "organization department, position title, job function",
+        Several.FILLED,
+        is_written=False,
+    ),
+    _field(
+        "short_name",
+        N_("Acronym"),
+        IDENTITY,
+        "sigle, acronyme, nom court, titre court, sigle unite legale, nom d usage court, abrege, nom abrege,"
+        "acronym, short name",
+        form=PartyKind.ORGANISATION,
+    ),
+    _field(
+        "legal_form",
+        N_("Legal form"),
+        IDENTITY,
+        "forme juridique, nature juridique, statut juridique, forme, categorie juridique unite legale, legal form",
+    ),
+    _field(
+        "siret",
+        N_("SIRET"),
+        IDENTITY,
+        "siret, n siret, numero siret, no siret, siret number, code siret,siret etablissement, profid2, idprof2",
+        read=check_siret,
+        shape=shapes.SIRET,
+        write=formats.siret,
+        proof=shapes.is_siret,
+    ),
+    _field(
+        "siren",
+        N_("SIREN"),
+        IDENTITY,
+        "siren, n siren, numero siren, no siren, profid1, idprof1",
+        shape=shapes.SIREN,
+        is_written=False,
+    ),
     _field("nic", N_("NIC (end of the SIRET)"), IDENTITY, "nic, code nic", is_written=False),
-    _field("ridet", N_("RIDET"), IDENTITY, "ridet, n ridet, numero ridet, no ridet",
-           read=check_ridet, shape=shapes.RIDET, write=formats.ridet),
-    _field("vat_number", N_("VAT number"), IDENTITY,
-           "numero de tva, n tva, tva, tva intracommunautaire, n tva intracommunautaire, numero tva,"
-           "numero tva intracommunautaire, tva intra, code tva, vat number, vat, tax number, ust id nr",
-           form=PartyKind.ORGANISATION, read=check_vat, proof=shapes.VAT.fullmatch),
-    _field("ape", N_("APE code"), IDENTITY,
-           "code ape, ape, naf, code naf, code ape naf, activite principale etablissement,"
-           "activite principale unite legale, ape code, naf code, profid3", read=check_ape, shape=shapes.APE,
-           write=formats.ape),
-    _field("ape_version", N_("Version of the APE code"), IDENTITY,
-           "version du code ape, nomenclature activite principale etablissement, version ape"),
-    _field("founded_on", N_("Founded on"), IDENTITY,
-           "date de creation de l organisation, creee le, date creation etablissement, date creation unite legale,"
-           "date de creation, date creat, founded on", form=PartyKind.ORGANISATION, tense=Tense.ORIGIN),
-    _field("born_on", N_("Born on"), IDENTITY,
-           "ne e le, ne le, nee le, date de naissance, born on, birthday, date of birth,"
-           "birth date, birthdate, dob, naissance, anniversaire, geburtsdatum", form=PartyKind.PERSON,
-           tense=Tense.ORIGIN),
-    _field("profession", N_("Profession"), IDENTITY, "profession, prof adh, metier, occupation, beruf",
-           form=PartyKind.PERSON),
+    _field(
+        "ridet",
+        N_("RIDET"),
+        IDENTITY,
+        "ridet, n ridet, numero ridet, no ridet",
+        read=check_ridet,
+        shape=shapes.RIDET,
+        write=formats.ridet,
+    ),
+    _field(
+        "vat_number",
+        N_("VAT number"),
+        IDENTITY,
+        "numero de tva, n tva, tva, tva intracommunautaire, n tva intracommunautaire, numero tva,"
+        "numero tva intracommunautaire, tva intra, code tva, vat number, vat, tax number, ust id nr",
+        form=PartyKind.ORGANISATION,
+        read=check_vat,
+        proof=shapes.VAT.fullmatch,
+    ),
+    _field(
+        "ape",
+        N_("APE code"),
+        IDENTITY,
+        "code ape, ape, naf, code naf, code ape naf, activite principale etablissement,"
+        "activite principale unite legale, ape code, naf code, profid3",
+        read=check_ape,
+        shape=shapes.APE,
+        write=formats.ape,
+    ),
+    _field(
+        "ape_version",
+        N_("Version of the APE code"),
+        IDENTITY,
+        "version du code ape, nomenclature activite principale etablissement, version ape",
+    ),
+    _field(
+        "founded_on",
+        N_("Founded on"),
+        IDENTITY,
+        "date de creation de l organisation, creee le, date creation etablissement, date creation unite legale,"
+        "date de creation, date creat, founded on",
+        form=PartyKind.ORGANISATION,
+        tense=Tense.ORIGIN,
+    ),
+    _field(
+        "born_on",
+        N_("Born on"),
+        IDENTITY,
+        "ne e le, ne le, nee le, date de naissance, born on, birthday, date of birth,"
+        "birth date, birthdate, dob, naissance, anniversaire, geburtsdatum",
+        form=PartyKind.PERSON,
+        tense=Tense.ORIGIN,
+    ),
+    _field(
+        "profession",
+        N_("Profession"),
+        IDENTITY,
+        "profession, prof adh, metier, occupation, beruf",
+        form=PartyKind.PERSON,
+    ),
     _field("nationality", N_("Nationality"), IDENTITY, "nationalite, nationality, nationalitat", form=PartyKind.PERSON),
-    _field("turnover_bracket", N_("Turnover bracket"), IDENTITY,
-           "tranche de chiffre d affaires, chiffre d affaires, ca, tranche ca, turnover bracket, turnover",
-           form=PartyKind.ORGANISATION),
-    _field("parent", N_("Group it belongs to"), IDENTITY,
-           "groupe, groupe d appartenance, maison mere, societe mere, parent, parent name, group it belongs to"),
-    _field("email", N_("E-mail"), REACH,
-           "e mail, email, mail, courriel, adresse e mail, adresse email, adresse mail, adresse courriel,"
-           "adresse de messagerie, adresse electronique, email adh, mel, email adherent, email de l adherent,"
-           "email participant, email address, mail address, e mail 1 value, email 1 value, email payeur,"
-           "email acheteur, email professionnel, email contact general, e mail 2 value, adresse de messagerie 2",
-           Several.FILLED, read=cells.email, shape=shapes.EMAIL),
-    _field("phone", N_("Telephone"), REACH,
-           "telephone, tel, telephone fixe, tel fixe, telephone 1, tel 1, n de telephone, numero de telephone,"
-           "n tel, no tel, num tel, tel adh, fixe, telephone professionnel, telephone bureau, tel bureau,"
-           "tel professionnel, tel pro, standard, phone, phone number, telephone number, phone 1 value, phone 2 value,"
-           "phone number arbeit, business phone, tel domicile, telephone domicile, phone number privat,"
-           "phone number andere, phone perso, telefon", Several.FILLED, write=formats.phone, shape=shapes.PHONE),
-    _field("mobile", N_("Mobile"), REACH,
-           "mobile, portable, telephone portable, tel portable, telephone mobile, tel mobile, gsm, gsm adh,"
-           "n de portable, numero de portable, cell phone, mobile phone, phone mobile, phone number mobil,"
-           "telephone 2, tel 2, handy, sms, port", Several.FILLED, write=formats.phone, shape=shapes.PHONE),
-    _field("website", N_("Website"), REACH,
-           "site internet, site web, site, url, url adh, siteweb, website, web, web page, page web, www,"
-           "website 1 value, social account webseite, homepage", read=cells.website,
-           shape=shapes.SITE),
-    _field("channel", N_("Written to by"), REACH,
-           "envois par, mode d envoi, ecrire par, canal, canal prefere, mode de contact, written to by",
-           read=cells.word_by(channel_of)),
-    _field("building", N_("Building, floor"), ADDRESS,
-           "batiment etage, complement d adresse, complement adresse, complement, batiment, adrs complement,"
-           "complement adresse etablissement, adresse 2, adresse2, adresse ligne 2, adresse suite, address 2,"
-           "residence, building, building floor, address complement, rue 2, rue bureau 2,"
-           "extended address, address 1 extended address, adresse complementaire, adr 2, addr 2, address line 2,"
-           "ligne 2, etage, escalier, appartement, appt, adresszusatz", Several.JOINED, proof=shapes.BUILDING),
-    _field("street", N_("Street"), ADDRESS,
-           "rue, adresse, adresse postale, adresse 1, adresse1, adresse ligne 1, adresse complete, voie,"
-           "numero et voie, n et voie, no et rue, n et rue, adresse adh, adresse siege, adresse du siege,"
-           "adresse de l adherent, adresse acheteur, adresse payeur, street, street address, address, address 1,"
-           "address 1 street, business street, rue bureau, rue domicile, rue bureau 3, strasse,"
-           "numero voie etablissement, indice repetition etablissement, type voie etablissement,"
-           "libelle voie etablissement, numero voie, indice repetition, type voie, libelle voie, type de voie,"
-           "libelle de la voie, numero de voie, n de voie, n voie, nom de la voie, adrs numvoie, adrs repetition,"
-           "adrs typevoie, adrs libvoie, adrg libvoie, housenumber, house number, hausnummer,"
-           "numero rue, adr, adr 1, addr 1, address line 1, ligne 1, voie rue", Several.JOINED,
-           proof=shapes.STREET.fullmatch),
-    _field("locality", N_("P.O. box, locality"), ADDRESS,
-           "bp lieu dit, lieu dit, bp, boite postale, distribution speciale etablissement, adrs distrib,"
-           "p o box locality, p o box, adresse 3, adr 3, adresse ligne 3, address 3, address line 3, ligne 3",
-           proof=shapes.BOX),
-    _field("postcode", N_("Postcode"), ADDRESS,
-           "code postal, cp, code postale, cp adh, c p, code postal etablissement, code postal bureau,"
-           "code postal domicile, code postal acheteur, code postal payeur, adrs codepostal, adrg codepostal,"
-           "zip, zip code, plz, npa, postcode, postal code, address 1 postal code, business postal code",
-           Several.FILLED, shape=shapes.POSTCODE, proof=shapes.is_postcode),
-    _field("city", N_("City"), ADDRESS,
-           "ville, commune, localite, ville adh, ville acheteur, ville payeur, libelle commune etablissement,"
-           "libelle commune etranger etablissement, libelle commune, adrs libcommune, adrg achemine, ville bureau,"
-           "cp ville, code postal ville, cp commune, municipalite,"
-           "ville domicile, bureau distributeur, city, town, ort, address 1 city, business city", Several.FILLED,
-           proof=shapes.is_town),
-    _field("country", N_("Country"), ADDRESS,
-           "pays, pays adh, pays acheteur, pays payeur, libelle pays etranger etablissement, pays bureau,"
-           "pays region bureau, pays region domicile, pays domicile, adrg pays, country, address 1 country, land,"
-           "country region", Several.FILLED, read=country_of, proof=shapes.is_country),
-    _field("departement", N_("Département"), ADDRESS, "departement, code departement, dept, dep, province",
-           read=cells.departement),
-    _field("category", N_("Category"), MEMBERSHIP,
-           "categorie, categorie d adherent, categorie adherent, categorie de membre, type de membre,"
-           "type membre, member type, category, membership type, membership level, formule, niveau d adhesion"),
+    _field(
+        "turnover_bracket",
+        N_("Turnover bracket"),
+        IDENTITY,
+        "tranche de chiffre d affaires, chiffre d affaires, ca, tranche ca, turnover bracket, turnover",
+        form=PartyKind.ORGANISATION,
+    ),
+    _field(
+        "parent",
+        N_("Group it belongs to"),
+        IDENTITY,
+        "groupe, groupe d appartenance, maison mere, societe mere, parent, parent name, group it belongs to",
+    ),
+    _field(
+        "email",
+        N_("E-mail"),
+        REACH,
+        "e mail, email, mail, courriel, adresse e mail, adresse email, adresse mail, adresse courriel,"
+        "adresse de messagerie, adresse electronique, email adh, mel, email adherent, email de l adherent,"
+        "email participant, email address, mail address, e mail 1 value, email 1 value, email payeur,"
+        "email acheteur, email professionnel, email contact general, e mail 2 value, adresse de messagerie 2",
+        Several.FILLED,
+        read=cells.email,
+        shape=shapes.EMAIL,
+    ),
+    _field(
+        "phone",
+        N_("Telephone"),
+        REACH,
+        "telephone, tel, telephone fixe, tel fixe, telephone 1, tel 1, n de telephone, numero de telephone,"
+        "n tel, no tel, num tel, tel adh, fixe, telephone professionnel, telephone bureau, tel bureau,"
+        "tel professionnel, tel pro, standard, phone, phone number, telephone number, phone 1 value, phone 2 value,"
+        "phone number arbeit, business phone, tel domicile, telephone domicile, phone number privat,"
+        "phone number andere, phone perso, telefon",
+        Several.FILLED,
+        write=formats.phone,
+        shape=shapes.PHONE,
+    ),
+    _field(
+        "mobile",
+        N_("Mobile"),
+        REACH,
+        "mobile, portable, telephone portable, tel portable, telephone mobile, tel mobile, gsm, gsm adh,"
+        "n de portable, numero de portable, cell phone, mobile phone, phone mobile, phone number mobil,"
+        "telephone 2, tel 2, handy, sms, port",
+        Several.FILLED,
+        write=formats.phone,
+        shape=shapes.PHONE,
+    ),
+    _field(
+        "website",
+        N_("Website"),
+        REACH,
+        "site internet, site web, site, url, url adh, siteweb, website, web, web page, page web, www,"
+        "website 1 value, social account webseite, homepage",
+        read=cells.website,
+        shape=shapes.SITE,
+    ),
+    _field(
+        "channel",
+        N_("Written to by"),
+        REACH,
+        "envois par, mode d envoi, ecrire par, canal, canal prefere, mode de contact, written to by",
+        read=cells.word_by(channel_of),
+    ),
+    _field(
+        "building",
+        N_("Building, floor"),
+        ADDRESS,
+        "batiment etage, complement d adresse, complement adresse, complement, batiment, adrs complement,"
+        "complement adresse etablissement, adresse 2, adresse2, adresse ligne 2, adresse suite, address 2,"
+        "residence, building, building floor, address complement, rue 2, rue bureau 2,"
+        "extended address, address 1 extended address, adresse complementaire, adr 2, addr 2, address line 2,"
+        "ligne 2, etage, escalier, appartement, appt, adresszusatz",
+        Several.JOINED,
+        proof=shapes.BUILDING,
+    ),
+    _field(
+        "street",
+        N_("Street"),
+        ADDRESS,
+        "rue, adresse, adresse postale, adresse 1, adresse1, adresse ligne 1, adresse complete, voie,"
+        "numero et voie, n et voie, no et rue, n et rue, adresse adh, adresse siege, adresse du siege,"
+        "adresse de l adherent, adresse acheteur, adresse payeur, street, street address, address, address 1,"
+        "address 1 street, business street, rue bureau, rue domicile, rue bureau 3, strasse,"
+        "numero voie etablissement, indice repetition etablissement, type voie etablissement,"
+        "libelle voie etablissement, numero voie, indice repetition, type voie, libelle voie, type de voie,"
+        "libelle de la voie, numero de voie, n de voie, n voie, nom de la voie, adrs numvoie, adrs repetition,"
+        "adrs typevoie, adrs libvoie, adrg libvoie, housenumber, house number, hausnummer,"
+        "numero rue, adr, adr 1, addr 1, address line 1, ligne 1, voie rue",
+        Several.JOINED,
+        proof=shapes.STREET.fullmatch,
+    ),
+    _field(
+        "locality",
+        N_("P.O. box, locality"),
+        ADDRESS,
+        "bp lieu dit, lieu dit, bp, boite postale, distribution speciale etablissement, adrs distrib,"
+        "p o box locality, p o box, adresse 3, adr 3, adresse ligne 3, address 3, address line 3, ligne 3",
+        proof=shapes.BOX,
+    ),
+    _field(
+        "postcode",
+        N_("Postcode"),
+        ADDRESS,
+        "code postal, cp, code postale, cp adh, c p, code postal etablissement, code postal bureau,"
+        "code postal domicile, code postal acheteur, code postal payeur, adrs codepostal, adrg codepostal,"
+        "zip, zip code, plz, npa, postcode, postal code, address 1 postal code, business postal code",
+        Several.FILLED,
+        shape=shapes.POSTCODE,
+        proof=shapes.is_postcode,
+    ),
+    _field(
+        "city",
+        N_("City"),
+        ADDRESS,
+        "ville, commune, localite, ville adh, ville acheteur, ville payeur, libelle commune etablissement,"
+        "libelle commune etranger etablissement, libelle commune, adrs libcommune, adrg achemine, ville bureau,"
+        "cp ville, code postal ville, cp commune, municipalite,"
+        "ville domicile, bureau distributeur, city, town, ort, address 1 city, business city",
+        Several.FILLED,
+        proof=shapes.is_town,
+    ),
+    _field(
+        "country",
+        N_("Country"),
+        ADDRESS,
+        "pays, pays adh, pays acheteur, pays payeur, libelle pays etranger etablissement, pays bureau,"
+        "pays region bureau, pays region domicile, pays domicile, adrg pays, country, address 1 country, land,"
+        "country region",
+        Several.FILLED,
+        read=country_of,
+        proof=shapes.is_country,
+    ),
+    _field(
+        "departement",
+        N_("Département"),
+        ADDRESS,
+        "departement, code departement, dept, dep, province",
+        read=cells.departement,
+    ),
+    _field(
+        "category",
+        N_("Category"),
+        MEMBERSHIP,
+        "categorie, categorie d adherent, categorie adherent, categorie de membre, type de membre,"
+        "type membre, member type, category, membership type, membership level, formule, niveau d adhesion",
+    ),
     _field("college", N_("College"), MEMBERSHIP, "college, college electoral"),
-    _field("headcount", N_("Headcount"), MEMBERSHIP,
-           "effectif, effectifs, effectif total, nombre de salaries, nb salaries, nbre de salaries, salaries,"
-           "nombre d emplois, emplois, nb emplois, nombre d employes, nb employes, nbre d employes, employes,"
-           "effectif salarie, effectif salaries, etp, headcount, employees, number of employees, nombre de postes,"
-           "taille de l entreprise, taille entreprise, company size",
-           read=cells.headcount, shape=shapes.COUNT),
-    _field("headcount_on", N_("Headcount counted on"), MEMBERSHIP,
-           "effectif au, date de l effectif, date effectif, headcount counted on, headcount on", tense=Tense.PAST,
-           day=(12, 31)),
-    _field("joined_on", N_("Joined on"), MEMBERSHIP,
-           "adhesion, adhesion le, date d adhesion, date adhesion, adherent depuis, membre depuis, date d entree,"
-           "date entree, entree, date d inscription, date inscription, date crea adh,"
-           "date d adhesion initiale, premiere adhesion, joined on, member since, join date, date de creation adh,"
-           "annee d adhesion, annee adhesion, annee d entree, date joined, date enrolled, eintritt, eintrittsdatum",
-           tense=Tense.ENTRY, day=(1, 1)),
-    _field("left_on", N_("Left on"), MEMBERSHIP,
-           "depart, depart le, date de sortie, date sortie, date de depart, date depart, sortie, date de demission,"
-           "date de radiation, date de dissolution, date disso, left on", tense=Tense.EITHER, day=(12, 31)),
-    _field("state", N_("State"), MEMBERSHIP,
-           "etat, statut, statut adherent, statut de l adherent, statut membre, situation, state, status,"
-           "actif inactif",
-           read=cells.word_by(state_of), shape=shapes.STATE, proof=shapes.STATE),
-    _field("state_since", N_("State since"), MEMBERSHIP, "etat depuis, etat depuis le, state since",
-           tense=Tense.EITHER),
-    _field("admitted_by", N_("Admitted by"), MEMBERSHIP,
-           "admis par, organe d admission, decision d admission, admitted by"),
-    _field("admitted_on", N_("Admitted on"), MEMBERSHIP,
-           "admis le, admise le, date d admission, date admission, admitted on", tense=Tense.ORIGIN),
-    _field("domains", N_("Domains"), MEMBERSHIP,
-           "domaines, domaines de competence, domaines de competences, domaine, competences, domaines d activite,"
-           "secteur d activite, secteurs d activite, tags, etiquettes, mots cles, labels, categories, domains",
-           Several.JOINED, read=cells.domains, is_added=True),
-    _field("iban", N_("IBAN"), OTHER, "iban, compte bancaire, coordonnees bancaires, bank account, n iban",
-           read=check_iban, shape=shapes.IBAN, write=formats.iban),
+    _field(
+        "headcount",
+        N_("Headcount"),
+        MEMBERSHIP,
+        "effectif, effectifs, effectif total, nombre de salaries, nb salaries, nbre de salaries, salaries,"
+        "nombre d emplois, emplois, nb emplois, nombre d employes, nb employes, nbre d employes, employes,"
+        "effectif salarie, effectif salaries, etp, headcount, employees, number of employees, nombre de postes,"
+        "taille de l entreprise, taille entreprise, company size",
+        read=cells.headcount,
+        shape=shapes.COUNT,
+    ),
+    _field(
+        "headcount_on",
+        N_("Headcount counted on"),
+        MEMBERSHIP,
+        "effectif au, date de l effectif, date effectif, headcount counted on, headcount on",
+        tense=Tense.PAST,
+        day=(12, 31),
+    ),
+    _field(
+        "joined_on",
+        N_("Joined on"),
+        MEMBERSHIP,
+        "adhesion, adhesion le, date d adhesion, date adhesion, adherent depuis, membre depuis, date d entree,"
+        "date entree, entree, date d inscription, date inscription, date crea adh,"
+        "date d adhesion initiale, premiere adhesion, joined on, member since, join date, date de creation adh,"
+        "annee d adhesion, annee adhesion, annee d entree, date joined, date enrolled, eintritt, eintrittsdatum",
+        tense=Tense.ENTRY,
+        day=(1, 1),
+    ),
+    _field(
+        "left_on",
+        N_("Left on"),
+        MEMBERSHIP,
+        "depart, depart le, date de sortie, date sortie, date de depart, date depart, sortie, date de demission,"
+        "date de radiation, date de dissolution, date disso, left on",
+        tense=Tense.EITHER,
+        day=(12, 31),
+    ),
+    _field(
+        "state",
+        N_("State"),
+        MEMBERSHIP,
+        "etat, statut, statut adherent, statut de l adherent, statut membre, situation, state, status,actif inactif",
+        read=cells.word_by(state_of),
+        shape=shapes.STATE,
+        proof=shapes.STATE,
+    ),
+    _field(
+        "state_since", N_("State since"), MEMBERSHIP, "etat depuis, etat depuis le, state since", tense=Tense.EITHER
+    ),
+    _field(
+        "admitted_by", N_("Admitted by"), MEMBERSHIP, "admis par, organe d admission, decision d admission, admitted by"
+    ),
+    _field(
+        "admitted_on",
+        N_("Admitted on"),
+        MEMBERSHIP,
+        "admis le, admise le, date d admission, date admission, admitted on",
+        tense=Tense.ORIGIN,
+    ),
+    _field(
+        "domains",
+        N_("Domains"),
+        MEMBERSHIP,
+        "domaines, domaines de competence, domaines de competences, domaine, competences, domaines d activite,"
+        "secteur d activite, secteurs d activite, tags, etiquettes, mots cles, labels, categories, domains",
+        Several.JOINED,
+        read=cells.domains,
+        is_added=True,
+    ),
+    _field(
+        "iban",
+        N_("IBAN"),
+        OTHER,
+        "iban, compte bancaire, coordonnees bancaires, bank account, n iban",
+        read=check_iban,
+        shape=shapes.IBAN,
+        write=formats.iban,
+    ),
     _field("former_names", N_("Former names"), OTHER, "", read=cells.names),
     _field("consents", N_("Consents given and withdrawn"), OTHER, "", read=read_consents),
-    _field("notes", N_("Notes"), OTHER,
-           "notes, note, remarques, remarque, remark, remarks, observations, observation, commentaires, commentaire,"
-           "info adh, infos, autres informations, informations complementaires, additional information, comments,"
-           "comment, divers, memo", Several.JOINED, read=cells.lines, is_added=True),
+    _field(
+        "notes",
+        N_("Notes"),
+        OTHER,
+        "notes, note, remarques, remarque, remark, remarks, observations, observation, commentaires, commentaire,"
+        "info adh, infos, autres informations, informations complementaires, additional information, comments,"
+        "comment, divers, memo",
+        Several.JOINED,
+        read=cells.lines,
+        is_added=True,
+    ),
     # The end of what is paid says that a renewal is due, never that the member left.
-    _field(KEPT_AS_EXTRA, N_("Other information (kept on the record)"), OTHER,
-           "other information kept on the record, groupes,"
-           "date fin adhesion, date de fin d adhesion, date de fin adhesion,"
-           "fin adhesion, fin d adhesion, date d expiration, date expiration, expiration, expire le, date d echeance,"
-           "date echeance, echeance, date de fin de validite, fin de validite, valable jusqu au, valide jusqu au,"
-           "a jour jusqu au, adhesion jusqu au, date de fin, end of membership, membership end, expiry date",
-           Several.JOINED, is_written=False),
-    _field("order_status", N_("Status of the order"), OTHER, "statut de la commande, statut commande",
-           read=cells.cancelled, is_written=False),
-    _field("ordered_on", N_("Date of the order"), OTHER, "date de la commande, date commande, date de commande,"
-           "order date",
-           tense=Tense.PAST, is_written=False),
-)  # fmt: skip
+    _field(
+        KEPT_AS_EXTRA,
+        N_("Other information (kept on the record)"),
+        OTHER,
+        "other information kept on the record, groupes,"
+        "date fin adhesion, date de fin d adhesion, date de fin adhesion,"
+        "fin adhesion, fin d adhesion, date d expiration, date expiration, expiration, expire le, date d echeance,"
+        "date echeance, echeance, date de fin de validite, fin de validite, valable jusqu au, valide jusqu au,"
+        "a jour jusqu au, adhesion jusqu au, date de fin, end of membership, membership end, expiry date",
+        Several.JOINED,
+        is_written=False,
+    ),
+    _field(
+        "order_status",
+        N_("Status of the order"),
+        OTHER,
+        "statut de la commande, statut commande",
+        read=cells.cancelled,
+        is_written=False,
+    ),
+    _field(
+        "ordered_on",
+        N_("Date of the order"),
+        OTHER,
+        "date de la commande, date commande, date de commande,order date",
+        tense=Tense.PAST,
+        is_written=False,
+    ),
+)
 
 _OF_CONTACT: tuple[tuple[Any, ...], ...] = (
     ("civility", N_("Contact {number} – civility"), "civilite"),
     ("first_name", N_("Contact {number} – first name"), "prenom, first name"),
     ("last_name", N_("Contact {number} – family name"), "nom de famille, nom, family name, last name"),
-    ("name", N_("Contact {number} – full name"), "nom complet, nom et prenom, prenom et nom, full name, ",
-     {"is_written": False}),
+    (
+        "name",
+        N_("Contact {number} – full name"),
+        "nom complet, nom et prenom, prenom et nom, full name, ",
+        {"is_written": False},
+    ),
     ("function", N_("Contact {number} – function"), "fonction, qualite, poste, function"),
     ("email", N_("Contact {number} – e-mail"), "e mail, email, mail, courriel"),
     ("phone", N_("Contact {number} – telephone"), "telephone, tel, fixe, telephone fixe, phone"),
@@ -311,10 +563,31 @@ _OF_ADDRESS = (
     ("country", N_("Postal address – country"), N_("Billing address – country"), "pays, country"),
 )
 # Words under which files put the first contact.
-PEOPLE = ("contact", "contact principal", "representant", "representant legal", "titulaire", "dirigeant", "gerant",
-          "president", "responsable", "interlocuteur", "correspondant", "referent", "signataire", "dirigeante",
-          "gerante", "presidente", "representante", "chef d entreprise", "patron", "personne a contacter", "directeur",
-          "directrice", "ansprechpartner")  # fmt: skip
+PEOPLE = (
+    "contact",
+    "contact principal",
+    "representant",
+    "representant legal",
+    "titulaire",
+    "dirigeant",
+    "gerant",
+    "president",
+    "responsable",
+    "interlocuteur",
+    "correspondant",
+    "referent",
+    "signataire",
+    "dirigeante",
+    "gerante",
+    "presidente",
+    "representante",
+    "chef d entreprise",
+    "patron",
+    "personne a contacter",
+    "directeur",
+    "directrice",
+    "ansprechpartner",
+)
 
 
 def _contact_headers(number: int, names: str) -> tuple[str, ...]:

@@ -36,8 +36,9 @@ _TECHNICAL_TEXT = """
     ordre pass password phonetic photo photos picture rang session suffixe timestamp token uid updated uuid
 """
 _OURS, ELSE, _TECHNICAL = (frozenset(text.split()) for text in (_OURS_TEXT, _ELSE_TEXT, _TECHNICAL_TEXT))
-_MEMBER = frozenset(("id", "adh", "adherent", "client", "contact", "member", "membership", "membre", "personne",
-                     "user"))  # fmt: skip
+_MEMBER = frozenset(
+    ("id", "adh", "adherent", "client", "contact", "member", "membership", "membre", "personne", "user")
+)
 _FIRMS = frozenset(("association", "entreprise", "organisation", "organisme", "societe", "structure"))
 _MEMBERSHIP = _MEMBER | {"adhesion"}
 _PAYERS = frozenset(("acheteur", "buyer", "payer", "payeur"))
@@ -110,8 +111,11 @@ def _judged(said: str, values: Sequence[str]) -> Claim | None:
     """What a header means by the words that leave least unexplained: those of the whole, or of one of its parts."""
     words = header_words(said)
     found = [each for part in _parts(said) for each in _claims(part, words, values)]
-    best = min(found, key=lambda each: (max(each.rank, FIRM - 1 if each.rank == BARE else 0), len(each.owner),
-                                        each.key == "phone"), default=None)  # fmt: skip
+    best = min(
+        found,
+        key=lambda each: (max(each.rank, FIRM - 1 if each.rank == BARE else 0), len(each.owner), each.key == "phone"),
+        default=None,
+    )
     if best is not None and best.rank < UNPROVEN:
         return best
     if words and _MEMBERSHIP.issuperset(set(words) - LITTLE) and are_repeated(values):

@@ -31,10 +31,24 @@ from secretariat.members.transfer.sections import Sections
 from secretariat.members.transfer.words import STANDINGS, state_under
 
 REPORT_EVERY = 500
-_NO_DATES = frozenset((
-    "0001-01-01", "0000-00-00", "00/00/0000", "01/01/0001", "-", "--", "/", "?", "??", "n/a", "na", "nc", "n.c.",
-    "0/0/00",
-))  # fmt: skip
+_NO_DATES = frozenset(
+    (
+        "0001-01-01",
+        "0000-00-00",
+        "00/00/0000",
+        "01/01/0001",
+        "-",
+        "--",
+        "/",
+        "?",
+        "??",
+        "n/a",
+        "na",
+        "nc",
+        "n.c.",
+        "0/0/00",
+    )
+)
 _YEAR = re.compile(r"(?:19|20)\d\d", re.ASCII)
 _MONTH = re.compile(r"([^\W\d_]{3,})\.?(?: ((?:19|20)\d\d)|-(\d\d))")  # « mars 2013 »; Excel shows « janv-15 »
 _NUMBERED_MONTH = re.compile(r"(0?[1-9]|1[0-2])[/.-]((?:19|20)\d\d)", re.ASCII)
@@ -42,9 +56,24 @@ _SEVERAL = re.compile(r"\s*(?::::|[;,\n|]|\s(?:/|-|ou|et)\s|(?<=\.\w\w)\s(?=\S+@
 _OF_YEARS = 1905  # what a spreadsheet makes of « 2013 » in a column of dates
 _IDEM = ("idem", "Idem", "IDEM", '"', "〃")
 _NOTHING = (
-    "-", "--", "---", "–", "—", "/", ".", "?", "??", "???", "n/a", "néant", "aucun", "aucune", "sans objet",
-    "à définir", "à compléter",
-)  # fmt: skip
+    "-",
+    "--",
+    "---",
+    "–",
+    "—",
+    "/",
+    ".",
+    "?",
+    "??",
+    "???",
+    "n/a",
+    "néant",
+    "aucun",
+    "aucune",
+    "sans objet",
+    "à définir",
+    "à compléter",
+)
 _OF_ITS_OWN = frozenset(("number", *(key for key in BY_KEY if BY_KEY[key].group is ADDRESS)))
 _NOT_MEANT = frozenset((*_IDEM, *(write(word) for word in _NOTHING for write in (str, str.upper, str.capitalize))))
 
@@ -53,9 +82,15 @@ class LineReader:
     """Reads the lines of one table by one mapping; memory of repeated cells makes long files quick."""
 
     def __init__(
-        self, table: Table, mapping: Mapping, *, today: date, territory: Territory, members: Container[int] = (),
+        self,
+        table: Table,
+        mapping: Mapping,
+        *,
+        today: date,
+        territory: Territory,
+        members: Container[int] = (),
         names: Container[str] = (),
-    ) -> None:  # fmt: skip
+    ) -> None:
         """``members`` are the lines that the user said to be somebody, whatever they look like; so are those that bear
         one of the bare ``names``."""
         self._table = table
@@ -150,8 +185,11 @@ class LineReader:
         """« idem » is what stands above; said of a street, of the rest of the address too. « - » is nothing."""
         same = {at for at, cell in enumerate(cells) if cell in _IDEM} if above else set()
         if any(self._mapping.keys[at] == "street" for at in same):
-            same |= {at for at, key in enumerate(self._mapping.keys) if key and BY_KEY[key].group is ADDRESS
-                     and not cells[at]}  # fmt: skip
+            same |= {
+                at
+                for at, key in enumerate(self._mapping.keys)
+                if key and BY_KEY[key].group is ADDRESS and not cells[at]
+            }
         told = (key in BY_KEY and key not in BULK for key in self._mapping.keys)
         return tuple(
             above[at] if at in same else "" if is_told and cell in _NOT_MEANT and cell not in _IDEM else cell

@@ -100,8 +100,10 @@ def automatic(table: Table, own: Collection[str] = ()) -> Mapping:
     names = [name_of(header) for header in headers]
     lines = [row.cells for row in table.rows[:SAMPLE]]
     told = [cells for cells in lines if sum(map(bool, cells)) > 1]  # what stands alone on its line is a title
-    columns = [[cells[at] for cells in (told if len(told) * 2 > len(lines) else lines) if cells[at]]
-               for at in range(len(names))]  # fmt: skip
+    columns = [
+        [cells[at] for cells in (told if len(told) * 2 > len(lines) else lines) if cells[at]]
+        for at in range(len(names))
+    ]
     own_names = set(map(folded, own))
     found = [
         None if name in own_names else claimed(header, values)

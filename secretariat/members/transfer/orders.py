@@ -24,14 +24,16 @@ def joining(source: Source, emails: Collection[str]) -> Source:
     said, wanted = [set(folded_words(header)) for header in table.headers], {each.casefold() for each in emails}
     states = [at for at, each in enumerate(said) if each & words.STATUS]
     rows = [
-        row for row in table.rows
+        row
+        for row in table.rows
         if wanted.intersection(map(str.casefold, row.cells))
         and all(words.is_booked(row.cells[at]) is not False for at in states)
-    ]  # fmt: skip
+    ]
     of_order = [
-        at for at, key in enumerate(keys)
+        at
+        for at, key in enumerate(keys)
         if key in ("ordered_on", "order_status") or (key in ("", KEPT_AS_EXTRA) and said[at] & _OF_ORDER)
-    ]  # fmt: skip
+    ]
     headers = {at: header for at, header in enumerate(table.headers) if at not in of_order}
     days = [at for at in of_order if all(is_day(row.cells[at]) for row in rows)]
     if days and "joined_on" not in keys:

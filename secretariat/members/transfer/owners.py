@@ -47,9 +47,7 @@ class Owners:
         self._use_other_address()
 
     def _places(self, *keys: str, owner: Owner | None = None) -> list[int]:
-        return [
-            at for at, each in enumerate(self._claims) if each and each.key in keys and owner in (None, each.owner)
-        ]
+        return [at for at, each in enumerate(self._claims) if each and each.key in keys and owner in (None, each.owner)]
 
     def _put(self, at: int, key: str) -> None:
         each = self._claims[at]

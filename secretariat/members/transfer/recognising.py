@@ -146,10 +146,15 @@ def _signs(name: str, values: Mapping[str, Any]) -> tuple[tuple[Any, ...] | None
     get = values.get
     register = get("siret") or get("ridet")
     beside = (
-        ("number", plain_number(get("number") or "")), ("register", register), ("email", (get("email") or "").lower()),
-        ("born_on", get("born_on")), ("phone", get("mobile")), ("phone", get("phone")),
-        ("street", bare(get("street") or "")), ("postcode", get("postcode")),
-    )  # fmt: skip
+        ("number", plain_number(get("number") or "")),
+        ("register", register),
+        ("email", (get("email") or "").lower()),
+        ("born_on", get("born_on")),
+        ("phone", get("mobile")),
+        ("phone", get("phone")),
+        ("street", bare(get("street") or "")),
+        ("postcode", get("postcode")),
+    )
     return (
         *((sign, value, name) if value else None for sign, value in beside),
         ("register", register) if register else None,

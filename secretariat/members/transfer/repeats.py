@@ -118,8 +118,9 @@ def complete(first: Draft, draft: Draft) -> None:
     kept = first.values
     told, known = draft.values.get(KEPT_AS_EXTRA, {}), kept.get(KEPT_AS_EXTRA, {})
     notes = draft.values.get("notes", "").splitlines()
-    notes += [_("{field}: {value}", field=title, value=text) for title, text in told.items()
-              if known.get(title, text) != text]  # fmt: skip
+    notes += [
+        _("{field}: {value}", field=title, value=text) for title, text in told.items() if known.get(title, text) != text
+    ]
     if told:
         kept[KEPT_AS_EXTRA] = {**told, **known}
     _note(kept, notes)

@@ -19,8 +19,10 @@ from secretariat.members.transfer.mapping import Mapping
 from secretariat.members.transfer.words import state_remarked
 
 # What lists count, and the words around it: a line of nothing else holds a sum. Other lines only part a list.
-_COUNTED = (r"(?:adherente?s?|membres?|entreprises?|societes?|structures?|personnes?|lignes?|contacts?|cotisants?"
-            r"|cotisations|hommes|femmes)")  # fmt: skip
+_COUNTED = (
+    r"(?:adherente?s?|membres?|entreprises?|societes?|structures?|personnes?|lignes?|contacts?|cotisants?"
+    r"|cotisations|hommes|femmes)"
+)
 _COUNT = re.compile(
     rf"(?:sommes?|(?:\d+|(?:nombre|nbre|nb)(?: total)?(?: des?| d')?) ?{_COUNTED})"
     rf"(?:[ :=.,'()-]+(?:{_COUNTED}|\d+|general|d|des?|la|les?|l|listes?|actifs?|actives?|inscrits?|inscrites?))*"
@@ -28,8 +30,10 @@ _COUNT = re.compile(
     r"|\(?suite\)?|(?:page|departement|section|secteur|annee|exercice|saison)s? [\d /-]*\d"
     r"|\d+ (?:nombre|nbre|nb)\b.*|(?:reste|solde|montant) (?:a|du|total)\b.*"
 )
-_FOOT = re.compile(r"legende\b|fait a .*\d|(?:mise?|mettre) a jour\b|(?:edite|imprime|arrete)e? (?:le|au) "
-                   r"|.+ page [\d/]+$")  # fmt: skip
+_FOOT = re.compile(
+    r"legende\b|fait a .*\d|(?:mise?|mettre) a jour\b|(?:edite|imprime|arrete)e? (?:le|au) "
+    r"|.+ page [\d/]+$"
+)
 _OF_FORMER = re.compile(r"(?:les )?(?:anciens (?:membres|adherents)|radies|decedes|demissionnaires)[\d /-]*")
 _SUM = re.compile(r"(?:moyenne|recettes?)\b.*")
 _OF_ITSELF = telling(REGISTER, PLACE)

@@ -63,9 +63,14 @@ class ImportsService:
         Raises ``UnreadableFile``, ``TicketList``, ``EnvironmentFault`` and ``Cancelled``.
         """
         file = open_file(
-            path, takes_cards=True, encoding=encoding, delimiter=delimiter, sheet=sheet, has_header=has_header,
+            path,
+            takes_cards=True,
+            encoding=encoding,
+            delimiter=delimiter,
+            sheet=sheet,
+            has_header=has_header,
             progress=progress,
-        )  # fmt: skip
+        )
         table, digest = file.table or cards_table(file.cards), file.digest
         if not payers and self._are_of_tickets(table.headers):
             said = N_("This file holds tickets, not members: its place is Events, or “secretariat events import”.")
@@ -86,8 +91,9 @@ class ImportsService:
             mapping = Mapping(keys=keys, is_remembered=is_remembered, records_dues=records_dues, own=owns)
         was_imported = row is not None and digest in (row.source_digest, *row.fields.get("digests", ()))
         name = path.name if isinstance(path, Path) else _("Copied cells")
-        source = Source(file_name=name, digest=digest, table=table, mapping=mapping, was_imported=was_imported,
-                        own_fields=own)  # fmt: skip
+        source = Source(
+            file_name=name, digest=digest, table=table, mapping=mapping, was_imported=was_imported, own_fields=own
+        )
         return joining(source, payers) if payers else source
 
     @collector_paused()
@@ -112,9 +118,15 @@ class ImportsService:
         with self._store.write(N_("Members imported from “{file}”"), file=command.source.file_name) as unit:
             today = self._today(unit)
             work = Work(
-                unit, today, command.source, command.mapping, command.choices, progress, self._dues,
+                unit,
+                today,
+                command.source,
+                command.mapping,
+                command.choices,
+                progress,
+                self._dues,
                 command.takes_doubtful,
-            )  # fmt: skip
+            )
             report = work.report(is_written=True)
             if report.to_create or report.to_change or any(work.merged.values()):
                 work.write(unit)

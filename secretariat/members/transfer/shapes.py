@@ -38,8 +38,9 @@ TELLING = frozenset((EMAIL, PHONE, POSTCODE, SIRET, SIREN, IBAN, SITE, APE, CIVI
 
 STREET = re.compile(
     r".{0,40}(?:\b(?:rue|av|avenue|bd|boulevard|place|chemin|route|rte|impasse|all[ée]e|quai|lieu|cours|square|faubourg"
-    r"|za|zi|zac|street|st|road|rd|lane|ave|blvd|drive|way)\b|stra(?:ss|ß)e|weg\b).{0,60}", re.I | re.S
-)  # fmt: skip
+    r"|za|zi|zac|street|st|road|rd|lane|ave|blvd|drive|way)\b|stra(?:ss|ß)e|weg\b).{0,60}",
+    re.I | re.S,
+)
 BUILDING = _like(
     r".{0,12}\b(?:app?t|appartement|b[âa]t|b[âa]timent|r[ée]s|r[ée]sidence|[ée]tage|escalier|immeuble|unit|suite|floor)"
     r"\b.{0,40}"

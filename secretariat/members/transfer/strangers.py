@@ -15,9 +15,7 @@ from secretariat.members.transfer.repeats import Matches, plain_number
 
 _SHIFTED = 3  # two may have exchanged their numbers
 _TICKETS = frozenset(("attendee", "billet", "billets", "ticket", "tickets"))
-_OF_TICKETS = _TICKETS | {
-    "code", "de", "du", "id", "n", "no", "nom", "number", "numero", "status", "statut", "type"
-}  # fmt: skip
+_OF_TICKETS = _TICKETS | {"code", "de", "du", "id", "n", "no", "nom", "number", "numero", "status", "statut", "type"}
 _OF_STATEMENT = frozenset(("balance", "credit", "date", "debit", "montant", "nom", "reference", "solde", "valeur"))
 
 

@@ -212,8 +212,11 @@ class Work:
             return {}
         firsts = {at: at for at in (*self._members, *self._created)}
         firsts |= {at: first for at, first in self._repeats.items() if first in firsts}
-        lines = ((at, table.rows[at].cells, self._members.get(first, 0), first) for at, first in firsts.items()
-                 if not is_of_debtors(self._drafts[at].section))  # fmt: skip
+        lines = (
+            (at, table.rows[at].cells, self._members.get(first, 0), first)
+            for at, first in firsts.items()
+            if not is_of_debtors(self._drafts[at].section)
+        )
         found = dict(self._dues.compare(lines, lambda first: self._drafts[first].values))
         for index, settled in found.items() if self._mapping.records_dues is not False else ():
             self._drafts[index].warnings += settled.warnings

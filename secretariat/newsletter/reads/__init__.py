@@ -56,8 +56,7 @@ def present_week(session: Session, today: date) -> date:
 
 
 def stamp_of(sheet: IssueSheet) -> str:
-    """The week, and a digest of what the letter announces: another stamp means that something was called off or added.
-    """
+    """The week, and a digest of what the letter announces: another stamp means that something was called off or added."""
     told = (sheet.chosen_dates, [(each.title, each.answer_by, each.domains) for each in sheet.tenders])
     return f"{sheet.week} {sha256(repr(told).encode()).hexdigest()}"
 
@@ -72,21 +71,27 @@ def block_rows(session: Session, week: date, *, seat: str = "", now: datetime | 
         greeting = association_reads.wording(session, NEWSLETTER.name)
         return tuple(
             BlockRow(
-                id=standing_id(kind), kind=kind, is_on=kind is not BlockKind.NEWCOMERS,
-                text=greeting if kind is BlockKind.GREETING else "", is_last_weeks=True,
+                id=standing_id(kind),
+                kind=kind,
+                is_on=kind is not BlockKind.NEWCOMERS,
+                text=greeting if kind is BlockKind.GREETING else "",
+                is_last_weeks=True,
             )
             for kind in STANDING
-        )  # fmt: skip
+        )
     query = select(IssueBlock).where(IssueBlock.issue_id == issue.id).order_by(IssueBlock.position, IssueBlock.id)
     blocks = [each for each in session.scalars(query) if issue.week == week or each.kind in STANDING]
     typing = _at_work(session, {each.id for each in blocks}, seat, now) if now and issue.week == week else {}
     return tuple(
         made_from(
-            BlockRow, each, id=standing_id(each.kind) if each.kind in STANDING else each.id,
-            is_last_weeks=issue.week < week or each.version == 1, typed_by=typing.get(each.id, ""),
+            BlockRow,
+            each,
+            id=standing_id(each.kind) if each.kind in STANDING else each.id,
+            is_last_weeks=issue.week < week or each.version == 1,
+            typed_by=typing.get(each.id, ""),
         )
         for each in blocks
-    )  # fmt: skip
+    )
 
 
 def _at_work(session: Session, ids: Collection[int], seat: str, now: datetime) -> dict[int, str]:
@@ -114,11 +119,13 @@ def tender_rows(session: Session, on: date, readers: Audience) -> tuple[TenderRo
     query = select(Tender).where(Tender.answer_by.is_(None) | (Tender.answer_by >= on))
     rows = [
         made_from(
-            TenderRow, each, domains=tuple(name for id_, name in names.items() if id_ in each.domain_ids),
+            TenderRow,
+            each,
+            domains=tuple(name for id_, name in names.items() if id_ in each.domain_ids),
             reader_count=len(readers.concerned(each.domain_ids)),
         )
         for each in session.scalars(query.order_by(Tender.id))
-    ]  # fmt: skip
+    ]
     return tuple(sorted(rows, key=lambda each: each.answer_by or date.max))
 
 
@@ -130,12 +137,14 @@ def newcomers(session: Session, since: date, on: date, readers: Audience) -> tup
     query = select(Party.id, Party.name, Party.city).where(Party.id.in_(recent)).order_by(Party.sort_key)
     return tuple(
         Newcomer(
-            party_id=party_id, name=name, city=city,
+            party_id=party_id,
+            name=name,
+            city=city,
             domains=tuple(said for id_, said in names.items() if id_ in readers.domains.get(party_id, ())),
         )
         for party_id, name, city in session.execute(query)
         if party_id in agreed
-    )  # fmt: skip
+    )
 
 
 def issue_sheet(

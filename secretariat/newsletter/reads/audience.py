@@ -52,9 +52,7 @@ class Audience:
     def concerned(self, domain_ids: Collection[int]) -> frozenset[int]:
         """Who reads a call for tenders of these domains."""
         return frozenset(
-            each
-            for each in self.readers - self.without_tenders
-            if not self.domains_of(each).isdisjoint(domain_ids)
+            each for each in self.readers - self.without_tenders if not self.domains_of(each).isdisjoint(domain_ids)
         )
 
 
@@ -83,9 +81,7 @@ def audience(session: Session, on: date) -> Audience:
         members=members - refusing,
         beside={person: member for person, member in session.execute(works_for) if member in members} if agreed else {},
         refusing=refusing,
-        without_tenders=frozenset(
-            each for each, agrees in consents(session, Purpose.TENDERS).items() if not agrees
-        ),
+        without_tenders=frozenset(each for each, agrees in consents(session, Purpose.TENDERS).items() if not agrees),
         domains={party_id: frozenset(found) for party_id, found in domains.items()},
     )
 
@@ -101,7 +97,12 @@ def people(session: Session, on: date, chosen: Audience) -> dict[int, Reader]:
     for person_id, member_id in chosen.beside.items():
         person = parties[person_id]
         found[person_id] = reader_of(
-            person, number="", email=mailboxes.of_person(person_id, person.email, member_id), people=(), postal=None,
-            home=home, organisation=parties[member_id],
-        )  # fmt: skip
+            person,
+            number="",
+            email=mailboxes.of_person(person_id, person.email, member_id),
+            people=(),
+            postal=None,
+            home=home,
+            organisation=parties[member_id],
+        )
     return found

@@ -33,15 +33,26 @@ def dates(
     last = first + ahead
     coming = select(Meeting).where(Meeting.held_on.between(first, last), Meeting.state.in_(_TO_COME))
     found = [
-        DateLine(key=f"event:{event.id}", on=event.starts_on, at=event.starts_at.time(), title=event.title,
-                 is_chosen=f"event:{event.id}" not in left_out)
+        DateLine(
+            key=f"event:{event.id}",
+            on=event.starts_on,
+            at=event.starts_at.time(),
+            title=event.title,
+            is_chosen=f"event:{event.id}" not in left_out,
+        )
         for event in event_rows(session, first, last, now=now)
         if event.status in _OPEN and event.starts_on >= first
     ] + [
-        DateLine(key=f"meeting:{meeting.id}", on=meeting.held_on, at=meeting.starts, title=meeting.title,
-                 is_chosen=f"meeting:{meeting.id}" not in left_out, is_for_all=meeting.kind in ASSEMBLIES)
+        DateLine(
+            key=f"meeting:{meeting.id}",
+            on=meeting.held_on,
+            at=meeting.starts,
+            title=meeting.title,
+            is_chosen=f"meeting:{meeting.id}" not in left_out,
+            is_for_all=meeting.kind in ASSEMBLIES,
+        )
         for meeting in session.scalars(coming)
-    ]  # fmt: skip
+    ]
     return tuple(sorted(found, key=lambda each: (each.on, each.at, each.title)))
 
 

@@ -24,9 +24,11 @@ class NoteKind(Labelled):
 WRITTEN_KINDS = (NoteKind.CALL, NoteKind.NOTE, NoteKind.APPOINTMENT)
 """Those that somebody types; an e-mail stays as it was written."""
 LOOKS = {
-    NoteKind.CALL: ("phone", "warn"), NoteKind.NOTE: ("note", "neutral"), NoteKind.APPOINTMENT: ("calendar", "info"),
+    NoteKind.CALL: ("phone", "warn"),
+    NoteKind.NOTE: ("note", "neutral"),
+    NoteKind.APPOINTMENT: ("calendar", "info"),
     NoteKind.EMAIL: ("mail", "accent"),
-}  # fmt: skip
+}
 """The pictogram and the tone of each kind."""
 
 

@@ -16,9 +16,22 @@ _MONTH = (
     r"|nov(?:embre)?|dec(?:embre)?)\b"
 )
 _COUNTS = {
-    "un": 1, "une": 1, "deux": 2, "trois": 3, "quatre": 4, "cinq": 5, "six": 6, "sept": 7, "dix": 10,
-    "huit": 8, "quinze": 15, "a": 1, "one": 1, "two": 2, "three": 3,
-}  # fmt: skip
+    "un": 1,
+    "une": 1,
+    "deux": 2,
+    "trois": 3,
+    "quatre": 4,
+    "cinq": 5,
+    "six": 6,
+    "sept": 7,
+    "dix": 10,
+    "huit": 8,
+    "quinze": 15,
+    "a": 1,
+    "one": 1,
+    "two": 2,
+    "three": 3,
+}
 _UNIT = "jours?|semaines?|mois|ans?|days?|weeks?|months?"
 _WEEKS = {"huit": 7, "quinze": 14}  # « dans huit jours » is the same day of next week
 _BEFORE = r"(?:(?:avant|pour|d'ici(?: a)?|des|vers|a partir d[eu]|au plus tard|on|by) )?"

@@ -18,9 +18,17 @@ _DOING = (
     "|commander|facturer|rembourser|encaisser|faire|refaire|voir|revoir|passer|prevoir|organiser|fixer|donner"
     "|presenter|apporter|recuperer|chercher|annuler|signaler|informer|parler|send|follow up"
 )
-_SPOKEN = {"rappelle": "rappeler", "appelle": "appeler", "relance": "relancer", "recontacte": "recontacter",
-           "envoie": "envoyer", "renvoie": "renvoyer", "prepare": "préparer", "confirme": "confirmer",
-           "rappele": "rappeler"}  # fmt: skip
+_SPOKEN = {
+    "rappelle": "rappeler",
+    "appelle": "appeler",
+    "relance": "relancer",
+    "recontacte": "recontacter",
+    "envoie": "envoyer",
+    "renvoie": "renvoyer",
+    "prepare": "préparer",
+    "confirme": "confirmer",
+    "rappele": "rappeler",
+}
 _VERB = rf"(?P<verb>{_REACHING}|{_DOING})\b"
 _WHOM = r"(?P<whom>(?:le |la |les |l')?(?:lui |leur |en )?)"
 _MUST = (

@@ -45,8 +45,9 @@ class FileActions(Actions):
         from secretariat.interchange.emails import read_email
 
         if len(paths) > MOST_AT_ONCE:
-            raise Refusal(N_("These are {count} files: drop {most} at a time at most."), count=len(paths),
-                          most=MOST_AT_ONCE)  # fmt: skip
+            raise Refusal(
+                N_("These are {count} files: drop {most} at a time at most."), count=len(paths), most=MOST_AT_ONCE
+            )
         for path in paths:
             refuse_large(path)
         read = {}
@@ -81,8 +82,17 @@ class FileActions(Actions):
         sender = f"{email.sender} <{email.address}>" if email.sender else email.address
         text = email.text if person_id else "\n\n".join((_("Written by {sender}", sender=sender), email.text))
         at = min(email.at, unit.now) if email.at and email.at.year >= _FIRST_YEAR else unit.now
-        return unit.add(Note(party_id=party.id, person_id=person_id, kind=NoteKind.EMAIL, at=at, author=unit.actor,
-                             subject=email.subject, text=text)).id  # fmt: skip
+        return unit.add(
+            Note(
+                party_id=party.id,
+                person_id=person_id,
+                kind=NoteKind.EMAIL,
+                at=at,
+                author=unit.actor,
+                subject=email.subject,
+                text=text,
+            )
+        ).id
 
     def file_content(self, file_id: int) -> bytes:
         """The bytes of a file of a record. Raises ``NotFound``."""

@@ -60,30 +60,42 @@ class PledgesService(Actions):
             is_correction = command.is_correction and bool(editions)
             before = editions[:-1] if is_correction else editions
             if before and command.dated_on < before[-1].dated_on:
-                raise _wrong("dated_on", N_("Version {number} is of {date}: the next one cannot be older."),
-                             number=before[-1].number, date=date_text(before[-1].dated_on))  # fmt: skip
+                raise _wrong(
+                    "dated_on",
+                    N_("Version {number} is of {date}: the next one cannot be older."),
+                    number=before[-1].number,
+                    date=date_text(before[-1].dated_on),
+                )
             if before and not is_correction and command.text.split() == before[-1].text.split():
-                raise _wrong("text",
-                             N_("This is the text of version {number}: change it, or tick that nobody signs again."),
-                             number=before[-1].number)  # fmt: skip
-            pledge = unit.save(Pledge, command.id, command,
-                               is_open=command.is_open or command.kind is PledgeKind.MANIFESTO)
+                raise _wrong(
+                    "text",
+                    N_("This is the text of version {number}: change it, or tick that nobody signs again."),
+                    number=before[-1].number,
+                )
+            pledge = unit.save(
+                Pledge, command.id, command, is_open=command.is_open or command.kind is PledgeKind.MANIFESTO
+            )
             edition = unit.get(Edition, editions[-1].id) if is_correction else Edition(pledge_id=pledge.id)
             if is_correction:
                 first = unit.session.scalar(
                     select(func.min(Signature.signed_on)).where(Signature.edition_id == edition.id)
                 )
                 if first is not None and first < command.dated_on:
-                    raise _wrong("dated_on", N_("This version was signed on {date} already: it cannot be more recent."),
-                                 date=date_text(first))  # fmt: skip
+                    raise _wrong(
+                        "dated_on",
+                        N_("This version was signed on {date} already: it cannot be more recent."),
+                        date=date_text(first),
+                    )
             edition.number = len(before) + 1
             edition.text, edition.dated_on = command.text.strip(), command.dated_on
             edition.adopted_by = command.adopted_by
             unit.add(edition)
             if editions:
                 unit.touch(pledge)
-            said = N_("“{title}” corrected: the signatures hold") if is_correction else N_(
-                "“{title}”: version {number} recorded"
+            said = (
+                N_("“{title}” corrected: the signatures hold")
+                if is_correction
+                else N_("“{title}”: version {number} recorded")
             )
             unit.label(said, title=pledge.title, number=edition.number)
             return pledge.id
@@ -93,10 +105,13 @@ class PledgesService(Actions):
         with self._store.write("") as unit:
             text = reads.pledge(unit.session, pledge_id)
             unit.label(N_("“{title}”: version {number} removed"), title=text.title, number=text.edition.number)
-            sent = select(Mailing.id).where(Mailing.about_table == Edition.__tablename__,
-                                            Mailing.about_id == text.edition.id)
-            used = Refusal(N_("Version {number} was signed or sent: it stays. Correct it, or make a new version."),
-                           number=text.edition.number)  # fmt: skip
+            sent = select(Mailing.id).where(
+                Mailing.about_table == Edition.__tablename__, Mailing.about_id == text.edition.id
+            )
+            used = Refusal(
+                N_("Version {number} was signed or sent: it stays. Correct it, or make a new version."),
+                number=text.edition.number,
+            )
             if unit.session.scalar(sent.limit(1)):
                 raise used
             unit.delete(unit.get(Edition, text.edition.id), while_used=used)
@@ -117,13 +132,16 @@ class PledgesService(Actions):
             party_id = command.party_id if kept is None else kept.party_id
             party = open_record(unit, party_id) if party_id and kept is None else None
             party_id = party.id if party else party_id
-            line = next((each for each in sheet.lines if each.id == party_id or _is_named(each, command, party_id)),
-                        None)
+            line = next(
+                (each for each in sheet.lines if each.id == party_id or _is_named(each, command, party_id)), None
+            )
             name = line.name if line else party.name if party else command.name
             if kept is None and not pledge.is_open and not (line and line.is_member):
-                raise _wrong("name",
-                             N_("“{name}” is no member, and only members sign this text: open it to all first."),
-                             name=name)  # fmt: skip
+                raise _wrong(
+                    "name",
+                    N_("“{name}” is no member, and only members sign this text: open it to all first."),
+                    name=name,
+                )
             _refuse_twice(name, [each for each in (line.signatures if line else ()) if each.number == number], command)
             is_person = line.is_person if line and line.id > 0 else command.is_person
             _refuse_day(sheet, edition, command.signed_on)
@@ -131,9 +149,15 @@ class PledgesService(Actions):
             party_id = party_id or (line.id if line and line.id > 0 else None)
             _refuse_publishing(unit, {party_id or 0: name}, command)
             unit.label(N_("Signature of {name} recorded"), name=name)
-            return unit.save(Signature, command.id, command, edition_id=edition.id, party_id=party_id,
-                             is_person=is_person,
-                             **({"name": "", "email": ""} if party_id else {})).id  # fmt: skip
+            return unit.save(
+                Signature,
+                command.id,
+                command,
+                edition_id=edition.id,
+                party_id=party_id,
+                is_person=is_person,
+                **({"name": "", "email": ""} if party_id else {}),
+            ).id
 
     def sign_together(self, command: SignTogether) -> int:
         """Record many signatures as one action; how many. Who has signed already stays as he is. Raises ``Refusal``."""
@@ -149,15 +173,31 @@ class PledgesService(Actions):
             _refuse_publishing(unit, {each.id: each.name for each in lines}, command)
             for each in lines:
                 if (last := each.signature) and last.withdrawn_on and last.withdrawn_on > command.signed_on:
-                    raise _wrong("signed_on", N_("{name} took a signature back on {date}: a new one cannot be older."),
-                                 name=each.name, date=date_text(last.withdrawn_on))  # fmt: skip
-            unit.insert_rows(Signature, [{
-                "edition_id": sheet.pledge.edition.id, "party_id": each.id if each.id > 0 else None,
-                "name": "" if each.id > 0 else each.name, "email": "" if each.id > 0 else each.signatures[0].email,
-                "is_person": each.is_person, "signer": each.representative, "capacity": each.function,
-                "signed_on": command.signed_on, "means": command.means, "is_public": command.is_public,
-                "has_consented": command.has_consented and each.is_person,
-            } for each in lines])  # fmt: skip
+                    raise _wrong(
+                        "signed_on",
+                        N_("{name} took a signature back on {date}: a new one cannot be older."),
+                        name=each.name,
+                        date=date_text(last.withdrawn_on),
+                    )
+            unit.insert_rows(
+                Signature,
+                [
+                    {
+                        "edition_id": sheet.pledge.edition.id,
+                        "party_id": each.id if each.id > 0 else None,
+                        "name": "" if each.id > 0 else each.name,
+                        "email": "" if each.id > 0 else each.signatures[0].email,
+                        "is_person": each.is_person,
+                        "signer": each.representative,
+                        "capacity": each.function,
+                        "signed_on": command.signed_on,
+                        "means": command.means,
+                        "is_public": command.is_public,
+                        "has_consented": command.has_consented and each.is_person,
+                    }
+                    for each in lines
+                ],
+            )
             said = N_("Signature of {name} recorded") if len(lines) == 1 else N_("{count} signatures recorded")
             unit.label(said, name=lines[0].name if len(lines) == 1 else "", count=len(lines))
             return len(lines)
@@ -169,8 +209,11 @@ class PledgesService(Actions):
             if command.withdrawn_on > self._today(unit):
                 raise _wrong("withdrawn_on", _TO_COME)
             if command.withdrawn_on < signature.signed_on:
-                raise _wrong("withdrawn_on", N_("It was signed on {date}: it cannot have been taken back before."),
-                             date=date_text(signature.signed_on))  # fmt: skip
+                raise _wrong(
+                    "withdrawn_on",
+                    N_("It was signed on {date}: it cannot have been taken back before."),
+                    date=date_text(signature.signed_on),
+                )
             signature.withdrawn_on = command.withdrawn_on
 
     def remove_signature(self, signature_id: int) -> None:
@@ -243,18 +286,30 @@ def _refuse_twice(name: str, given: list[SignatureRow], command: SaveSignature) 
         said = N_("It was taken back on {date}: it cannot have been given later.")
         raise _wrong("signed_on", said, date=date_text(until))
     for each in given:
-        if each.id != command.id and _holds_on(each.withdrawn_on, command.signed_on) and _holds_on(until,
-                                                                                                   each.signed_on):
-            raise _wrong("name", N_("{name} signed version {number} on {date} already."), name=name, number=each.number,
-                         date=date_text(each.signed_on))  # fmt: skip
+        if (
+            each.id != command.id
+            and _holds_on(each.withdrawn_on, command.signed_on)
+            and _holds_on(until, each.signed_on)
+        ):
+            raise _wrong(
+                "name",
+                N_("{name} signed version {number} on {date} already."),
+                name=name,
+                number=each.number,
+                date=date_text(each.signed_on),
+            )
 
 
 def _refuse_day(sheet: PledgeSheet, edition: EditionRow, signed_on: date) -> None:
     if signed_on > sheet.on:
         raise _wrong("signed_on", _TO_COME)
     if signed_on < edition.dated_on:
-        raise _wrong("signed_on", N_("Version {number} is of {date}: it cannot have been signed before."),
-                     number=edition.number, date=date_text(edition.dated_on))  # fmt: skip
+        raise _wrong(
+            "signed_on",
+            N_("Version {number} is of {date}: it cannot have been signed before."),
+            number=edition.number,
+            date=date_text(edition.dated_on),
+        )
 
 
 def _refuse_publishing(unit: WriteUnit, names: dict[int, str], command: SaveSignature | SignTogether) -> None:
@@ -266,6 +321,8 @@ def _refuse_publishing(unit: WriteUnit, names: dict[int, str], command: SaveSign
 
 def _refuse_opinion(pledge: PledgeRow, persons: list[str], has_consented: bool) -> None:
     if persons and pledge.kind is PledgeKind.MANIFESTO and not has_consented:
-        raise _wrong("has_consented", N_(
-            "Signing a manifesto tells an opinion of {name}: ask for express consent, or let an organisation sign."
-        ), name=persons[0])  # fmt: skip
+        raise _wrong(
+            "has_consented",
+            N_("Signing a manifesto tells an opinion of {name}: ask for express consent, or let an organisation sign."),
+            name=persons[0],
+        )

@@ -54,8 +54,13 @@ class PledgePapersService(WritingActions):
                 listed.append(addressee(found[line.id], signed, aside or had_already(had, found[line.id])))
             annexes = (Enclosure(key=SHEET, label=_("Text to sign")), *_document(session, edition.digest))
             frame = self._frame(unit, REQUEST, found.values(), is_paper=False, annexes=annexes)
-            return PledgeLetters(**frame, **_about(sheet, _(REQUEST.label)), sheet=sheet, addressees=tuple(listed),
-                                 detail_title=_("Has signed"))  # fmt: skip
+            return PledgeLetters(
+                **frame,
+                **_about(sheet, _(REQUEST.label)),
+                sheet=sheet,
+                addressees=tuple(listed),
+                detail_title=_("Has signed"),
+            )
 
     def certificates(self, pledge_id: int, only: Collection[int] = ()) -> PledgeLetters:
         """What says that they signed, for all signatories or for some lines; never for a signature that lapsed."""
@@ -108,9 +113,12 @@ class PledgePapersService(WritingActions):
 def _about(sheet: PledgeSheet, title: str) -> dict[str, Any]:
     pledge = sheet.pledge
     return {
-        "title": title, "subtitle": f"{pledge.title} · {edition_words(pledge.edition)}",
-        "called": f"{title} · {pledge.title}", "about_table": Edition.__tablename__, "about_id": pledge.edition.id,
-    }  # fmt: skip
+        "title": title,
+        "subtitle": f"{pledge.title} · {edition_words(pledge.edition)}",
+        "called": f"{title} · {pledge.title}",
+        "about_table": Edition.__tablename__,
+        "about_id": pledge.edition.id,
+    }
 
 
 def _readers(session: Session, on: date, lines: Collection[SignatoryLine]) -> dict[int, Reader]:

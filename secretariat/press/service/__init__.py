@@ -55,10 +55,13 @@ class PressService(Actions):
             kept = None if command.id is None else unit.get(PressContact, command.id)
             unit.label(N_("Press contact recorded: {name}"), name=command.name or command.medium)
             return unit.save(
-                PressContact, command.id, command, phone=phone,
+                PressContact,
+                command.id,
+                command,
+                phone=phone,
                 heard_on=command.heard_on or (kept.heard_on if kept else today),
                 refused_on=((kept and kept.refused_on) or today) if command.refuses else None,
-            ).id  # fmt: skip
+            ).id
 
     def remove_contact(self, contact_id: int) -> None:
         """Remove a contact; what he was sent stays in the outbox. Raises ``NotFound``."""
@@ -79,8 +82,9 @@ class PressService(Actions):
         """Remove a release that was never sent; articles about it stay. Raises ``Refusal``, ``NotFound``."""
         with self._store.write(N_("Press release deleted")) as unit:
             release = unit.get(Release, release_id)
-            sent = select(Mailing.id).where(Mailing.about_table == Release.__tablename__,
-                                            Mailing.about_id == release_id)
+            sent = select(Mailing.id).where(
+                Mailing.about_table == Release.__tablename__, Mailing.about_id == release_id
+            )
             if unit.session.scalar(sent.limit(1)):
                 raise Refusal(N_("This release was given to the outbox: it stays, as all that was sent."))
             for article in unit.session.scalars(select(Coverage).where(Coverage.release_id == release_id)).all():
@@ -97,10 +101,16 @@ class PressService(Actions):
                 unit.get(Release, command.release_id)
             key = article_key(command.link, command.medium, command.title, command.published_on)
             for other in reads.coverage(unit.session):
-                if other.id != command.id and article_key(other.link, other.medium, other.title,
-                                                          other.published_on) == key:
-                    said = Refusal(N_("This article is noted already: “{title}”, {medium}, {date}."), title=other.title,
-                                   medium=other.medium, date=date_text(other.published_on))  # fmt: skip
+                if (
+                    other.id != command.id
+                    and article_key(other.link, other.medium, other.title, other.published_on) == key
+                ):
+                    said = Refusal(
+                        N_("This article is noted already: “{title}”, {medium}, {date}."),
+                        title=other.title,
+                        medium=other.medium,
+                        date=date_text(other.published_on),
+                    )
                     raise Invalid({"link" if command.link else "title": said})
             return unit.save(Coverage, command.id, command).id
 

@@ -45,23 +45,26 @@ class PressPapersService(WritingActions):
             session, now = unit.session, self._store.clock.now()
             own, (today, approved) = association_sheet(session), self._figures(session, now)
             is_caledonian = own.territory is Territory.CALEDONIE
-            about = (own.tagline and f"{own.tagline.rstrip('.')}.",
-                     figures_words(own.name, approved or today, is_caledonian=is_caledonian, is_past=bool(approved)),
-                     own.website)  # fmt: skip
+            about = (
+                own.tagline and f"{own.tagline.rstrip('.')}.",
+                figures_words(own.name, approved or today, is_caledonian=is_caledonian, is_past=bool(approved)),
+                own.website,
+            )
             contact = next((each.contact for each in reads.releases(session, now) if each.contact), "")
             return ReleaseStart(
                 figures=figures_words(own.name, today, is_caledonian=is_caledonian),
                 about=" ".join(filter(None, about)),
                 contact=contact
                 or ", ".join(filter(None, (self._store.person, own.phone and phone(own.phone), own.email))),
-            )  # fmt: skip
+            )
 
     def write_release(self, release_id: int, target: Target) -> int:
         """Its page; how many there are. Raises ``NotFound``."""
         with self._store.read() as unit:
             release, paper = self._release(unit, release_id), stationery(unit.session, self._today(unit), "")
-        return write_release(target, letterhead(paper.association, paper.logo),
-                             release_paper(release, paper.association))
+        return write_release(
+            target, letterhead(paper.association, paper.logo), release_paper(release, paper.association)
+        )
 
     def letters(self, release_id: int) -> ReleaseLetters:
         """The release to every contact. Who refused is never written to, nor before the end
@@ -79,11 +82,18 @@ class PressPapersService(WritingActions):
             frame = self._frame(unit, RELEASE, found.values())
             frame["enclosures"] = (Enclosure(key=PAGE, label=_(RELEASE.label), is_own=False),)
             return ReleaseLetters(
-                **frame, release=release, title=_(RELEASE.label), subtitle=release.title,
+                **frame,
+                release=release,
+                title=_(RELEASE.label),
+                subtitle=release.title,
                 detail_title=_("Area covered"),
-                called=f"{_(RELEASE.label)} · {release.title}", about_table=Release.__tablename__, about_id=release_id,
-                addressees=tuple(listed), obstacle=unapproved_words(release), remedy=Remedy.SUBJECT,
-            )  # fmt: skip
+                called=f"{_(RELEASE.label)} · {release.title}",
+                about_table=Release.__tablename__,
+                about_id=release_id,
+                addressees=tuple(listed),
+                obstacle=unapproved_words(release),
+                remedy=Remedy.SUBJECT,
+            )
 
     def _release(self, unit: ReadUnit, release_id: int) -> ReleaseRow:
         unit.get(Release, release_id)

@@ -58,8 +58,11 @@ class _History:
         # The sentence of the first entry is what the backups of an association are known by.
         first = self._session.scalar(select(entry.id).order_by(entry.id).limit(1))
         for row in rows.all():
-            was = {"actor": row.actor, "message_values": json.loads(row.message_values),
-                   "counter": json.loads(row.counter or "null")}  # fmt: skip
+            was = {
+                "actor": row.actor,
+                "message_values": json.loads(row.message_values),
+                "counter": json.loads(row.counter or "null"),
+            }
             near, now = self._near.get(row.undoes or row.id, ()), was
             if tells(self._found.traces, was, near):
                 now = {name: self._swept(value, near=near) for name, value in was.items()}

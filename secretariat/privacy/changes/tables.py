@@ -45,9 +45,10 @@ class Eraser:
     def rewrite_rows(self) -> None:
         """Every row that is theirs or tells them, but those that the law keeps and those that go."""
         members = {
-            row["party_id"] for row in self.found.rows[Membership.__tablename__].values()
+            row["party_id"]
+            for row in self.found.rows[Membership.__tablename__].values()
             if row["state"] is not State.PROSPECT
-        }  # fmt: skip
+        }
         for holding in HOLDINGS:
             own = self.found.rows[holding.name]
             for row_id, row in self.found.touched(holding).items():

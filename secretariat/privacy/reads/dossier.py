@@ -45,9 +45,11 @@ def dossier(session: Session, person: PersonRow, today: date, facts: Mapping[str
     )
     consents = found.rows[Consent.__tablename__].values()
     return Dossier(
-        person=person, on=today, parts=tuple(each for each in parts if each.rows),
+        person=person,
+        on=today,
+        parts=tuple(each for each in parts if each.rows),
         consents=tuple(ConsentRow(**{name: row[name] for name in ConsentRow.__annotations__}) for row in consents),
-    )  # fmt: skip
+    )
 
 
 class _Reading:
@@ -68,8 +70,9 @@ class _Reading:
         lines = dict.fromkeys(line for row in rows for line in self._fields(row))
         if not rows:
             lines = dict.fromkeys(self._fields({"name": self._person.name, "email": self._person.email}))
-        return Part(key=holding.name, title=_("Identity"), titles=(_("Field"), _("Value")), rows=tuple(lines),
-                    data=_data(rows))  # fmt: skip
+        return Part(
+            key=holding.name, title=_("Identity"), titles=(_("Field"), _("Value")), rows=tuple(lines), data=_data(rows)
+        )
 
     def part(self, holding: Holding) -> Part:
         """His rows, and those that name him beside; a column that would say nothing is left out."""
@@ -81,9 +84,12 @@ class _Reading:
         cells = [[self._cell(holding, row, label) for label in labels] for row in rows]
         shown = [at for at in range(len(labels)) if any(line[at] not in ("", self._person.name) for line in cells)]
         return Part(
-            key=holding.name, title=_(holding.title), titles=tuple(_(labels[at]) for at in shown),
-            rows=tuple(tuple(line[at] for at in shown) for line in cells), data=_data(rows),
-        )  # fmt: skip
+            key=holding.name,
+            title=_(holding.title),
+            titles=tuple(_(labels[at]) for at in shown),
+            rows=tuple(tuple(line[at] for at in shown) for line in cells),
+            data=_data(rows),
+        )
 
     def former(self) -> Part:
         """What his record and his ties said before they were corrected: the history holds it."""
@@ -94,10 +100,12 @@ class _Reading:
                 lines += [(at, *line) for line in self._fields(told)]
         lines.sort(key=lambda line: line[0])
         return Part(
-            key="former_values", title=_("Former values, in the history"), titles=(_("Field"), _("Value"), _("Until")),
+            key="former_values",
+            title=_("Former values, in the history"),
+            titles=(_("Field"), _("Value"), _("Until")),
             rows=tuple((title, value, self._day(at)) for at, title, value in lines),
             data=tuple({"field": title, "value": value, "until": plain(at)} for at, title, value in lines),
-        )  # fmt: skip
+        )
 
     def mentions(self) -> Part:
         """The words around his name in what is somebody else's, or nobody's."""
@@ -109,9 +117,12 @@ class _Reading:
                 where = " · ".join(filter(None, (_(holding.title), called(self._session, holding.table, row))))
                 lines |= {(where, said): None} if said else {}
         return Part(
-            key="mentions", title=_("Named elsewhere"), titles=(_("Where"), _("Text")), rows=tuple(lines),
+            key="mentions",
+            title=_("Named elsewhere"),
+            titles=(_("Where"), _("Text")),
+            rows=tuple(lines),
             data=tuple({"where": where, "text": said} for where, said in lines),
-        )  # fmt: skip
+        )
 
     def _own(self, holding: Holding) -> list[Values]:
         """Those that are there; for who was deleted, those that the history holds."""

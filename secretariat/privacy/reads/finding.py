@@ -52,9 +52,14 @@ class Finding:
     """
 
     def __init__(
-        self, session: Session, people: Sequence[PersonRow], today: date, progress: Progress | None = None,
-        *, keeping_names: bool = False,
-    ) -> None:  # fmt: skip
+        self,
+        session: Session,
+        people: Sequence[PersonRow],
+        today: date,
+        progress: Progress | None = None,
+        *,
+        keeping_names: bool = False,
+    ) -> None:
         self.session, self.people, self.today = session, people, today
         self.owners: defaultdict[str, dict[int, int]] = defaultdict(dict)
         self.rows: defaultdict[str, dict[int, Values]] = defaultdict(dict)

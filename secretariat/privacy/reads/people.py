@@ -89,9 +89,13 @@ def organisation(session: Session, party_id: int) -> PersonRow | None:
     if session.scalar(select(Erasure.id).where(Erasure.party_id == party_id)):
         said = N_("“{name}” is anonymous already.")
     return PersonRow(
-        id=party.id, name=party.name, sort_key=party.sort_key, email=party.email,
-        party_ids=frozenset((party.id, *absorbed)), obstacle=(said, {"name": party.name}),
-    )  # fmt: skip
+        id=party.id,
+        name=party.name,
+        sort_key=party.sort_key,
+        email=party.email,
+        party_ids=frozenset((party.id, *absorbed)),
+        obstacle=(said, {"name": party.name}),
+    )
 
 
 class _People:
@@ -189,12 +193,21 @@ class _People:
     def _places(self) -> None:
         place = Registration
         query = (
-            select(place.id, place.person_id, place.name, place.email, place.organisation_name, place.state,
-                   place.event_id, Event.ends_at, Event.title)
+            select(
+                place.id,
+                place.person_id,
+                place.name,
+                place.email,
+                place.organisation_name,
+                place.state,
+                place.event_id,
+                Event.ends_at,
+                Event.title,
+            )
             .join(Event, Event.id == place.event_id)
             .where(place.folded_name != "")  # an anonymous one
             .order_by(place.email == "", place.id)
-        )  # fmt: skip
+        )
         met: dict[tuple[int, str], _Known] = {}
         for row in sorted(self._session.execute(query), key=lambda each: bool(host_of(each.name))):
             known, day = self._by_party.get(row.person_id), self._day(row.ends_at)
@@ -245,8 +258,12 @@ class _People:
 
     def _dealings(self) -> None:
         """What happened later starts the clock again; a debt and a wish for the letter stop it."""
-        for who, when in ((Note.party_id, Note.at), (Note.person_id, Note.at), (Payment.party_id, Payment.paid_on),
-                          (HoursGiven.person_id, HoursGiven.given_on)):  # fmt: skip
+        for who, when in (
+            (Note.party_id, Note.at),
+            (Note.person_id, Note.at),
+            (Payment.party_id, Payment.paid_on),
+            (HoursGiven.person_id, HoursGiven.given_on),
+        ):
             for known, row in self._of(select(who, func.max(when)).group_by(who)):
                 self._met(known, self._day(row[1]), Tie.CONTACT)
         wanted = select(Consent.party_id).where(Consent.purpose == Purpose.NEWSLETTER, Consent.withdrawn_on.is_(None))
@@ -274,9 +291,16 @@ class _People:
         for party_id, last in found.items():
             name, until = last.particulars["name"], years_after(last.issued_on, VOUCHER_YEARS)
             if self._erased[party_id] <= until < self._today:
-                yield PersonRow(id=party_id, name=name, sort_key=fold(name), party_ids=frozenset({party_id}),
-                                tie=Tie.MEMBER, since=last.issued_on, until=until,
-                                is_officer=self._firms[party_id] == name)  # fmt: skip
+                yield PersonRow(
+                    id=party_id,
+                    name=name,
+                    sort_key=fold(name),
+                    party_ids=frozenset({party_id}),
+                    tie=Tie.MEMBER,
+                    since=last.issued_on,
+                    until=until,
+                    is_officer=self._firms[party_id] == name,
+                )
 
     def _met(self, known: _Known, day: date, first: Tie) -> None:
         """Each of his ties lasted until this day; who has none has this one."""
@@ -319,12 +343,22 @@ def _row(known: _Known, years: dict[Tie, int]) -> PersonRow:
     is_reprieved = until is not None and reprieve is not None and reprieve.until > until
     email = min(known.emails, key=known.left_emails.__contains__, default="")
     return PersonRow(
-        id=known.id, name=known.name, sort_key=known.sort_key, email=email, number=known.number,
+        id=known.id,
+        name=known.name,
+        sort_key=known.sort_key,
+        email=email,
+        number=known.number,
         has_left_email=email in known.left_emails,
-        organisation=known.organisation, party_ids=frozenset(known.party_ids),
-        registration_ids=frozenset(known.registration_ids), is_still=known.is_still, tie=tie,
-        since=known.ties[tie] if tie else None, until=reprieve.until if is_reprieved and reprieve else until,
+        organisation=known.organisation,
+        party_ids=frozenset(known.party_ids),
+        registration_ids=frozenset(known.registration_ids),
+        is_still=known.is_still,
+        tie=tie,
+        since=known.ties[tie] if tie else None,
+        until=reprieve.until if is_reprieved and reprieve else until,
         reprieve=reprieve.reason if is_reprieved and reprieve else None,
-        obstacle=next(iter(known.obstacles), None), other_obstacles=tuple(known.obstacles[1:]),
-        is_officer=known.is_officer, other_rows=frozenset(known.other_rows),
-    )  # fmt: skip
+        obstacle=next(iter(known.obstacles), None),
+        other_obstacles=tuple(known.obstacles[1:]),
+        is_officer=known.is_officer,
+        other_rows=frozenset(known.other_rows),
+    )

@@ -39,9 +39,14 @@ def plan_of(found: Finding, papers: Papers) -> ErasurePlan:
         erased.update({_(holding.title): len(own)} if own and holding.title else {})
         mentions += sum(not found.is_kept(holding, row) for row in found.mentions[holding.name].values())
     return ErasurePlan(
-        people=tuple(found.people), obstacles=tuple(obstacles(found)), erased=erased, mention_count=mentions,
-        by_law=tuple(_by_law(found, papers)), shared=tuple(_shared(found)), documents=papers.titles(found.session),
-    )  # fmt: skip
+        people=tuple(found.people),
+        obstacles=tuple(obstacles(found)),
+        erased=erased,
+        mention_count=mentions,
+        by_law=tuple(_by_law(found, papers)),
+        shared=tuple(_shared(found)),
+        documents=papers.titles(found.session),
+    )
 
 
 def obstacles(found: Finding) -> Iterator[str]:
@@ -92,8 +97,9 @@ def _by_law(found: Finding, papers: Papers) -> Iterator[str]:
         yield ngettext(
             "The minutes, the attendance sheet and the pouvoirs of {count} meeting that was held: {titles}.",
             "The minutes, the attendance sheets and the pouvoirs of {count} meetings that were held: {titles}.",
-            len(meeting_ids), titles=_some(list(found.session.scalars(held))),
-        )  # fmt: skip
+            len(meeting_ids),
+            titles=_some(list(found.session.scalars(held))),
+        )
     for holding in (each for each in HOLDINGS if each.law is Law.VOUCHER):
         days = {row["id"]: row[holding.dated.key] for each, row in kept if each is holding and holding.dated}
         if days:
@@ -107,13 +113,15 @@ def _shared(found: Finding) -> Iterator[str]:
     if names := found.traces.shared(Form.NAME):
         yield _(
             "Somebody else is called {names} too: where a free text does not tell which of them is meant, the name "
-            "stays.", names=_some(names),
-        )  # fmt: skip
+            "stays.",
+            names=_some(names),
+        )
     if kin := [each for each in found.traces.shared(Form.POLITE) if each not in names]:
         yield _(
             "Others bear the family name of {names}: after a mere “Mr” or “Ms” it stays in free texts. Read the notes "
-            "and tasks of their organisation again.", names=_some(kin),
-        )  # fmt: skip
+            "and tasks of their organisation again.",
+            names=_some(kin),
+        )
     if values := found.traces.shared(Form.VALUE):
         yield _("What others use too stays on their own records: {values}.", values=_some(values))
 

@@ -38,8 +38,10 @@ def _has_old_ties(session: Session, on: date) -> bool:
         exists().where(Contact.until < before[Tie.CONTACT]),
         exists().where(Event.ends_at < guests, Registration.event_id == Event.id),
         exists().where(
-            journal_entry.c.at < deleted, journal_change.c.entry_id == journal_entry.c.id,
-            journal_change.c.table_name == Party.__tablename__, journal_change.c.operation == "delete",
+            journal_entry.c.at < deleted,
+            journal_change.c.entry_id == journal_entry.c.id,
+            journal_change.c.table_name == Party.__tablename__,
+            journal_change.c.operation == "delete",
         ),
-    )  # fmt: skip
+    )
     return bool(session.scalar(select(or_(*old))))

@@ -109,13 +109,20 @@ def call_text(project: ProjectRow) -> str:
 def proposal_text(project: ProjectRow) -> str:
     """What the grid proposes and by which floors; what is still missing for it."""
     first, second, third = (note_text(Fraction(each, 100)) for each in project.grid.floors)
-    floors = _("Label from {first}, with reserves from {second}, adjourned from {third}.",
-               first=first, second=second, third=third)  # fmt: skip
+    floors = _(
+        "Label from {first}, with reserves from {second}, adjourned from {third}.",
+        first=first,
+        second=second,
+        third=third,
+    )
     if project.note is None or project.proposal is None:
         said = _("Each rapporteur marks each criterion from 0 to 5.")
     else:
-        said = _("Mean {note}: the grid proposes “{opinion}”, the committee decides.",
-                 note=out_of_five(project.note), opinion=_(project.proposal.label))  # fmt: skip
+        said = _(
+            "Mean {note}: the grid proposes “{opinion}”, the committee decides.",
+            note=out_of_five(project.note),
+            opinion=_(project.proposal.label),
+        )
     return f"{said} {floors}"
 
 

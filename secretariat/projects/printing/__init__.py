@@ -26,30 +26,38 @@ def attestation(paper: Stationery, project: ProjectRow) -> Attestation:
     assert label is not None
     assert label.opinion is not None
     facts = (
-        (_("Project"), project.title), (_("Carrier"), project.carrier), (_("Partners"), enumeration(project.partners)),
+        (_("Project"), project.title),
+        (_("Carrier"), project.carrier),
+        (_("Partners"), enumeration(project.partners)),
         (_("Call for projects"), phrases.call_text(project)),
         (_("Examined by"), _("{body}, sitting of {date}", body=label.body, date=date_text(label.given_on))),
         (_("Opinion"), _(label.opinion.label)),
-    )  # fmt: skip
+    )
     terms = [
         _("The label is the support of the network for this call only: another submission needs another examination."),
-        _("The carrier may name the label and show the logo of the association in the papers of this project, as long"
-          " as the label is not withdrawn."),
-    ]  # fmt: skip
+        _(
+            "The carrier may name the label and show the logo of the association in the papers of this project, as long"
+            " as the label is not withdrawn."
+        ),
+    ]
     if label.opinion is Opinion.RESERVES:
         terms.insert(0, _("The reserves of the committee were notified to the carrier."))
     return Attestation(
-        letterhead=letterhead(association, paper.logo), title=_("Attestation of the label"),
+        letterhead=letterhead(association, paper.logo),
+        title=_("Attestation of the label"),
         number=_("No. {number}", number=label.number),
-        statement=_("The association {name} attests that it has given its label to this project.",
-                    name=association.name),
-        facts=tuple(each for each in facts if each[1]), terms=tuple(terms),
+        statement=_(
+            "The association {name} attests that it has given its label to this project.", name=association.name
+        ),
+        facts=tuple(each for each in facts if each[1]),
+        terms=tuple(terms),
         place_and_date=_("{city}, {date}", city=association.city, date=date_text(label.issued_on or paper.on)),
         signatories=tuple(
             Signatory(role=each.title, name=each.name, image=each.signature)
-            for each in paper.signatories if each.is_default
+            for each in paper.signatories
+            if each.is_default
         ),
-    )  # fmt: skip
+    )
 
 
 def grid_paper(paper: Stationery, project: ProjectRow) -> Summary:
@@ -59,20 +67,29 @@ def grid_paper(paper: Stationery, project: ProjectRow) -> Summary:
     sheets = [each.marks for each in project.reviews] or [()] * RAPPORTEURS
     apart = disputed(project.sheets)
     rows = [
-        (name, str(weight), *(str(marks[rank]) if marks else "" for marks in sheets),
-         _("To talk over") if rank in apart else "")
+        (
+            name,
+            str(weight),
+            *(str(marks[rank]) if marks else "" for marks in sheets),
+            _("To talk over") if rank in apart else "",
+        )
         for rank, (name, weight) in enumerate(grid.criteria)
-    ]  # fmt: skip
+    ]
     weights = str(sum(weight for _name, weight in grid.criteria))
     notes = (phrases.note_text(grid.note(each)) if each else "" for each in sheets)
     rows.append((_("Note out of 5"), weights, *notes, ""))
     columns = (
-        Column(title=_("Criterion"), width=3), Column(title=_("Weight"), align=Align.RIGHT),
-        *(Column(title=name, width=2, align=Align.RIGHT) for name in names), Column(title="", width=1.6),
-    )  # fmt: skip
+        Column(title=_("Criterion"), width=3),
+        Column(title=_("Weight"), align=Align.RIGHT),
+        *(Column(title=name, width=2, align=Align.RIGHT) for name in names),
+        Column(title="", width=1.6),
+    )
     facts = [(_("Partners"), enumeration(project.partners))]
-    facts += [(title, money(each, currency)) for title, each in ((_("Budget"), project.budget),
-                                                                 (_("Aid asked"), project.asked)) if each]  # fmt: skip
+    facts += [
+        (title, money(each, currency))
+        for title, each in ((_("Budget"), project.budget), (_("Aid asked"), project.asked))
+        if each
+    ]
     told = (*(_("{title}: {text}", title=title, text=text) for title, text in facts if text), project.summary)
     current = project.current
     parts = (
@@ -82,10 +99,11 @@ def grid_paper(paper: Stationery, project: ProjectRow) -> Summary:
         Part(title=_("Who steps aside"), texts=tuple(map(phrases.aside_text, current.recused if current else ()))),
     )
     return Summary(
-        letterhead=letterhead(paper.association, paper.logo), title=_("Project “{title}”", title=project.title),
+        letterhead=letterhead(paper.association, paper.logo),
+        title=_("Project “{title}”", title=project.title),
         notes=(f"{project.carrier} · {phrases.call_text(project)}", _("Confidential: for the committee only.")),
         parts=parts,
-    )  # fmt: skip
+    )
 
 
 def undertaking(
@@ -98,14 +116,19 @@ def undertaking(
         " competitor."
     )
     return Summary(
-        letterhead=letterhead(paper.association, paper.logo), title=_("Undertaking of confidentiality"),
+        letterhead=letterhead(paper.association, paper.logo),
+        title=_("Undertaking of confidentiality"),
         notes=(_("{meeting} of {date}", meeting=meeting, date=date_text(held_on)), said),
         parts=(
-            Part(title=_("Projects"), columns=(Column(title=_("Project")), Column(title=_("Carrier")),
-                                               Column(title=_("Partners"))),
-                 rows=[(each.title, each.carrier, ", ".join(each.partners)) for each in projects]),
-            Part(title=_("Signatures"), columns=(Column(title=_("Name")), Column(title=_("Organisation")),
-                                                 Column(title=_("Signature"))),
-                 rows=[(each.person, each.organisation, "\u00a0\n\u00a0") for each in seats]),
+            Part(
+                title=_("Projects"),
+                columns=(Column(title=_("Project")), Column(title=_("Carrier")), Column(title=_("Partners"))),
+                rows=[(each.title, each.carrier, ", ".join(each.partners)) for each in projects],
+            ),
+            Part(
+                title=_("Signatures"),
+                columns=(Column(title=_("Name")), Column(title=_("Organisation")), Column(title=_("Signature"))),
+                rows=[(each.person, each.organisation, "\u00a0\n\u00a0") for each in seats],
+            ),
         ),
-    )  # fmt: skip
+    )

@@ -58,15 +58,27 @@ def opinion_rows(session: Session, *conditions: Any) -> tuple[OpinionRow, ...]:
     sent = bearing(session, references, max(each[2].held_on for each in found))
     return tuple(
         made_from(
-            OpinionRow, put, title=title, carrier_id=carrier_id, carrier=carrier, meeting_id=meeting.id,
-            meeting=meeting.title, meeting_state=meeting.state, body=body, given_on=meeting.held_on,
-            reference=reference, state=vote.state, figures=Figures.from_json(vote.figures) if vote.figures else None,
-            recused=tuple(aside[vote.id]), voted_text=vote.text, is_amended=vote.text.split() != put.text.split(),
+            OpinionRow,
+            put,
+            title=title,
+            carrier_id=carrier_id,
+            carrier=carrier,
+            meeting_id=meeting.id,
+            meeting=meeting.title,
+            meeting_state=meeting.state,
+            body=body,
+            given_on=meeting.held_on,
+            reference=reference,
+            state=vote.state,
+            figures=Figures.from_json(vote.figures) if vote.figures else None,
+            recused=tuple(aside[vote.id]),
+            voted_text=vote.text,
+            is_amended=vote.text.split() != put.text.split(),
             mailing_id=sent[reference].mailing_id if reference in sent else None,
             notified_on=sent[reference].sent_on if reference in sent else None,
         )
         for (put, vote, meeting, body, title, carrier_id, carrier), reference in zip(found, references, strict=True)
-    )  # fmt: skip
+    )
 
 
 def opinions_between(session: Session, first_on: date, last_on: date) -> tuple[OpinionRow, ...]:
@@ -110,12 +122,16 @@ def project_rows(session: Session, project_id: int | None = None) -> tuple[Proje
     def row(project: Project, carrier: str) -> ProjectRow:
         held_on = next((each.given_on for each in opinions[project.id][-1:] if each.is_awaited or each.is_voted), None)
         return made_from(
-            ProjectRow, project, carrier=carrier, reviews=tuple(reviews[project.id]),
+            ProjectRow,
+            project,
+            carrier=carrier,
+            reviews=tuple(reviews[project.id]),
             partners=tuple(name for party_id, name in partners[project.id] if party_id != project.carrier_id),
-            opinions=tuple(opinions[project.id]), follow_ups=tuple(news[project.id]),
+            opinions=tuple(opinions[project.id]),
+            follow_ups=tuple(news[project.id]),
             grid=rules.grid if project.grid is None else Grid.from_json(project.grid),
             days=counted_back(project.closes_on, rules.delays, where, held_on),
-        )  # fmt: skip
+        )
 
     rows = [row(project, carrier) for project, carrier in found]
     sent = bearing(session, [each.news_reference for each in rows if each.label], rows[0].closes_on)

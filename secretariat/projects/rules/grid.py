@@ -17,9 +17,13 @@ APART = 2
 """From this difference between rapporteurs on, a criterion is to be talked over."""
 MOST_CRITERIA = 8
 _USUAL = (
-    (N_("Innovation"), 25), (N_("Market and jobs"), 20), (N_("Partnership"), 20), (N_("Feasibility and budget"), 15),
-    (N_("Local roots"), 10), (N_("Responsible digital"), 10),
-)  # fmt: skip
+    (N_("Innovation"), 25),
+    (N_("Market and jobs"), 20),
+    (N_("Partnership"), 20),
+    (N_("Feasibility and budget"), 15),
+    (N_("Local roots"), 10),
+    (N_("Responsible digital"), 10),
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -56,9 +56,12 @@ class CommitteeActions(Actions):
             meeting = _meeting(unit, command)
             if meeting.held_on > row.closes_on:
                 said = Refusal(
-                    N_("The call closes on {date}, before this meeting: choose an earlier one, or correct the closing"
-                       " day."), date=date_text(row.closes_on),
-                )  # fmt: skip
+                    N_(
+                        "The call closes on {date}, before this meeting: choose an earlier one, or correct the closing"
+                        " day."
+                    ),
+                    date=date_text(row.closes_on),
+                )
                 raise Invalid({"meeting_id" if command.meeting_id else "held_on": said})
             _put(unit, row, meeting)
             follow_file(unit, row.id)
@@ -70,8 +73,9 @@ class CommitteeActions(Actions):
             _project, row = in_hand(unit, project_id, N_("Project “{title}” taken off the agenda"))
             current = _awaited(row)
             if current.state is not ResolutionState.PENDING:
-                raise ProjectStep(N_("The committee has voted on “{title}”: put another opinion to it."),
-                                  title=row.title)  # fmt: skip
+                raise ProjectStep(
+                    N_("The committee has voted on “{title}”: put another opinion to it."), title=row.title
+                )
             meeting, vote = unit.get(Meeting, current.meeting_id), unit.get(Resolution, current.resolution_id)
             refuse_ended(meeting)
             still = (ResolutionState.PENDING, ResolutionState.WITHDRAWN)
@@ -152,8 +156,10 @@ def _refuse_other(given: OpinionRow, command: WriteOpinion) -> None:
     if given.is_given and given.is_written:
         raise ProjectStep(N_("The opinion on “{title}” was notified: it no longer changes."), title=given.title)
     if given.is_given and command.opinion is not given.opinion:
-        said = Refusal(N_("The committee voted “{opinion}”: only another vote changes that."),
-                       opinion=_(given.opinion.label) if given.opinion else "")  # fmt: skip
+        said = Refusal(
+            N_("The committee voted “{opinion}”: only another vote changes that."),
+            opinion=_(given.opinion.label) if given.opinion else "",
+        )
         raise Invalid({"opinion": said})
     voted = phrases.settled_parts(given)
     if other := [key for key, text in voted.items() if getattr(command, key).split() != text.split()]:
@@ -180,15 +186,21 @@ def _meeting(unit: WriteUnit, command: Schedule) -> Meeting:
         if (each.body_id, each.held_on) == (body.id, command.held_on) and (
             unit.get(Meeting, each.id).starts == command.starts
         ):
-            said = Refusal(N_("“{title}” sits at that hour already: choose this meeting above, or another day."),
-                           title=each.title)  # fmt: skip
+            said = Refusal(
+                N_("“{title}” sits at that hour already: choose this meeting above, or another day."), title=each.title
+            )
             raise Invalid({"held_on": said})
     last = unit.session.scalar(select(Meeting).where(Meeting.body_id == body.id).order_by(Meeting.id.desc()).limit(1))
     where = last or association_sheet(unit.session)
     asked = SaveMeeting(
-        kind=MeetingKind.COMMISSION, held_on=command.held_on, starts=command.starts, room=last.room if last else "",
-        street=where.street, postcode=where.postcode, city=where.city,
-    )  # fmt: skip
+        kind=MeetingKind.COMMISSION,
+        held_on=command.held_on,
+        starts=command.starts,
+        room=last.room if last else "",
+        street=where.street,
+        postcode=where.postcode,
+        city=where.city,
+    )
     return add_meeting(unit, asked, title=body.name, body_id=body.id)
 
 

@@ -106,10 +106,14 @@ class FileActions(Actions):
             wanted = {"first_id": command.first_id or 0, "second_id": command.second_id or 0}
             tied = tied_people(unit.session, project, self._today(unit))
             wrong = {
-                key: Refusal(N_("{name} belongs to {firm}, which is in the project: choose somebody else."),
-                             name=unit.get(Party, person_id).name, firm=tied[person_id][0])
-                for key, person_id in wanted.items() if person_id in tied
-            }  # fmt: skip
+                key: Refusal(
+                    N_("{name} belongs to {firm}, which is in the project: choose somebody else."),
+                    name=unit.get(Party, person_id).name,
+                    firm=tied[person_id][0],
+                )
+                for key, person_id in wanted.items()
+                if person_id in tied
+            }
             if wrong:
                 raise Invalid(wrong)
             kept = {each.person_id: each.id for each in row.reviews if each.person_id in wanted.values()}
@@ -130,8 +134,9 @@ class FileActions(Actions):
             project, row = in_hand(unit, project_id, N_("Marks of “{title}” recorded"))
             refuse_decided(row)
             if len(command.marks) != len(row.grid.criteria):
-                raise ProjectStep(N_("The grid has {count} criteria: give one mark for each."),
-                                  count=len(row.grid.criteria))  # fmt: skip
+                raise ProjectStep(
+                    N_("The grid has {count} criteria: give one mark for each."), count=len(row.grid.criteria)
+                )
             project.grid = row.grid.to_json()
             unit.save(Review, command.review_id, command, marks=list(command.marks))
             follow_file(unit, project_id)
@@ -145,8 +150,9 @@ class FileActions(Actions):
             _refuse_amounts(unit, command, "aid")
             if command.aid is not None and project.budget is not None and command.aid > project.budget:
                 raise Invalid({"aid": Refusal(N_("The aid is more than the project costs: check the two amounts."))})
-            said = Refusal(N_("Give a day between the opinion of {date} and today."),
-                           date=date_text(row.label.given_on))  # fmt: skip
+            said = Refusal(
+                N_("Give a day between the opinion of {date} and today."), date=date_text(row.label.given_on)
+            )
             days, today = {"noted_on": command.noted_on, "aid_on": command.aid_on}, self._today(unit)
             if wrong := {key: said for key, day in days.items() if day and not row.label.given_on <= day <= today}:
                 raise Invalid(wrong)
@@ -214,8 +220,10 @@ def _refuse_settled(before: ProjectRow, command: SaveProject) -> bool:
     if set(map(bare, before.partners)) != set(map(bare, command.partners)):
         changed.add("partners")
     if put.is_label and put.number:
-        said = Refusal(N_("Attestation {number} says this: it no longer changes. For another call, present the project"
-                          " again."), number=put.number)  # fmt: skip
+        said = Refusal(
+            N_("Attestation {number} says this: it no longer changes. For another call, present the project again."),
+            number=put.number,
+        )
     elif put.opinion is Opinion.ADJOURNED and put.is_written:
         return False
     else:

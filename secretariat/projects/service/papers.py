@@ -47,10 +47,13 @@ class PaperActions(WritingActions):
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
             projects = [
-                each for each in project_rows(unit.session)
-                if each.stop is None and each.current and each.current.meeting_id == meeting_id
+                each
+                for each in project_rows(unit.session)
+                if each.stop is None
+                and each.current
+                and each.current.meeting_id == meeting_id
                 and each.current.is_voted
-            ]  # fmt: skip
+            ]
             made = self._letters(unit, NOTIFICATION, projects, _judge_opinion, project_id)
             has_label = any(each.label for each in projects)
             joined = (Enclosure(key=ATTESTATION, label=_("Attestation of the label")),) if has_label else ()
@@ -64,9 +67,10 @@ class PaperActions(WritingActions):
         with self._store.read() as unit:
             today = self._today(unit)
             projects = [
-                each for each in project_rows(unit.session, project_id)
+                each
+                for each in project_rows(unit.session, project_id)
                 if each.follow_up_on is not None and (project_id or each.follow_up_on <= today + _AHEAD)
-            ]  # fmt: skip
+            ]
             return self._letters(unit, NEWS, projects, _judge_news, project_id)
 
     def print_attestation(self, project_id: int, target: Target) -> None:
@@ -74,8 +78,9 @@ class PaperActions(WritingActions):
         with self._store.read() as unit:
             row = row_of(unit, project_id)
             if row.label is None or not row.label.number or row.stop is not None:
-                raise ProjectStep(N_("“{title}” has no attestation: it comes with the notification of a label."),
-                                  title=row.title)  # fmt: skip
+                raise ProjectStep(
+                    N_("“{title}” has no attestation: it comes with the notification of a label."), title=row.title
+                )
             paper = stationery(unit.session, self._today(unit), self._store.person)
         write_attestation(target, printing.attestation(paper, row))
 
@@ -97,9 +102,13 @@ class PaperActions(WritingActions):
         return write_summary(target, made)
 
     def _letters(
-        self, unit: ReadUnit, kind: WordingKind, projects: Sequence[ProjectRow], judge: Callable[[ProjectRow], Judged],
+        self,
+        unit: ReadUnit,
+        kind: WordingKind,
+        projects: Sequence[ProjectRow],
+        judge: Callable[[ProjectRow], Judged],
         first_id: int | None,
-    ) -> CarrierLetters:  # fmt: skip
+    ) -> CarrierLetters:
         order = sorted(projects, key=lambda each: (each.id == first_id, judge(each)[1] is None))
         theirs = {each.carrier_id: each for each in order}
         found = readers(unit.session, self._today(unit), party_ids=theirs)
@@ -109,10 +118,14 @@ class PaperActions(WritingActions):
             made = addressee(reader, detail=theirs[party_id].title, aside=aside)
             listed.append(replace(made, paper=paper, may_be_included=made.may_be_included and is_possible))
         return CarrierLetters(
-            **self._frame(unit, kind, found.values(), is_paper=kind is NOTIFICATION), title=_(kind.label),
-            called=_(kind.label), about_table=Project.__tablename__, detail_title=_("Project"), projects=theirs,
+            **self._frame(unit, kind, found.values(), is_paper=kind is NOTIFICATION),
+            title=_(kind.label),
+            called=_(kind.label),
+            about_table=Project.__tablename__,
+            detail_title=_("Project"),
+            projects=theirs,
             addressees=tuple(sorted(listed, key=lambda each: each.sort_key)),
-        )  # fmt: skip
+        )
 
 
 def project_is_moot(it: Leaving) -> bool:

@@ -17,13 +17,18 @@ from secretariat.reports.rules import COMERS, SHARED_OUT, SIZES, Card, Unit, cha
 
 _YEAR_OF_WORK = FULL_TIME_HOURS * 60
 _OF_PROVINCES = {
-    Card.AREAS.label: N_("Participations by province"), Card.PLACES.label: N_("Members by province"),
-    Card.JOBS.label: N_("Jobs by province"), N_("Départements covered"): N_("Provinces covered"),
-}  # fmt: skip
+    Card.AREAS.label: N_("Participations by province"),
+    Card.PLACES.label: N_("Members by province"),
+    Card.JOBS.label: N_("Jobs by province"),
+    N_("Départements covered"): N_("Provinces covered"),
+}
 _ASIDES = {
-    Card.KINDS: N_("events"), Card.MONTHS: N_("events"), Card.AREAS: N_("Members"), Card.FIRMS: N_("people"),
+    Card.KINDS: N_("events"),
+    Card.MONTHS: N_("events"),
+    Card.AREAS: N_("Members"),
+    Card.FIRMS: N_("people"),
     Card.JOBS: N_("headcounts known"),
-}  # fmt: skip
+}
 
 
 def year_label(first_on: date) -> str:
@@ -151,8 +156,12 @@ def basis_text(report: Report, figure: Figure) -> str:
         return line_text(Line("", amount=figure.value, whole=figure.whole), figure.indicator.of_lines, report.currency)
     if family in ("jobs", "job"):
         members = report.value("members" if family == "jobs" else figure.key.replace("job", "place", 1))
-        return ngettext("headcount known for {count} member out of {members}",
-                        "headcount known for {count} members out of {members}", aside, members=members)  # fmt: skip
+        return ngettext(
+            "headcount known for {count} member out of {members}",
+            "headcount known for {count} members out of {members}",
+            aside,
+            members=members,
+        )
     if family in ("participations", "kind", "month"):
         return ngettext("{count} event held", "{count} events held", aside)
     return ngettext("{count} different person", "{count} different people", aside) if family == "firm" else ""
@@ -193,8 +202,11 @@ def standing_text(report: Report) -> str:
         if report.number > 1:
             said += " " + _("Version {number} of this report.", number=report.number)
     if told := [f"{each.label.lower()} {value_text(report, each)}" for each in report.restated]:
-        said += " " + _("The year {year} is counted anew here; its frozen report gave: {figures}.",
-                        year=report.compared_label, figures=", ".join(told))  # fmt: skip
+        said += " " + _(
+            "The year {year} is counted anew here; its frozen report gave: {figures}.",
+            year=report.compared_label,
+            figures=", ".join(told),
+        )
     return said
 
 

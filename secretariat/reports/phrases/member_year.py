@@ -28,17 +28,37 @@ def opening(member: MemberYear, span: Span) -> str:
     gender = gender_of(member.civility) if member.is_person else None
     given, count = _given(member), len(member.visits)
     if not count:
-        seen = _agreeing(gender, (pgettext("a man", "seen"), pgettext("a woman", "seen"), pgettext("anybody", "seen"),
-                                  pgettext("several", "seen")))  # fmt: skip
+        seen = _agreeing(
+            gender,
+            (
+                pgettext("a man", "seen"),
+                pgettext("a woman", "seen"),
+                pgettext("anybody", "seen"),
+                pgettext("several", "seen"),
+            ),
+        )
         if given:
             return _("Thank you: {given}. Our gatherings are open to you too.", given=given)
         if member.was_seen:
-            return _("We have not {seen} you in {year}. Our gatherings are open to you: it would be a pleasure to "
-                     "welcome you there.", seen=seen, year=year_label(span))  # fmt: skip
-        return _("We have not {seen} you yet. Our gatherings are open to you: it would be a pleasure to welcome you "
-                 "there.", seen=seen)  # fmt: skip
-    came = _agreeing(gender, (pgettext("a man", "came"), pgettext("a woman", "came"), pgettext("anybody", "came"),
-                              pgettext("several", "came")))  # fmt: skip
+            return _(
+                "We have not {seen} you in {year}. Our gatherings are open to you: it would be a pleasure to "
+                "welcome you there.",
+                seen=seen,
+                year=year_label(span),
+            )
+        return _(
+            "We have not {seen} you yet. Our gatherings are open to you: it would be a pleasure to welcome you there.",
+            seen=seen,
+        )
+    came = _agreeing(
+        gender,
+        (
+            pgettext("a man", "came"),
+            pgettext("a woman", "came"),
+            pgettext("anybody", "came"),
+            pgettext("several", "came"),
+        ),
+    )
     said = [ngettext("You {came} once", "You {came} {count} times", count, came=came)]
     if (people := len({each.who for each in member.visits})) > 1:
         in_words = _("two three four five six seven eight nine ten").split()

@@ -33,8 +33,10 @@ def is_outdated(report: Report, card: Card) -> bool:
     if said is None or not said.is_typed or report.frozen_on is not None:
         return False
     typed, fresh = (" ".join(text.split()) for text in (said.text, proposed(report, card)))
-    return any(_NUMBER.sub("#", part) in _NUMBER.sub("#", typed) and part not in typed
-               for part in fresh.rstrip(".").split(". "))  # fmt: skip
+    return any(
+        _NUMBER.sub("#", part) in _NUMBER.sub("#", typed) and part not in typed
+        for part in fresh.rstrip(".").split(". ")
+    )
 
 
 def _gain(figure: Figure) -> int:
@@ -78,34 +80,47 @@ def _kinds(report: Report, figures: Sequence[Figure]) -> str:
     up, down = max(figures, key=_gain), min(figures, key=_gain)
     parts = []
     if _gain(up) > 0:
-        parts.append(_("{kinds} gain {participations}", kinds=kind_in_sentence(up),
-                       participations=_participations(_gain(up))))  # fmt: skip
+        parts.append(
+            _("{kinds} gain {participations}", kinds=kind_in_sentence(up), participations=_participations(_gain(up)))
+        )
     if _gain(down) < 0:
-        said = _("{kinds} lose {participations}", kinds=kind_in_sentence(down),
-                 participations=_participations(-_gain(down)))  # fmt: skip
+        said = _(
+            "{kinds} lose {participations}", kinds=kind_in_sentence(down), participations=_participations(-_gain(down))
+        )
         if (fewer := (down.before_aside or 0) - (down.aside or 0)) > 0:
             said += " " + ngettext("for one event fewer", "for {count} events fewer", fewer)
         parts.append(said)
     if len(parts) == 2:
         return _("{one}; {other}.", one=parts[0], other=parts[1])
-    return f"{parts[0]}." if parts else _(
-        "{kinds} gather most: {participations}.", kinds=kind_in_sentence(figures[0]),
-        participations=_participations(figures[0].value),
-    )  # fmt: skip
+    return (
+        f"{parts[0]}."
+        if parts
+        else _(
+            "{kinds} gather most: {participations}.",
+            kinds=kind_in_sentence(figures[0]),
+            participations=_participations(figures[0].value),
+        )
+    )
 
 
 def _areas(report: Report, figures: Sequence[Figure]) -> str:
     places = [figure for figure in figures if not figure.key.endswith(_NO_PLACE)]
     if places and _gain(up := max(places, key=_gain)) > 0:
-        return _("Largest rise: {place}, with {participations} more than in {year}.", place=up.name,
-                 participations=_participations(_gain(up)), year=report.compared_label)  # fmt: skip
+        return _(
+            "Largest rise: {place}, with {participations} more than in {year}.",
+            place=up.name,
+            participations=_participations(_gain(up)),
+            year=report.compared_label,
+        )
     return _largest(report, figures)
 
 
 def _firms(report: Report, figures: Sequence[Figure]) -> str:
     if sum(figure.value > 0 for figure in figures) <= _MOST_PRESENT:
-        return _("The members count {participations} in all.",
-                 participations=_participations(sum(figure.value for figure in figures)))  # fmt: skip
+        return _(
+            "The members count {participations} in all.",
+            participations=_participations(sum(figure.value for figure in figures)),
+        )
     share = Fraction(sum(figure.value for figure in figures[:_MOST_PRESENT]), report.value("participations"))
     return _("The ten members who come most make {share} of the participations.", share=formats.percent(share))
 
@@ -118,11 +133,13 @@ def _comers(report: Report, figures: Sequence[Figure]) -> str:
     if not never.before:
         return f"{said}."
     if never.value:
-        before = ngettext("there was {count} in {year}", "there were {count} in {year}", never.before,
-                          year=report.compared_label)  # fmt: skip
+        before = ngettext(
+            "there was {count} in {year}", "there were {count} in {year}", never.before, year=report.compared_label
+        )
     else:
-        before = ngettext("{count} had not come in {year}", "{count} had not come in {year}", never.before,
-                          year=report.compared_label)  # fmt: skip
+        before = ngettext(
+            "{count} had not come in {year}", "{count} had not come in {year}", never.before, year=report.compared_label
+        )
     return _("{one}; {other}.", one=said, other=before)
 
 
@@ -140,28 +157,43 @@ def _network(report: Report, _figures: Sequence[Figure]) -> str:
         return f"{said}."
     if jobs.aside == members.value:
         return f"{said}. " + ngettext(
-            "They employ {count} person (on {day}).", "They employ {count} people (on {day}).", jobs.value,
-            shown=number(jobs.value), day=formats.date_text(report.span.last_on),
-        )  # fmt: skip
+            "They employ {count} person (on {day}).",
+            "They employ {count} people (on {day}).",
+            jobs.value,
+            shown=number(jobs.value),
+            day=formats.date_text(report.span.last_on),
+        )
     return f"{said}. " + ngettext(
-        "They employ {count} person ({basis}, on {day}).", "They employ {count} people ({basis}, on {day}).",
-        jobs.value, shown=number(jobs.value), basis=basis_text(report, jobs),
+        "They employ {count} person ({basis}, on {day}).",
+        "They employ {count} people ({basis}, on {day}).",
+        jobs.value,
+        shown=number(jobs.value),
+        basis=basis_text(report, jobs),
         day=formats.date_text(report.span.last_on),
-    )  # fmt: skip
+    )
 
 
 def _years(_report: Report, figures: Sequence[Figure]) -> str:
     if len(figures) < 2:
         return ""
-    return _("From {first} in {since} to {last} in {year}.", first=_members(figures[0].value), since=figures[0].name,
-             last=number(figures[-1].value), year=figures[-1].name)  # fmt: skip
+    return _(
+        "From {first} in {since} to {last} in {year}.",
+        first=_members(figures[0].value),
+        since=figures[0].name,
+        last=number(figures[-1].value),
+        year=figures[-1].name,
+    )
 
 
 def _audience(report: Report, _figures: Sequence[Figure]) -> str:
     if not (people := report.value("people")):
         return ""
-    return ngettext("{count} person came once at least.", "{count} different people came once at least.", people,
-                    shown=number(people))  # fmt: skip
+    return ngettext(
+        "{count} person came once at least.",
+        "{count} different people came once at least.",
+        people,
+        shown=number(people),
+    )
 
 
 def _done(report: Report, _figures: Sequence[Figure]) -> str:
@@ -181,11 +213,22 @@ def _money(report: Report, _figures: Sequence[Figure]) -> str:
     rate = report.get("collection")
     if rate is None or not rate.whole:
         return ""
-    return _("{share} of the dues that were called had come in on {day}.", share=value_text(report, rate),
-             day=formats.date_text(report.span.last_on))  # fmt: skip
+    return _(
+        "{share} of the dues that were called had come in on {day}.",
+        share=value_text(report, rate),
+        day=formats.date_text(report.span.last_on),
+    )
 
 
 _OWN: dict[Card, Callable[[Report, Sequence[Figure]], str]] = {
-    Card.KINDS: _kinds, Card.AREAS: _areas, Card.FIRMS: _firms, Card.COMERS: _comers, Card.MEMBERS: _network,
-    Card.YEARS: _years, Card.AUDIENCE: _audience, Card.NETWORK: _done, Card.BODIES: _bodies, Card.MONEY: _money,
-}  # fmt: skip
+    Card.KINDS: _kinds,
+    Card.AREAS: _areas,
+    Card.FIRMS: _firms,
+    Card.COMERS: _comers,
+    Card.MEMBERS: _network,
+    Card.YEARS: _years,
+    Card.AUDIENCE: _audience,
+    Card.NETWORK: _done,
+    Card.BODIES: _bodies,
+    Card.MONEY: _money,
+}

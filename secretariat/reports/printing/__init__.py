@@ -23,9 +23,13 @@ _CHAPTERS = (
     (N_("The money"), (Card.MONEY, Card.DUES, Card.FUNDERS)),
 )
 _TILES = {
-    "members": N_("Members"), "jobs": N_("jobs"), "events": N_("events"), "participations": N_("participations"),
-    "came": N_("members who came"), "hours": N_("given without pay"),
-}  # fmt: skip
+    "members": N_("Members"),
+    "jobs": N_("jobs"),
+    "events": N_("events"),
+    "participations": N_("participations"),
+    "came": N_("members who came"),
+    "hours": N_("given without pay"),
+}
 _MOST = {Card.FIRMS: 5, Card.DOMAINS: 10}
 _IN_PORTRAIT = {Card.PLACES: 5, Card.DOMAINS: 5, Card.KINDS: 5}
 
@@ -39,10 +43,13 @@ def whole_report(report: Report, association: AssociationSheet, logo: bytes | No
         in_tables = {each.indicator.definition for card in shown if card in FACTS for each in report.of(card)}
         told = [each for each in told if each.indicator.definition not in in_tables]
         if shown or not title:
-            chapters.append(Chapter(
-                title=_(title) if title else "", parts=tuple(_part(report, card, _MOST.get(card)) for card in shown),
-                foot=_definitions(told if title else (*_tiled(report), *told)),
-            ))  # fmt: skip
+            chapters.append(
+                Chapter(
+                    title=_(title) if title else "",
+                    parts=tuple(_part(report, card, _MOST.get(card)) for card in shown),
+                    foot=_definitions(told if title else (*_tiled(report), *told)),
+                )
+            )
     assembly = report.assembly_on and _("Assembly of {day}", day=formats.date_text(report.assembly_on))
     return YearReport(
         letterhead=letterhead(association, logo),
@@ -59,8 +66,11 @@ def portrait(report: Report, association: AssociationSheet, logo: bytes | None) 
     """One page that names nobody: what the association is for, its figures, where its members are, what they do."""
     parts = tuple(_part(report, card, most, is_said=False) for card, most in _IN_PORTRAIT.items() if report.of(card))
     members = report.sentences.get(Card.MEMBERS)
-    reach = (association.email, formats.phone(association.phone) if association.phone else "",
-             association.website.removeprefix("https://"))  # fmt: skip
+    reach = (
+        association.email,
+        formats.phone(association.phone) if association.phone else "",
+        association.website.removeprefix("https://"),
+    )
     return YearReport(
         letterhead=letterhead(association, logo),
         title=_("The network in {year}", year=phrases.period_name(report)),
@@ -106,10 +116,14 @@ def _part(report: Report, card: Card, most: int | None, *, is_said: bool = True)
         return Stack(title=title, parts=parts, sentence=sentence)
     if card in FACTS:
         facts = tuple(
-            Fact(phrases.label_of(report, each), _(each.indicator.definition), phrases.value_text(report, each),
-                 phrases.before_text(report, each))
+            Fact(
+                phrases.label_of(report, each),
+                _(each.indicator.definition),
+                phrases.value_text(report, each),
+                phrases.before_text(report, each),
+            )
             for each in figures
-        )  # fmt: skip
+        )
         return Facts(title=title, years=(report.label, compared), facts=facts, sentence=sentence)
     bars = [
         Bar(each.name, aside, each.value, each.before, phrases.value_text(report, each), phrases.change_text(each))

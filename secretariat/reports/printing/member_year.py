@@ -28,14 +28,16 @@ def year_words(year: MembersYear, stationery: Stationery) -> YearWords:
     """What every page says."""
     signer = next((each for each in stationery.signatories if each.is_default), None)
     return YearWords(
-        letterhead=letterhead(stationery.association, stationery.logo), title=_("Your year with us"),
+        letterhead=letterhead(stationery.association, stationery.logo),
+        title=_("Your year with us"),
         year=phrases.year_label(year.span),
         months=tuple(formats.short_month(add_months(year.span.first_on, rank)) for rank in range(12)),
-        people_title=_("Who came from your side"), costs_title=_("What it cost you"),
+        people_title=_("Who came from your side"),
+        costs_title=_("What it cost you"),
         cost_columns=(pgettext("who pays", "you"), pgettext("who pays", "a guest")),
         correction=_("A mistake, a visit left out? Answer this letter and we will correct it."),
         signer=phrases.signer(signer.name, signer.title) if signer else stationery.association.name,
-    )  # fmt: skip
+    )
 
 
 def year_page(member: MemberYear, year: MembersYear, stationery: Stationery) -> YearPage:
@@ -48,20 +50,28 @@ def year_page(member: MemberYear, year: MembersYear, stationery: Stationery) -> 
         _("Member no. {number}", number=member.number) if member.number else "",
     )
     page = YearPage(
-        reference=" · ".join(filter(None, reference)), sentence=phrases.opening(member, year.span),
-        title=_("{name}, your first year with us", name=member.name) if member.is_first_year
+        reference=" · ".join(filter(None, reference)),
+        sentence=phrases.opening(member, year.span),
+        title=_("{name}, your first year with us", name=member.name)
+        if member.is_first_year
         else _("{name}, your year with us", name=member.name),
         coming_title=_("In {year}, for you", year=str(min(years))) if len(years) == 1 else _("Soon, for you"),
         coming_remark=remark,
-        coming=tuple((phrases.day_and_hour(each.starts_at), ", ".join(filter(None, (each.title, each.city))))
-                     for each in coming),
-    )  # fmt: skip
+        coming=tuple(
+            (phrases.day_and_hour(each.starts_at), ", ".join(filter(None, (each.title, each.city)))) for each in coming
+        ),
+    )
     if not visits:
         return replace(page, call=phrases.whom_to_call(stationery))
     kinds, first = _kinds(visits), year.span.first_on.month
     costs, costs_remark = _costs(kinds, member.dues, association.currency)
-    page = replace(page, figures=_figures(member), costs=costs, costs_remark=costs_remark,
-                   people=() if member.is_person else _people(visits))  # fmt: skip
+    page = replace(
+        page,
+        figures=_figures(member),
+        costs=costs,
+        costs_remark=costs_remark,
+        people=() if member.is_person else _people(visits),
+    )
     if len(visits) <= _LISTED:
         events = Counter((each.event_id, each.on, each.title) for each in visits)
         listed = tuple((formats.date_text(on), title, count) for (_id, on, title), count in events.items())
@@ -89,8 +99,10 @@ def _kinds(visits: Sequence[Visit]) -> list[list[Visit]]:
 def _figures(member: MemberYear) -> tuple[tuple[str, str], ...]:
     visits = member.visits
     events, people = len({each.event_id for each in visits}), len({each.who for each in visits})
-    found = [(formats.number(len(visits)), ngettext("participation", "participations", len(visits))),
-             (formats.number(events), ngettext("gathering", "gatherings", events))]  # fmt: skip
+    found = [
+        (formats.number(len(visits)), ngettext("participation", "participations", len(visits))),
+        (formats.number(events), ngettext("gathering", "gatherings", events)),
+    ]
     if not member.is_person:
         found.append((formats.number(people), ngettext("person who came", "persons who came", people)))
     if minutes := sum(each.minutes for each in member.hours):
@@ -104,8 +116,11 @@ def _people(visits: Sequence[Visit]) -> tuple[tuple[str, int], ...]:
     names, counts = {each.who: each.name for each in visits}, Counter(each.who for each in visits)
     named = [(names[who], count) for who, count in counts.most_common() if names[who]][:MOST_NAMES]
     if rest := len(counts) - len(named):
-        said = (ngettext("and {count} other person", "and {count} other persons", rest) if named
-                else ngettext("{count} person", "{count} persons", rest))  # fmt: skip
+        said = (
+            ngettext("and {count} other person", "and {count} other persons", rest)
+            if named
+            else ngettext("{count} person", "{count} persons", rest)
+        )
         named.append((said, len(visits) - sum(count for _name, count in named)))
     return tuple(named)
 
@@ -121,18 +136,26 @@ def _costs(
     if others := [one for each in priced[MOST_COSTS:] for one in each]:
         rows.append((ngettext("{count} other place", "{count} other places", len(others)), others))
     rows.append((_("All in all"), [one for each in priced for one in each]))
-    sums = [(name, sum((one.price for one in each), Decimal(0)), sum((one.guest_price for one in each), Decimal(0)))
-            for name, each in rows]  # fmt: skip
+    sums = [
+        (name, sum((one.price for one in each), Decimal(0)), sum((one.guest_price for one in each), Decimal(0)))
+        for name, each in rows
+    ]
     _name, paid, guest = sums[-1]
     remark, less = "", formats.short_money(guest - paid, currency)
     if guest - paid > _WORTH_SAYING[currency]:
-        remark = (_("That is {less} less, for dues of {dues}.", less=less, dues=formats.short_money(dues, currency))
-                  if dues else _("That is {less} less.", less=less))  # fmt: skip
+        remark = (
+            _("That is {less} less, for dues of {dues}.", less=less, dues=formats.short_money(dues, currency))
+            if dues
+            else _("That is {less} less.", less=less)
+        )
     return tuple(
-        (name, formats.short_money(paid, currency) if paid else pgettext("in the dues", "included"),
-         formats.short_money(guest, currency))
+        (
+            name,
+            formats.short_money(paid, currency) if paid else pgettext("in the dues", "included"),
+            formats.short_money(guest, currency),
+        )
         for name, paid, guest in sums
-    ), remark  # fmt: skip
+    ), remark
 
 
 def _offered(member: MemberYear, coming: Sequence[OpenEvent]) -> tuple[list[OpenEvent], str]:

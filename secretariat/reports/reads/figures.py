@@ -18,10 +18,20 @@ from secretariat.reports.rules.indicators import indicator_of, rank_of
 Source = Callable[[Ground, Span], Iterator[Count]]
 
 SOURCES: tuple[Source, ...] = (
-    count_members, count_events, network.count_hours, network.count_letters, network.count_actions,
-    network.count_projects, network.count_signatories, network.count_press, count_bodies, money.count_dues,
-    money.count_subsidies, money.count_budget, network.count_helped,
-)  # fmt: skip
+    count_members,
+    count_events,
+    network.count_hours,
+    network.count_letters,
+    network.count_actions,
+    network.count_projects,
+    network.count_signatories,
+    network.count_press,
+    count_bodies,
+    money.count_dues,
+    money.count_subsidies,
+    money.count_budget,
+    network.count_helped,
+)
 """A year in which one of them finds nothing at all was not kept here: nothing is compared with it."""
 
 _ENDED_TOO = frozenset({Card.KINDS, Card.AREAS, Card.PLACES, Card.JOBS, Card.CATEGORIES, Card.MEETINGS, Card.FUNDERS})
@@ -50,10 +60,15 @@ def count(ground: Ground, span: Span, compared: Span) -> tuple[tuple[Figure, ...
 def _beside(now: Count, before: dict[str, Count]) -> Figure:
     then = before.get(now.key)
     return Figure(
-        key=now.key, name=now.name, value=now.value, whole=now.whole, aside=now.aside,
+        key=now.key,
+        name=now.name,
+        value=now.value,
+        whole=now.whole,
+        aside=now.aside,
         before=then.value if then else 0 if before and now.name else None,
-        before_whole=then.whole if then else None, before_aside=then.aside if then else None,
-    )  # fmt: skip
+        before_whole=then.whole if then else None,
+        before_aside=then.aside if then else None,
+    )
 
 
 def _order(figure: Figure) -> tuple[int, int, str]:

@@ -34,8 +34,12 @@ def members_year(session: Session, year: int, now: datetime, party_ids: Collecti
     zone, span = ZoneInfo(time_zone(session)), span_of(session, year)
     today, periods = now.astimezone(zone).date(), stays(session)
     last_on = min(span.last_on, today)
-    within = {each.party_id for each in periods if each.covers(max(each.joined_on or span.first_on, span.first_on))
-              and (each.joined_on or span.first_on) <= last_on}  # fmt: skip
+    within = {
+        each.party_id
+        for each in periods
+        if each.covers(max(each.joined_on or span.first_on, span.first_on))
+        and (each.joined_on or span.first_on) <= last_on
+    }
     older = {each.party_id for each in periods if each.joined_on is None or each.joined_on < span.first_on}
     counted, unnamed = members_on(periods, last_on), objecting(session)
     visits = _visits(session, span, now, unnamed)
@@ -57,14 +61,23 @@ def members_year(session: Session, year: int, now: datetime, party_ids: Collecti
     listed = listed.join_from(Membership, Party, Party.id == Membership.party_id)
     members = tuple(
         MemberYear(
-            party_id=id_, name=name, number=number, is_person=kind is PartyKind.PERSON, civility=civility,
-            is_first_year=id_ not in older, is_counted=id_ in counted, was_seen=id_ in seen,
-            visits=tuple(visits.get(id_, ())), hours=tuple(hours[id_]), dues=dues.get(id_),
-            domains=tuple(domains[id_]), groups=frozenset(groups[id_]),
+            party_id=id_,
+            name=name,
+            number=number,
+            is_person=kind is PartyKind.PERSON,
+            civility=civility,
+            is_first_year=id_ not in older,
+            is_counted=id_ in counted,
+            was_seen=id_ in seen,
+            visits=tuple(visits.get(id_, ())),
+            hours=tuple(hours[id_]),
+            dues=dues.get(id_),
+            domains=tuple(domains[id_]),
+            groups=frozenset(groups[id_]),
         )
         for id_, name, kind, civility, number in session.execute(listed.order_by(Party.sort_key, Party.id))
         if id_ in within and (party_ids is None or id_ in party_ids)
-    )  # fmt: skip
+    )
     return MembersYear(
         span=span, today=today, has_presences=bool(visits), members=members, coming=_coming(session, now, zone)
     )
@@ -80,9 +93,19 @@ def _visits(session: Session, span: Span, now: datetime, unnamed: set[int]) -> d
         event = each.event
         guest_price, group = events[event.id]
         found[each.member_id].append(
-            Visit(event.id, event.title, event.held_on, event.kind, event.kind_name, group, each.who,
-                  "" if each.person_id in unnamed else each.name, each.price, guest_price)
-        )  # fmt: skip
+            Visit(
+                event.id,
+                event.title,
+                event.held_on,
+                event.kind,
+                event.kind_name,
+                group,
+                each.who,
+                "" if each.person_id in unnamed else each.name,
+                each.price,
+                guest_price,
+            )
+        )
     return found
 
 
@@ -96,10 +119,14 @@ def _coming(session: Session, now: datetime, zone: ZoneInfo) -> tuple[OpenEvent,
     )
     return tuple(
         OpenEvent(
-            title=event.title, city=event.city, starts_at=event.starts_at.astimezone(zone), body_id=event.body_id,
-            is_by_admission=bool(is_closed), words=f" {' '.join(words(f'{event.title} {event.description}'))} ",
+            title=event.title,
+            city=event.city,
+            starts_at=event.starts_at.astimezone(zone),
+            body_id=event.body_id,
+            is_by_admission=bool(is_closed),
+            words=f" {' '.join(words(f'{event.title} {event.description}'))} ",
             registered=count,
         )
         for event, is_closed, count in session.execute(query)
         if event.capacity is None or count < event.capacity
-    )  # fmt: skip
+    )

@@ -75,12 +75,15 @@ def _movements(ground: Ground, span: Span) -> Iterator[Count]:
     first, last = members_on(ground.stays, span.eve), ground.members(span)
     joined, left = (
         sorted(
-            (ground.line(stay.party_id, on=day) for stay in ground.stays if (day := getattr(stay, name))
-             and span.holds(day)),
+            (
+                ground.line(stay.party_id, on=day)
+                for stay in ground.stays
+                if (day := getattr(stay, name)) and span.holds(day)
+            ),
             key=lambda line: line.on or date.min,
         )
         for name in ("joined_on", "left_on")
-    )  # fmt: skip
+    )
     yield counted("first_members", map(ground.line, first))
     yield counted("joined", joined)
     yield counted("left", left)

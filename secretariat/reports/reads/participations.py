@@ -43,11 +43,15 @@ def held_events(session: Session, span: Span, now: datetime) -> tuple[HeldEvent,
     found = session.execute(query.where(*_held(span, str(zone), now)).order_by(Event.starts_at, Event.id))
     return tuple(
         HeldEvent(
-            id=id_, title=title, held_on=at.astimezone(zone).date(), kind=(key := kind_key(kind, kind_id)),
-            kind_name=names[key], expected=expected,
+            id=id_,
+            title=title,
+            held_on=at.astimezone(zone).date(),
+            kind=(key := kind_key(kind, kind_id)),
+            kind_name=names[key],
+            expected=expected,
         )
         for id_, title, at, kind, kind_id, expected in found
-    )  # fmt: skip
+    )
 
 
 def participations(session: Session, span: Span, now: datetime) -> tuple[Participation, ...]:
@@ -58,9 +62,15 @@ def participations(session: Session, span: Span, now: datetime) -> tuple[Partici
         by_party[stay.party_id].append(stay)
     came = Registration.__table__.c
     query = select(
-        came.id, came.event_id, came.person_id, came.folded_name, came.name, came.organisation_id,
-        came.organisation_name, came.price,
-    ).join(Event, Event.id == came.event_id)  # fmt: skip
+        came.id,
+        came.event_id,
+        came.person_id,
+        came.folded_name,
+        came.name,
+        came.organisation_id,
+        came.organisation_name,
+        came.price,
+    ).join(Event, Event.id == came.event_id)
     query = query.where(came.state == RegistrationState.PRESENT, *_held(span, time_zone(session), now))
     found: dict[object, Participation] = {}
     for id_, event_id, person_id, folded, name, firm_id, firm, price in session.execute(
@@ -74,7 +84,7 @@ def participations(session: Session, span: Span, now: datetime) -> tuple[Partici
         found.setdefault(
             (event_id, person_id) if person_id else id_,
             Participation(event, person_id or folded or name, person_id, name, firm_id, firm, member_id, price),
-        )  # fmt: skip
+        )
     return tuple(found.values())
 
 

@@ -188,10 +188,12 @@ def assembly_of(session: Session, meeting: Meeting) -> Assembly:
     attached = document.file_name if document is not None and document.digest else ""
     is_ours = bool(version and version.first_on and attached == f"{version_name(version.first_on, version.number)}.pdf")
     return Assembly(
-        id=meeting.id, held_on=meeting.held_on, year=year,
+        id=meeting.id,
+        held_on=meeting.held_on,
+        year=year,
         is_joined=is_ours and version is not None and version.assembly_on == meeting.held_on,
         other_file="" if is_ours else attached,
-    )  # fmt: skip
+    )
 
 
 def _earlier(span: Span, years: int) -> Span:
@@ -210,18 +212,30 @@ def _version(versions: list[ReportVersion], year: int, number: int | None) -> Re
 
 
 def _report(
-    session: Session, year: int, span: Span, compared_year: int, figures: tuple[Figure, ...],
-    version: ReportVersion | None, persons: set[str],
-) -> Report:  # fmt: skip
+    session: Session,
+    year: int,
+    span: Span,
+    compared_year: int,
+    figures: tuple[Figure, ...],
+    version: ReportVersion | None,
+    persons: set[str],
+) -> Report:
     association = association_row(session)
     kept = {each.name for each in fields(Report) if hasattr(version, each.name)} - {"year", "compared_year"}
     return Report(
-        year=year, label=year_label(span.first_on), span=span, is_whole=span == Span.of_months(span.first_on, 12),
-        compared_year=compared_year, compared_label=year_label(span.first_on.replace(year=compared_year)),
-        currency=association.currency, has_provinces=association.territory is Territory.CALEDONIE, figures=figures,
+        year=year,
+        label=year_label(span.first_on),
+        span=span,
+        is_whole=span == Span.of_months(span.first_on, 12),
+        compared_year=compared_year,
+        compared_label=year_label(span.first_on.replace(year=compared_year)),
+        currency=association.currency,
+        has_provinces=association.territory is Territory.CALEDONIE,
+        figures=figures,
         restated=_restated(session, _earlier(span, year - compared_year), figures),
-        persons=frozenset(persons), **{name: getattr(version, name) for name in kept},
-    )  # fmt: skip
+        persons=frozenset(persons),
+        **{name: getattr(version, name) for name in kept},
+    )
 
 
 def _restated(session: Session, compared: Span, figures: tuple[Figure, ...]) -> tuple[Figure, ...]:

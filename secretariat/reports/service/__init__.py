@@ -95,8 +95,12 @@ class ReportsService(Actions):
             if version.meeting_id == meeting.id and versions.assembly_of(session, meeting).is_joined:
                 return
             if version.meeting_id != meeting.id and changes.is_outrun(unit, version):
-                raise Refusal(N_("This version stops before the end of the year. Choose “Make the report again” to "
-                                 "take in the rest."))  # fmt: skip
+                raise Refusal(
+                    N_(
+                        "This version stops before the end of the year. Choose “Make the report again” to "
+                        "take in the rest."
+                    )
+                )
             if version.frozen_at is None:
                 changes.freeze(unit, version, compared_year)
             for other in session.scalars(select(ReportVersion).where(ReportVersion.meeting_id == meeting.id)).all():

@@ -17,8 +17,19 @@ from secretariat.reports.reads.members import count_members
 from secretariat.reports.reads.network import count_hours
 from secretariat.reports.rows import Report
 
-HEADLINES = ("members", "jobs", "jobs_known", "areas", "events", "participations", "people", "came", "hours", "joined",
-             "left")  # fmt: skip
+HEADLINES = (
+    "members",
+    "jobs",
+    "jobs_known",
+    "areas",
+    "events",
+    "participations",
+    "people",
+    "came",
+    "hours",
+    "joined",
+    "left",
+)
 """The figures that others quote; ``hours`` are minutes, ``areas`` départements or provinces."""
 
 

@@ -91,8 +91,9 @@ class MemberYearsService(Actions):
         """
         found = self.pages(year, None if party_id is None else (party_id,))
         if not found.year.has_presences:
-            raise NoYearToTell(N_("No presence is noted for {year}: note who came to the events first."),
-                               year=found.words.year)  # fmt: skip
+            raise NoYearToTell(
+                N_("No presence is noted for {year}: note who came to the events first."), year=found.words.year
+            )
         chosen = [id_ for id_, each in found.members.items() if each.is_counted or party_id is not None]
         if not chosen:
             raise NoYearToTell(N_("This page is for those who were members in {year}."), year=found.words.year)
@@ -105,8 +106,9 @@ def with_call(store: Store, unit: ReadUnit, year: int, party_ids: Collection[int
     if not found.members:
         return ()
     came = sum(bool(each.visits) for each in found.members.values())
-    said = [ngettext("{year}: {count} member who came", "{year}: {count} members who came", came,
-                     year=found.words.year)]  # fmt: skip
+    said = [
+        ngettext("{year}: {count} member who came", "{year}: {count} members who came", came, year=found.words.year)
+    ]
     if short := len(found.members) - came:
         said.append(ngettext("a short page for {count} other", "a short page for the {count} others", short))
     return (Enclosure(key=KEY, label=found.words.title, detail=", ".join(said), make=found.files, page=found.on),)
@@ -115,8 +117,13 @@ def with_call(store: Store, unit: ReadUnit, year: int, party_ids: Collection[int
 def with_letter(store: Store, party_ids: Collection[int]) -> Enclosure:
     """The same beside any letter to members: not ticked, and read once it is."""
     found = cache(lambda: MemberYearsService(store).pages(None, set(party_ids)))
-    return Enclosure(key=KEY, label=_("Your year with us"), is_on=False, make=lambda party: found().files(party),
-                     page=lambda paper: found().on(paper))  # fmt: skip
+    return Enclosure(
+        key=KEY,
+        label=_("Your year with us"),
+        is_on=False,
+        make=lambda party: found().files(party),
+        page=lambda paper: found().on(paper),
+    )
 
 
 def _read(store: Store, unit: ReadUnit, year: int, party_ids: Collection[int] | None) -> Pages:

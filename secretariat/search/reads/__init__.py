@@ -36,8 +36,10 @@ SOURCES: tuple[Reader, ...] = (
     meetings.woven_minutes,
 )
 _RECORDS: dict[str, Callable[[int], Place]] = {
-    Party.__tablename__: OneMember, Event.__tablename__: OneEvent, Meeting.__tablename__: OneMeeting,
-}  # fmt: skip
+    Party.__tablename__: OneMember,
+    Event.__tablename__: OneEvent,
+    Meeting.__tablename__: OneMeeting,
+}
 _LATELY = 200  # changes
 
 

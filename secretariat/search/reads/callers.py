@@ -75,14 +75,15 @@ def _promised(session: Session, party_id: int, today: date) -> Iterator[ToKnow]:
 def _registrations(session: Session, party_id: int, caller_id: int, now: datetime, today: date) -> Iterator[ToKnow]:
     """Those of the caller first; a colleague is named."""
     query = (
-        select(Event.title, Event.starts_at, Event.time_zone, Registration.state, Registration.person_id,
-               Registration.name)
+        select(
+            Event.title, Event.starts_at, Event.time_zone, Registration.state, Registration.person_id, Registration.name
+        )
         .join(Event, Event.id == Registration.event_id)
         .where((Registration.organisation_id == party_id) | (Registration.person_id == caller_id))
         .where(Event.ends_at >= now, Event.state.not_in(NOT_COUNTED))
         .where(Registration.state.in_(EXPECTED | {RegistrationState.WAITING}))
         .order_by(Event.starts_at, Registration.id)
-    )  # fmt: skip
+    )
     first: dict[object, Any] = {}
     for row in sorted(session.execute(query), key=lambda row: row.person_id != caller_id):
         first.setdefault(row[:2], row)

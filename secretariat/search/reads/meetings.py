@@ -49,11 +49,14 @@ def held(session: Session) -> dict[int, Held]:
     query = select(Meeting.id, Meeting.title, Meeting.held_on, Meeting.reference, Meeting.state, Meeting.minutes_state)
     return {
         id_: Held(
-            id_, day, reference, Source(title, joined(long_date(day), reference), minutes),
+            id_,
+            day,
+            reference,
+            Source(title, joined(long_date(day), reference), minutes),
             minutes not in LOCKED_MINUTES and (state in HELD or state is MeetingState.OPEN),
         )
         for id_, title, day, reference, state, minutes in session.execute(query.order_by(Meeting.held_on.desc()))
-    }  # fmt: skip
+    }
 
 
 def meetings(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
@@ -67,10 +70,17 @@ def meetings(session: Session, _now: datetime, _today: date) -> Iterator[Passage
         each = known[id_]
         written = _("Minutes") if each.source.minutes is not MinutesState.NONE else ""
         yield Passage(
-            Group.OCCASIONS, OneMeeting(id_), each.source, each.source.title, "\n".join(agendas[id_]),
-            joined(each.source.subtitle, room), each.day, codes=(each.reference,), facts=f"{room} {city}",
+            Group.OCCASIONS,
+            OneMeeting(id_),
+            each.source,
+            each.source.title,
+            "\n".join(agendas[id_]),
+            joined(each.source.subtitle, room),
+            each.day,
+            codes=(each.reference,),
+            facts=f"{room} {city}",
             about=joined(_("Meeting"), written),
-        )  # fmt: skip
+        )
     for id_, name, kind in session.execute(select(Body.id, Body.name, Body.kind)):
         place, sort = (OneGroup(body_id=id_), _(kind.label)) if kind in GROUPS else (Bodies(), _("Bodies and mandates"))
         yield Passage(Group.OCCASIONS, place, Source(name, sort), name, detail=sort, about=sort)
@@ -84,12 +94,18 @@ def decisions(session: Session, _now: datetime, _today: date) -> Iterator[Passag
         each = known[decision.meeting_id]
         detail = joined(person or decision.responsible, _(decision.state.label).lower())
         yield Passage(
-            Group.DECISIONS, OneMeeting(each.id, MeetingStep.DECISIONS, decision.id), each.source,
-            text=f"{decision.text}\n{decision.outcome}".strip(), detail=detail, day=each.day,
-            codes=(decision.reference,), facts=detail,
-            about=joined(each.source.title, _("Decisions")), heading=joined(decision.reference, detail),
+            Group.DECISIONS,
+            OneMeeting(each.id, MeetingStep.DECISIONS, decision.id),
+            each.source,
+            text=f"{decision.text}\n{decision.outcome}".strip(),
+            detail=detail,
+            day=each.day,
+            codes=(decision.reference,),
+            facts=detail,
+            about=joined(each.source.title, _("Decisions")),
+            heading=joined(decision.reference, detail),
             state=_(decision.state.label),
-        )  # fmt: skip
+        )
     put = select(Examination.resolution_id, Examination.text, Examination.opinion)
     opinions = {(id_, text): opinion for id_, text, opinion in session.execute(put)}
     votes = select(Resolution.id, Resolution.meeting_id, Resolution.state, Resolution.title, Resolution.text)
@@ -98,10 +114,16 @@ def decisions(session: Session, _now: datetime, _today: date) -> Iterator[Passag
         # What is adopted of a project may be its refusal.
         outcome = (state is ResolutionState.ADOPTED and opinions.get((id_, text))) or state
         yield Passage(
-            Group.DECISIONS if state in _VOTED else Group.MINUTES, OneMeeting(each.id, MeetingStep.MINUTES),
-            each.source, title, text, joined(_(outcome.label), each.source.title), each.day,
-            about=joined(each.source.title, _("Resolution"), _(state.label)), state=_(state.label),
-        )  # fmt: skip
+            Group.DECISIONS if state in _VOTED else Group.MINUTES,
+            OneMeeting(each.id, MeetingStep.MINUTES),
+            each.source,
+            title,
+            text,
+            joined(_(outcome.label), each.source.title),
+            each.day,
+            about=joined(each.source.title, _("Resolution"), _(state.label)),
+            state=_(state.label),
+        )
 
 
 def _follows_facts(meeting: Held, body: str) -> bool:
@@ -134,7 +156,14 @@ def _passages(meeting: Held, body: str) -> Iterator[Passage]:
     }
     for before, (heading, text), after in zip(said, said[1:], said[2:], strict=False):
         yield Passage(
-            Group.MINUTES, place, meeting.source, text=text, detail=details[heading], day=meeting.day,
-            about=f"{sort} {title} {heading}", heading=heading, before=before[1] if before[0] == heading else "",
+            Group.MINUTES,
+            place,
+            meeting.source,
+            text=text,
+            detail=details[heading],
+            day=meeting.day,
+            about=f"{sort} {title} {heading}",
+            heading=heading,
+            before=before[1] if before[0] == heading else "",
             after=after[1] if after[0] == heading else "",
-        )  # fmt: skip
+        )

@@ -35,9 +35,18 @@ def parties(session: Session, _now: datetime, today: date) -> Iterator[Passage]:
     lead to that one."""
     party = Party.__table__.c
     columns = select(
-        party.id, party.name, party.short_name, party.city, party.postcode, party.siret, party.ridet, party.email,
-        party.phone, party.mobile, party.is_archived,
-    )  # fmt: skip
+        party.id,
+        party.name,
+        party.short_name,
+        party.city,
+        party.postcode,
+        party.siret,
+        party.ridet,
+        party.email,
+        party.phone,
+        party.mobile,
+        party.is_archived,
+    )
     known = {row.id: row for row in session.execute(columns.order_by(party.sort_key, party.id))}
     ranks = {id_: rank for rank, id_ in enumerate(known)}
     names: defaultdict[int, list[str]] = defaultdict(list)
@@ -69,15 +78,30 @@ def parties(session: Session, _now: datetime, today: date) -> Iterator[Passage]:
         phones = dict(phone for each in rows for phone in _phones(each))
         emails = "".join(f" {each.email}" for each in rows[1:] if each.email)
         yield Passage(
-            Group.PEOPLE, OneMember(party_id), Source(row.name, detail), row.name, detail=detail,
-            names=tuple(names.get(party_id, ())), codes=tuple(dict.fromkeys(filter(None, codes))),
+            Group.PEOPLE,
+            OneMember(party_id),
+            Source(row.name, detail),
+            row.name,
+            detail=detail,
+            names=tuple(names.get(party_id, ())),
+            codes=tuple(dict.fromkeys(filter(None, codes))),
             text=joined(*sorted(domains.get(party_id, ()))),
             facts=f"{row.short_name} {towns[row.city]} {row.postcode}{emails}",
-            about=about, phones=tuple(phones.items()), email=row.email, standing=standing,
-        )  # fmt: skip
+            about=about,
+            phones=tuple(phones.items()),
+            email=row.email,
+            standing=standing,
+        )
     contact = Contact.__table__.c
-    ties = select(contact.organisation_id, contact.person_id, contact.function, contact.email, contact.phone,
-                  contact.since, contact.until)  # fmt: skip
+    ties = select(
+        contact.organisation_id,
+        contact.person_id,
+        contact.function,
+        contact.email,
+        contact.phone,
+        contact.since,
+        contact.until,
+    )
     for firm_id, person_id, function, email, phone, since, until in sorted(
         session.execute(ties), key=lambda each: (ranks[each[1]], ranks[each[0]])
     ):
@@ -90,11 +114,18 @@ def parties(session: Session, _now: datetime, today: date) -> Iterator[Passage]:
         when = _("from {day} on", day=day_month(since, today)) if is_coming else when
         detail = joined(function, firm.name, when)
         yield Passage(
-            Group.PEOPLE, OneMember(firm_id, person_id), Source(row.name, joined(detail, number)), row.name,
-            detail=detail, names=tuple(names.get(person_id, ())), facts=f"{function} {row.email if email else ''}",
-            about=f"{firm.name} {towns[firm.city]} contact", phones=_phones(row, phone), email=email or row.email,
+            Group.PEOPLE,
+            OneMember(firm_id, person_id),
+            Source(row.name, joined(detail, number)),
+            row.name,
+            detail=detail,
+            names=tuple(names.get(person_id, ())),
+            facts=f"{function} {row.email if email else ''}",
+            about=f"{firm.name} {towns[firm.city]} contact",
+            phones=_phones(row, phone),
+            email=email or row.email,
             standing=max(standing, Standing.FORMER) if has_left or is_coming else standing,
-        )  # fmt: skip
+        )
 
 
 def _phones(row: Any, at_work: str = "") -> tuple[tuple[str, str], ...]:
@@ -110,16 +141,30 @@ def guests(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
     """Who is known only from the list of an event, at the latest one."""
     zone = ZoneInfo(time_zone(session))
     query = (
-        select(Registration.name, Registration.organisation_name, Registration.email, Event.id, Event.title,
-               Event.starts_at, Registration.id)
+        select(
+            Registration.name,
+            Registration.organisation_name,
+            Registration.email,
+            Event.id,
+            Event.title,
+            Event.starts_at,
+            Registration.id,
+        )
         .join(Event, Event.id == Registration.event_id)
         .where(Registration.person_id.is_(None), Registration.state != RegistrationState.CANCELLED)
         .order_by(Event.starts_at, Registration.id)
-    )  # fmt: skip
+    )
     latest = {row[:3]: row for row in session.execute(query)}
     for name, firm, email, event_id, title, starts_at, id_ in latest.values():
         detail = joined(firm, _("on the list of “{title}”", title=title))
         yield Passage(
-            Group.PEOPLE, OneEvent(event_id, id_), Source(name, detail), name, detail=detail, about=firm, email=email,
-            day=starts_at.astimezone(zone).date(), standing=Standing.FORMER,
-        )  # fmt: skip
+            Group.PEOPLE,
+            OneEvent(event_id, id_),
+            Source(name, detail),
+            name,
+            detail=detail,
+            about=firm,
+            email=email,
+            day=starts_at.astimezone(zone).date(),
+            standing=Standing.FORMER,
+        )

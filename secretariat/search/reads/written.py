@@ -50,16 +50,33 @@ from secretariat.store.attachments import attachment_text
 
 def events(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
     """Each event with its place and what it announces."""
-    query = select(Event.id, Event.title, Event.starts_at, Event.time_zone, Event.place, Event.city, Event.host,
-                   Event.description, Event.kind, NamedKind.name)  # fmt: skip
+    query = select(
+        Event.id,
+        Event.title,
+        Event.starts_at,
+        Event.time_zone,
+        Event.place,
+        Event.city,
+        Event.host,
+        Event.description,
+        Event.kind,
+        NamedKind.name,
+    )
     rows = session.execute(query.outerjoin(NamedKind, NamedKind.id == Event.kind_id))
     for id_, title, starts_at, zone, place, city, host, description, kind, own_kind in rows:
         day = starts_at.astimezone(ZoneInfo(zone)).date()
         detail = joined(long_date(day), place)
         yield Passage(
-            Group.OCCASIONS, OneEvent(id_), Source(title, detail), title, description, detail, day,
-            facts=joined(place, city, host, own_kind), about=joined(_("Event"), _(kind.label)),
-        )  # fmt: skip
+            Group.OCCASIONS,
+            OneEvent(id_),
+            Source(title, detail),
+            title,
+            description,
+            detail,
+            day,
+            facts=joined(place, city, host, own_kind),
+            about=joined(_("Event"), _(kind.label)),
+        )
 
 
 def _noted(place: Place, of: str, sort: str, text: str, day: date | None = None, who: str = "") -> Passage:
@@ -97,9 +114,18 @@ def notes(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
 def payments(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
     """Each payment by its amount and its numbers; the name of who paid only tells them apart."""
     query = select(
-        Payment.id, Party.name, Payment.payer, Payment.number, Payment.paid_on, Payment.amount, Payment.method,
-        Payment.cheque_number, Payment.reference, Payment.note, Payment.cancelled_on,
-    ).outerjoin(Party, Party.id == Payment.party_id)  # fmt: skip
+        Payment.id,
+        Party.name,
+        Payment.payer,
+        Payment.number,
+        Payment.paid_on,
+        Payment.amount,
+        Payment.method,
+        Payment.cheque_number,
+        Payment.reference,
+        Payment.note,
+        Payment.cancelled_on,
+    ).outerjoin(Party, Party.id == Payment.party_id)
     sum_of, sort = cache(partial(money, currency=currency_of(session))), _("Payment")
     rows, means = session.execute(query), {method: _(label) for method, label in METHODS.items()}
     for id_, name, payer, number, day, amount, method, cheque, reference, note, cancelled_on in rows:
@@ -107,9 +133,16 @@ def payments(session: Session, _now: datetime, _today: date) -> Iterator[Passage
         detail = joined(name or payer, how, _("cancelled") if cancelled_on else "")
         place, source = OnePayment(id_), Source(name or payer, joined(sort, number))
         yield Passage(
-            Group.PAYMENTS, place, source, sum_of(amount), joined(reference, note), detail, day,
-            codes=(number, cheque) if cheque else (number,), about=f"{sort} {detail}",
-        )  # fmt: skip
+            Group.PAYMENTS,
+            place,
+            source,
+            sum_of(amount),
+            joined(reference, note),
+            detail,
+            day,
+            codes=(number, cheque) if cheque else (number,),
+            about=f"{sort} {detail}",
+        )
 
 
 def paid_places(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
@@ -120,10 +153,14 @@ def paid_places(session: Session, _now: datetime, _today: date) -> Iterator[Pass
         payer, amount = first.organisation_name or names, sum_of(abs(paid.amount))
         detail = joined(payer, _(METHODS[paid.method]), first.title)
         yield Passage(
-            Group.PAYMENTS, OneEvent(first.event_id), Source(payer, joined(first.title, names)),
-            amount if paid.amount > 0 else _("{amount} refunded", amount=amount), detail=detail, day=paid.on,
+            Group.PAYMENTS,
+            OneEvent(first.event_id),
+            Source(payer, joined(first.title, names)),
+            amount if paid.amount > 0 else _("{amount} refunded", amount=amount),
+            detail=detail,
+            day=paid.on,
             about=f"{sort} {detail} {names}",
-        )  # fmt: skip
+        )
 
 
 def mailings(session: Session, _now: datetime, _today: date) -> Iterator[Passage]:
@@ -171,13 +208,28 @@ def documents(session: Session, texts: Mapping[str, Sequence[str]]) -> Iterator[
         mute = _("text cannot be read (picture)") if pages else _("text cannot be read")
         source = Source(title, joined(owner, long_date(day)))
         yield Passage(
-            Group.DOCUMENTS, place, source, title, detail=joined(owner, mute if is_mute else ""), day=day,
-            facts=file.name, about=owner, after=pages[0] if pages else "", file=file,
-        )  # fmt: skip
+            Group.DOCUMENTS,
+            place,
+            source,
+            title,
+            detail=joined(owner, mute if is_mute else ""),
+            day=day,
+            facts=file.name,
+            about=owner,
+            after=pages[0] if pages else "",
+            file=file,
+        )
         for number, text in enumerate(pages or (), 1):
             page = _("page {number}", number=number) if len(pages or ()) > 1 else ""
             if text:
                 yield Passage(
-                    Group.DOCUMENTS, place, source, text=text, detail=joined(title, page), day=day,
-                    about=f"{title} {owner}", heading=page, file=file._replace(page=number),
-                )  # fmt: skip
+                    Group.DOCUMENTS,
+                    place,
+                    source,
+                    text=text,
+                    detail=joined(title, page),
+                    day=day,
+                    about=f"{title} {owner}",
+                    heading=page,
+                    file=file._replace(page=number),
+                )

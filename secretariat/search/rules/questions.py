@@ -111,8 +111,14 @@ def _understood(text: str, _language: str) -> Question:
         word = Word(figures(folded), is_open=not number["amount"])
         dialled = word.text if word.is_open and len(word.text) >= _DIALLED_FROM else ""
         term = Term((word,), synonyms=_spellings(*day) if day else ())  # « 06.12 » may be either
-        return Question(text=text, terms=(term,), typed=(word,), dialled=dialled, is_amount=not word.is_open,
-                        day=day[1] if day else ())  # fmt: skip
+        return Question(
+            text=text,
+            terms=(term,),
+            typed=(word,),
+            dialled=dialled,
+            is_amount=not word.is_open,
+            day=day[1] if day else (),
+        )
     if day:
         said = tuple(Word(each, is_open=False) for each in tokens(full_day_month(day[0])))
         return Question(text=text, terms=(Term(said, is_phrase=True),), typed=said, day=day[1])

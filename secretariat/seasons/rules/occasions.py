@@ -130,8 +130,9 @@ def _series(group: Sequence[Occasion]) -> Iterator[tuple[str, Habit]]:
         if len(days) < SERIES:
             break
         beginning = _common([each.title for each in members])
-        habit = Habit(beginning=beginning, has_theme=any(bare(each.title) != bare(beginning) for each in members),
-                      rank=rank)  # fmt: skip
+        habit = Habit(
+            beginning=beginning, has_theme=any(bare(each.title) != bare(beginning) for each in members), rank=rank
+        )
         series.append((habit, days))
         left = [each for each in left if each not in members]
         yield from ((each.key, habit) for each in members)

@@ -144,8 +144,11 @@ def _twin(wish: Wish, there: Sequence[Occasion]) -> Occasion | None:
 
 def _alike(occasions: Sequence[Occasion], model: Occasion, habit: Habit) -> list[Occasion]:
     named = habit if habit.beginning else Habit(beginning=_YEAR.split(model.title)[0])
-    return [each for each in occasions if (each.sort, each.body_id) == (model.sort, model.body_id)
-            and named.begins(each.title)]  # fmt: skip
+    return [
+        each
+        for each in occasions
+        if (each.sort, each.body_id) == (model.sort, model.body_id) and named.begins(each.title)
+    ]
 
 
 def _themed(wish: Wish, theme: str) -> Wish:

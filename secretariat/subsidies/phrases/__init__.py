@@ -16,10 +16,13 @@ from secretariat.subsidies.rows import Activity, Deadline, SubsidyRow, SubsidySh
 from secretariat.subsidies.rules import NEAR_DAYS, SPARE_DAYS, Standing, StepKind, days_too_late, figures, report_due
 
 _TO_DO = {
-    StepKind.REQUEST: N_("Send the request: {title}"), StepKind.DECISION: N_("Decision expected: {title}"),
-    StepKind.CONVENTION: N_("Sign the convention: {title}"), StepKind.ADVANCE: N_("Payment expected: {title}"),
-    StepKind.REPORT: N_("Render the financial account: {title}"), StepKind.BALANCE: N_("Payment expected: {title}"),
-}  # fmt: skip
+    StepKind.REQUEST: N_("Send the request: {title}"),
+    StepKind.DECISION: N_("Decision expected: {title}"),
+    StepKind.CONVENTION: N_("Sign the convention: {title}"),
+    StepKind.ADVANCE: N_("Payment expected: {title}"),
+    StepKind.REPORT: N_("Render the financial account: {title}"),
+    StepKind.BALANCE: N_("Payment expected: {title}"),
+}
 _CONVERTED = N_("This is the threshold of mainland France, in francs: check that it holds here.")
 
 
@@ -69,11 +72,13 @@ def state(row: SubsidyRow) -> tuple[str, str]:
     if due is not None and kind is StepKind.DECISION and due.days_left >= 0:
         return _("decision in {month}", month=formats.month_year(due.due_on)), "neutral"
     said = {
-        StepKind.REQUEST: _("request to finish"), StepKind.DECISION: _("decision awaited"),
-        StepKind.CONVENTION: _("convention to sign"), StepKind.ADVANCE: _("advance awaited"),
+        StepKind.REQUEST: _("request to finish"),
+        StepKind.DECISION: _("decision awaited"),
+        StepKind.CONVENTION: _("convention to sign"),
+        StepKind.ADVANCE: _("advance awaited"),
         StepKind.REPORT: _("account in {month}", month=formats.month_year(row.report_due_on)),
         StepKind.BALANCE: _("last payment awaited"),
-    }  # fmt: skip
+    }
     return said[kind], "warn" if kind is StepKind.CONVENTION and tone == "neutral" else tone
 
 
@@ -118,8 +123,16 @@ def deadline_sentence(sheet: SubsidySheet) -> str:
     if vote.is_approved or left < 0:
         told = _("The accounts were voted on {day}.") if vote.is_approved else _("The accounts are voted on {day}.")
         return said + " " + told.format(day=day)
-    return said + " " + ngettext("The accounts are voted on {day}: {count} day will be left.",
-                                 "The accounts are voted on {day}: {count} days will be left.", left, day=day)
+    return (
+        said
+        + " "
+        + ngettext(
+            "The accounts are voted on {day}: {count} day will be left.",
+            "The accounts are voted on {day}: {count} days will be left.",
+            left,
+            day=day,
+        )
+    )
 
 
 def calculation(row: SubsidyRow) -> tuple[str, ...]:
@@ -127,11 +140,16 @@ def calculation(row: SubsidyRow) -> tuple[str, ...]:
     return (
         _("End of the financial year: {day}.", day=formats.date_text(row.closed_on)),
         _("Six months later: {day}.", day=formats.date_text(report_due(row.closed_on))),
-        _("Accounts to be voted {count} days ahead: by {day}.", count=SPARE_DAYS,
-          day=formats.date_text(row.report_due_on - timedelta(days=SPARE_DAYS))),
-        _("Law 2000-321, article 10: with the activity report and the approved accounts, and before any new request "
-          "to the same funder."),
-    )  # fmt: skip
+        _(
+            "Accounts to be voted {count} days ahead: by {day}.",
+            count=SPARE_DAYS,
+            day=formats.date_text(row.report_due_on - timedelta(days=SPARE_DAYS)),
+        ),
+        _(
+            "Law 2000-321, article 10: with the activity report and the approved accounts, and before any new request "
+            "to the same funder."
+        ),
+    )
 
 
 def faults(sheet: SubsidySheet) -> Iterator[Caution]:
@@ -139,10 +157,15 @@ def faults(sheet: SubsidySheet) -> Iterator[Caution]:
     row, shown = sheet.row, partial(sum_text, currency=sheet.row.currency)
     if sheet.twice:
         lines = [
-            _("{label}: {amount} too much ({shares})", label=cost.label, amount=shown(cost.twice),
-              shares=", ".join(f"{each.action} {percent_text(each.percent)}" for each in cost.shares))
-            for cost in sheet.costs if cost.twice
-        ]  # fmt: skip
+            _(
+                "{label}: {amount} too much ({shares})",
+                label=cost.label,
+                amount=shown(cost.twice),
+                shares=", ".join(f"{each.action} {percent_text(each.percent)}" for each in cost.shares),
+            )
+            for cost in sheet.costs
+            if cost.twice
+        ]
         if sheet.funded_twice:
             payers = [f"{each.funder} {shown(part)}" for each, part in ((row, row.funding), *sheet.others)]
             lines.append(_("{payers}, for a cost of {cost}", payers=" + ".join(payers), cost=shown(sheet.cost)))
@@ -153,16 +176,23 @@ def faults(sheet: SubsidySheet) -> Iterator[Caution]:
     elif sheet.over_ceiling:
         yield _over_ceiling(sheet, "warn", _("{amount} over what the budget allows"))
     if row.unnoted:
-        yield Caution("warn", _("{amount} that were granted are not noted as received", amount=shown(row.unnoted)),
-                      _("The last payment came: note the advance, or correct the amount granted."))  # fmt: skip
+        yield Caution(
+            "warn",
+            _("{amount} that were granted are not noted as received", amount=shown(row.unnoted)),
+            _("The last payment came: note the advance, or correct the amount granted."),
+        )
     if account.over_ceiling > sheet.over_ceiling:
         yield _over_ceiling(account, "info", _("On what is paid so far, the ceiling is passed by {amount}"))
 
 
 def _over_ceiling(sheet: SubsidySheet, tone: str, said: str) -> Caution:
     shown = partial(sum_text, currency=sheet.row.currency)
-    why = _("For a cost of {cost}, {funder} pays {most} at most.", cost=shown(sheet.cost), funder=sheet.row.funder,
-            most=shown(sheet.ceiling))  # fmt: skip
+    why = _(
+        "For a cost of {cost}, {funder} pays {most} at most.",
+        cost=shown(sheet.cost),
+        funder=sheet.row.funder,
+        most=shown(sheet.ceiling),
+    )
     return Caution(tone, said.format(amount=shown(sheet.over_ceiling)), why)
 
 
@@ -177,19 +207,37 @@ def cautions(sheet: SubsidySheet) -> Iterator[Caution]:
         return
     is_unrendered = row.granted and not row.step(StepKind.REPORT).done_on
     if is_unrendered and vote and not vote.is_approved and (late := days_too_late(vote.held_on, row.report_due_on)):
-        yield Caution("warn", ngettext("The assembly is {count} day too late: tell {funder}",
-                                       "The assembly is {count} days too late: tell {funder}", late, funder=row.funder))
+        yield Caution(
+            "warn",
+            ngettext(
+                "The assembly is {count} day too late: tell {funder}",
+                "The assembly is {count} days too late: tell {funder}",
+                late,
+                funder=row.funder,
+            ),
+        )
     for other in sheet.unrendered if row.current is StepKind.REQUEST else ():
-        yield Caution("warn", _("First render the account of “{title}”", title=other.title),
-                      _("It is due before any new request to the same funder."))  # fmt: skip
+        yield Caution(
+            "warn",
+            _("First render the account of “{title}”", title=other.title),
+            _("It is due before any new request to the same funder."),
+        )
     doubt = "" if row.currency == EUR else _(_CONVERTED)
     if row.granted and row.needs_convention and not row.step(StepKind.CONVENTION).done_on:
         most = shown(figures.threshold(figures.CONVENTION, row.currency))
-        yield Caution("warn", _("Above {amount} a year from one funder, a written convention is needed", amount=most),
-                      doubt)  # fmt: skip
+        yield Caution(
+            "warn", _("Above {amount} a year from one funder, a written convention is needed", amount=most), doubt
+        )
     if sheet.de_minimis > (limit := figures.threshold(figures.DE_MINIMIS, row.currency)):
-        yield Caution("warn", _("{amount} of de minimis aid over three years, where the ceiling is {most}",
-                                amount=shown(sheet.de_minimis), most=shown(limit)), doubt)  # fmt: skip
+        yield Caution(
+            "warn",
+            _(
+                "{amount} of de minimis aid over three years, where the ceiling is {most}",
+                amount=shown(sheet.de_minimis),
+                most=shown(limit),
+            ),
+            doubt,
+        )
 
 
 def total_sentences(year: YearTotal, currency: Currency) -> tuple[str, ...]:
@@ -203,8 +251,9 @@ def total_sentences(year: YearTotal, currency: Currency) -> tuple[str, ...]:
     if len(said) > 1 and currency != EUR:
         said.append(_(_CONVERTED))
     if year.loose:
-        said.append(_("Not counted: {amount} of grants at the bank, tied to no subsidy.",
-                      amount=sum_text(year.loose, currency)))  # fmt: skip
+        said.append(
+            _("Not counted: {amount} of grants at the bank, tied to no subsidy.", amount=sum_text(year.loose, currency))
+        )
     return tuple(said)
 
 
@@ -212,9 +261,16 @@ def proposed_story(sheet: SubsidySheet, activity: Activity) -> str:
     """A first text from the figures of the year and of the action; what was done is for her to say."""
     row, said = sheet.row, []
     if activity.events:
-        said.append(_("In {year}, the association brought {members} members together in {events} events: "
-                      "{participations} participations.", year=activity.label, members=formats.number(activity.members),
-                      events=formats.number(activity.events), participations=formats.number(activity.participations)))
+        said.append(
+            _(
+                "In {year}, the association brought {members} members together in {events} events: "
+                "{participations} participations.",
+                year=activity.label,
+                members=formats.number(activity.members),
+                events=formats.number(activity.events),
+                participations=formats.number(activity.participations),
+            )
+        )
     if sheet.kept:
         cost = _("The action cost {kept}, for {planned} planned.") if sheet.planned else _("The action cost {kept}.")
         said.append(cost.format(kept=sum_text(sheet.kept, row.currency), planned=sum_text(sheet.planned, row.currency)))

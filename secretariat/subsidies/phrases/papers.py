@@ -10,9 +10,11 @@ from secretariat.subsidies.rows.papers import Dossier, PaperRow
 from secretariat.subsidies.rules.papers import Readiness
 
 _LEFT = {
-    Readiness.TO_READ: N_("To read over"), Readiness.TO_SIGN: N_("To sign"), Readiness.MISSING: N_("To supply"),
+    Readiness.TO_READ: N_("To read over"),
+    Readiness.TO_SIGN: N_("To sign"),
+    Readiness.MISSING: N_("To supply"),
     Readiness.TO_FREEZE: N_("Report to freeze"),
-}  # fmt: skip
+}
 
 
 def readiness_text(paper: PaperRow) -> str:
@@ -39,5 +41,9 @@ def fault_line(fault: Caution) -> str:
 
 def left_line(paper: PaperRow) -> str:
     """One line of the list of what is still to supply."""
-    return _("{title}: {state} ({why})", title=paper.title, state=readiness_text(paper).lower(),
-             why="\u202f; ".join(paper.lacks) or paper.detail)  # fmt: skip
+    return _(
+        "{title}: {state} ({why})",
+        title=paper.title,
+        state=readiness_text(paper).lower(),
+        why="\u202f; ".join(paper.lacks) or paper.detail,
+    )

@@ -30,8 +30,9 @@ def dossier_name(dossier: Dossier, ending: str) -> str:
 
 
 def _stems(dossier: Dossier) -> dict[Paper, str]:
-    stems = _("request account statutes officers accounts auditor activity budget bank power convention proof story "
-              "paper").split()  # fmt: skip
+    stems = _(
+        "request account statutes officers accounts auditor activity budget bank power convention proof story paper"
+    ).split()
     del stems[dossier.step is StepKind.REQUEST]
     return dict(zip(Paper, stems, strict=False))
 
@@ -51,8 +52,11 @@ def named_pieces(dossier: Dossier, pieces: Sequence[Piece]) -> dict[str, Piece]:
 
 def left_to_supply(dossier: Dossier) -> list[str]:
     """A line for each fault of the figures, then for each paper that is wanted and not ready, under its number."""
-    papers = (f"{number:02} · {left_line(paper)}" for number, paper in enumerate(dossier.wanted, 1)
-              if paper.readiness is not Readiness.READY)
+    papers = (
+        f"{number:02} · {left_line(paper)}"
+        for number, paper in enumerate(dossier.wanted, 1)
+        if paper.readiness is not Readiness.READY
+    )
     return [*map(fault_line, printed_faults(dossier)), *papers]
 
 

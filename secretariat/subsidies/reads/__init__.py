@@ -41,9 +41,11 @@ def financial_year(session: Session, year: int) -> Period:
 def grant_lines(session: Session) -> dict[int, GrantLine]:
     """What came in and was classed as a grant, by line, the oldest first."""
     query = (
-        select(BankLine.id, BankLine.booked_on, BankLine.text, BankMatch.amount).join(BankMatch)
-        .where(BankMatch.heading == Heading.GRANT, BankMatch.amount > 0).order_by(BankLine.booked_on, BankLine.id)
-    )  # fmt: skip
+        select(BankLine.id, BankLine.booked_on, BankLine.text, BankMatch.amount)
+        .join(BankMatch)
+        .where(BankMatch.heading == Heading.GRANT, BankMatch.amount > 0)
+        .order_by(BankLine.booked_on, BankLine.id)
+    )
     found: dict[int, GrantLine] = {}
     for id_, on, text, amount in session.execute(query):
         found[id_] = GrantLine(id=id_, on=on, text=text, amount=amount + (found[id_].amount if id_ in found else 0))
@@ -59,11 +61,20 @@ def subsidies(session: Session, today: date) -> tuple[SubsidyRow, ...]:
     rows = []
     for subsidy, funder, action in found:
         first, last = (financial_year(session, year) for year in (subsidy.year_from, subsidy.year_to))
-        rows.append(made_from(
-            SubsidyRow, subsidy, funder=funder, action=action, closed_on=last.ends_on, currency=money, today=today,
-            years=first.label if first == last else f"{first.year}-{last.ends_on.year}",
-            steps=tuple(steps[subsidy.id]), needs_convention=False,
-        ))  # fmt: skip
+        rows.append(
+            made_from(
+                SubsidyRow,
+                subsidy,
+                funder=funder,
+                action=action,
+                closed_on=last.ends_on,
+                currency=money,
+                today=today,
+                years=first.label if first == last else f"{first.year}-{last.ends_on.year}",
+                steps=tuple(steps[subsidy.id]),
+                needs_convention=False,
+            )
+        )
     return tuple(sorted((replace(row, needs_convention=_needs_convention(row, rows)) for row in rows), key=_rank))
 
 
@@ -79,8 +90,11 @@ def _steps(session: Session) -> dict[int, list[StepRow]]:
 
 
 def _needs_convention(row: SubsidyRow, rows: list[SubsidyRow]) -> bool:
-    theirs = [each for each in rows
-              if each.funder_id == row.funder_id and each.aid.is_counted and (each.granted or each is row)]
+    theirs = [
+        each
+        for each in rows
+        if each.funder_id == row.funder_id and each.aid.is_counted and (each.granted or each is row)
+    ]
     most = figures.threshold(figures.CONVENTION, row.currency)
     years = range(row.year_from, row.year_to + 1)
     return row.aid.is_counted and any(total(each.part_in(year, year) for each in theirs) > most for year in years)
@@ -107,8 +121,10 @@ def received_in(session: Session, first_on: date, last_on: date) -> tuple[Receiv
 def _received(rows: tuple[SubsidyRow, ...], first_on: date, last_on: date) -> tuple[ReceivedRow, ...]:
     found = (
         made_from(ReceivedRow, row, id=each.id, subsidy_id=row.id, on=each.done_on, amount=each.amount)
-        for row in rows for each in row.instalments if each.done_on and first_on <= each.done_on <= last_on
-    )  # fmt: skip
+        for row in rows
+        for each in row.instalments
+        if each.done_on and first_on <= each.done_on <= last_on
+    )
     return tuple(sorted(found, key=lambda each: (each.on, each.id)))
 
 
@@ -118,12 +134,14 @@ def year_total(session: Session, rows: tuple[SubsidyRow, ...], year: int) -> Yea
     received = total(each.amount for each in _received(rows, period.starts_on, period.ends_on) if each.aid.is_counted)
     budget = max(received, session.scalar(select(func.sum(Expense.paid)).where(Expense.year == year)) or 0)
     return YearTotal(
-        year=year, label=period.label, received=received,
+        year=year,
+        label=period.label,
+        received=received,
         loose=total(each.amount for each in loose_lines(session) if period.starts_on <= each.on <= period.ends_on),
         needs_auditor=received > figures.threshold(figures.AUDITOR, money),
         tells_salaries=received > figures.threshold(figures.SALARIES, money)
         and budget > figures.threshold(figures.SALARIES_BUDGET, money),
-    )  # fmt: skip
+    )
 
 
 def loose_lines(session: Session) -> tuple[GrantLine, ...]:
@@ -136,8 +154,11 @@ def overview(session: Session, today: date) -> Overview:
     """The list and what stands around it."""
     rows, year = subsidies(session, today), year_holding(session, today).year
     return Overview(
-        rows=rows, totals=tuple(year_total(session, rows, each) for each in (year - 1, year)),
-        loose=loose_lines(session), funders=tuple(sorted({row.funder for row in rows}, key=fold)),
-        actions=tuple(sorted(set(session.scalars(select(Action.name))), key=fold)), year=year,
+        rows=rows,
+        totals=tuple(year_total(session, rows, each) for each in (year - 1, year)),
+        loose=loose_lines(session),
+        funders=tuple(sorted({row.funder for row in rows}, key=fold)),
+        actions=tuple(sorted(set(session.scalars(select(Action.name))), key=fold)),
+        year=year,
         currency=currency_of(session),
-    )  # fmt: skip
+    )

@@ -49,8 +49,15 @@ def dossier(session: Session, sheet: SubsidySheet, step: StepKind, activity_of: 
     found = _Finding(session, sheet, step, activity_of)
     wishes = session.get_one(Funder, sheet.row.funder_id).papers.get(step.value, {})
     papers = (replace(each, is_wanted=wishes.get(each.paper.value, each.is_wanted)) for each in found.papers())
-    return Dossier(sheet=sheet, step=step, papers=tuple(papers), story=found.story, year=found.year,
-                   representative=found.representative, remark=found.remark())  # fmt: skip
+    return Dossier(
+        sheet=sheet,
+        step=step,
+        papers=tuple(papers),
+        story=found.story,
+        year=found.year,
+        representative=found.representative,
+        remark=found.remark(),
+    )
 
 
 def form_of(sheet: SubsidySheet, step: StepKind) -> str:
@@ -82,9 +89,13 @@ class _Finding:
             if paper is Paper.VOUCHERS and own:
                 yield self._vouchers()
             elif own:
-                yield PaperRow(paper=paper, title=row.title if row else _(paper.label), readiness=Readiness.READY,
-                               detail=", ".join(each.name for each in own),
-                               kept=tuple((each.name, each.digest) for each in own))  # fmt: skip
+                yield PaperRow(
+                    paper=paper,
+                    title=row.title if row else _(paper.label),
+                    readiness=Readiness.READY,
+                    detail=", ".join(each.name for each in own),
+                    kept=tuple((each.name, each.digest) for each in own),
+                )
             elif row is not None:
                 yield self._given_before(row) if self._is_request and row.readiness is Readiness.MISSING else row
 
@@ -99,16 +110,24 @@ class _Finding:
         file = self._session.scalar(query.where(SubsidyFile.added_on >= since).order_by(SubsidyFile.id.desc()).limit(1))
         if file is None:
             return row
-        return replace(row, readiness=Readiness.READY, kept=((file.name, file.digest),),
-                       detail=_("{name}, taken from another request", name=file.name))  # fmt: skip
+        return replace(
+            row,
+            readiness=Readiness.READY,
+            kept=((file.name, file.digest),),
+            detail=_("{name}, taken from another request", name=file.name),
+        )
 
     def remark(self) -> str:
         """That newer accounts are about to be voted."""
         coming = self._votes[0] if self._votes else None
         if not self._is_request or coming is None or coming.is_approved or self._vote is None:
             return ""
-        return _("The accounts of {year} will replace those of {before} once they are voted, on {day}.",
-                 year=coming.label, before=self._vote.label, day=phrases.day_text(coming.held_on, self._today))
+        return _(
+            "The accounts of {year} will replace those of {before} once they are voted, on {day}.",
+            year=coming.label,
+            before=self._vote.label,
+            day=phrases.day_text(coming.held_on, self._today),
+        )
 
     def _row(self, paper: Paper, detail: str, readiness: Readiness, title: str = "", **more: Any) -> PaperRow:
         return PaperRow(paper=paper, title=title or _(paper.label), detail=detail, readiness=readiness, **more)
@@ -118,17 +137,22 @@ class _Finding:
         given = {_(each.label): sheet.answers.get(each.key) for each in QUESTIONS[self._step] if each.is_needed}
         given |= {
             _("SIRET or RIDET, in the settings"): association.siret or association.ridet,
-            _("Seat, in the settings"): association.city, _("Legal representative, in the bodies"): self._first,
+            _("Seat, in the settings"): association.city,
+            _("Legal representative, in the bodies"): self._first,
             _("Expenses of the action"): "yes" if (sheet.planned if self._is_request else sheet.kept) else "",
-        }  # fmt: skip
+        }
         for each in sheet.costs if self._is_request and sheet.planned else ():
             if not each.own.planned:
                 given[_("Forecast of “{label}”, in the expenses", label=each.label)] = ""
         for each in () if self._is_request else sheet.gaps:
             given[_("Gap of “{label}”", label=each.label)] = sheet.answers.get(f"{GAP}{each.id}")
         lacks = tuple(label for label, answer in given.items() if not answer)
-        detail = _("cerfa {number}, {count} answers of {all}", number=form_of(sheet, self._step),
-                   count=len(given) - len(lacks), all=len(given))  # fmt: skip
+        detail = _(
+            "cerfa {number}, {count} answers of {all}",
+            number=form_of(sheet, self._step),
+            count=len(given) - len(lacks),
+            all=len(given),
+        )
         title = _("Request for a subsidy") if self._is_request else _("Financial account of the subsidy")
         return self._row(Paper.FORM, detail, Readiness.TO_COMPLETE if lacks else Readiness.READY, title, lacks=lacks)
 
@@ -158,8 +182,13 @@ class _Finding:
         day = phrases.day_text(vote.held_on, self._today)
         if not vote.is_approved:
             return self._row(paper, _("at the assembly of {day}", day=day), Readiness.AWAITED, title, **more)
-        kept = tuple(dict.fromkeys(file for name, file, _day in self._documents(Meeting.id == vote.meeting_id)
-                                   if _paper_called(name) is paper))
+        kept = tuple(
+            dict.fromkeys(
+                file
+                for name, file, _day in self._documents(Meeting.id == vote.meeting_id)
+                if _paper_called(name) is paper
+            )
+        )
         if not kept:
             detail = _("not among the documents of the assembly of {day}", day=day)
             return self._row(paper, detail, Readiness.MISSING, title, **more)
@@ -171,8 +200,9 @@ class _Finding:
 
     def _auditor_paper(self) -> PaperRow | None:
         """Asked for where the money of that year passed the threshold; given wherever there is one."""
-        year = year_total(self._session, subsidies(self._session, self._today),
-                          self._vote.year if self._vote else self.year)
+        year = year_total(
+            self._session, subsidies(self._session, self._today), self._vote.year if self._vote else self.year
+        )
         row = self._of_assembly(Paper.AUDITOR, "", is_wanted=year.needs_auditor)
         return row if self._is_request or row.is_wanted else None
 
@@ -186,8 +216,11 @@ class _Finding:
 
     def _budget_paper(self) -> PaperRow:
         since = date.fromordinal(self._today.toordinal() - _BUDGET_DAYS)
-        held = (Meeting.held_on.between(since, self._today), Meeting.state != MeetingState.CANCELLED,
-                Meeting.kind != MeetingKind.COMMISSION)
+        held = (
+            Meeting.held_on.between(since, self._today),
+            Meeting.state != MeetingState.CANCELLED,
+            Meeting.kind != MeetingKind.COMMISSION,
+        )
         found = [(day, file) for title, file, day in self._documents(*held) if _paper_called(title) is Paper.BUDGET]
         if not found:
             return self._row(Paper.BUDGET, _("no meeting has it among its documents"), Readiness.MISSING)
@@ -197,8 +230,9 @@ class _Finding:
     def _bank_paper(self) -> PaperRow:
         if not self._association.iban:
             return self._row(Paper.BANK, _("give the IBAN in the settings"), Readiness.MISSING)
-        return self._row(Paper.BANK, _("Settings, IBAN ending in {end}", end=self._association.iban[-4:]),
-                         Readiness.READY)
+        return self._row(
+            Paper.BANK, _("Settings, IBAN ending in {end}", end=self._association.iban[-4:]), Readiness.READY
+        )
 
     def _power_paper(self) -> PaperRow | None:
         signer = self._sheet.answers.get("signer", "")
@@ -222,13 +256,17 @@ class _Finding:
         named = {each.expense_id for each in files}
         bare = [each.label for each in self._sheet.costs if each.own.kept and each.id not in named]
         lacks = tuple(bare) if named <= numbers.keys() else ()
-        kept = tuple((f"{numbers.get(each.expense_id or 0, len(numbers) + 1):02}-{each.name}", each.digest)
-                     for each in files)
+        kept = tuple(
+            (f"{numbers.get(each.expense_id or 0, len(numbers) + 1):02}-{each.name}", each.digest) for each in files
+        )
         return self._row(
-            Paper.VOUCHERS, _("none for: {lines}", lines=", ".join(lacks)) if lacks else _("invoices and pay slips"),
+            Paper.VOUCHERS,
+            _("none for: {lines}", lines=", ".join(lacks)) if lacks else _("invoices and pay slips"),
             Readiness.TO_COMPLETE if lacks else Readiness.READY,
-            ngettext("{count} proof of an expense", "{count} proofs of expenses", len(files)), kept=kept, lacks=lacks,
-        )  # fmt: skip
+            ngettext("{count} proof of an expense", "{count} proofs of expenses", len(files)),
+            kept=kept,
+            lacks=lacks,
+        )
 
     def _story_paper(self) -> PaperRow:
         sheet = self._sheet

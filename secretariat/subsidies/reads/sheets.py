@@ -43,22 +43,32 @@ def sheet(session: Session, subsidy_id: int, today: date) -> SubsidySheet:
     rows = subsidies(session, today)
     row = row_of(rows, subsidy_id)
     living = [each for each in rows if not each.refusal]
-    parts = ((each, round_half_up(each.part_in(row.year_from, row.year_to, each.funding), row.currency))
-             for each in living if each.action_id == row.action_id and each is not row and each.aid is not Aid.IN_KIND)
+    parts = (
+        (each, round_half_up(each.part_in(row.year_from, row.year_to, each.funding), row.currency))
+        for each in living
+        if each.action_id == row.action_id and each is not row and each.aid is not Aid.IN_KIND
+    )
     costs, spare = _costs(session, row)
     files = session.scalars(select(SubsidyFile).where(SubsidyFile.subsidy_id == row.id).order_by(SubsidyFile.id))
     before = select(Expense.id).join(ExpenseShare).where(ExpenseShare.action_id == row.action_id)
     small = (each.amount for each in living if each.aid is Aid.DE_MINIMIS and 0 <= row.year_from - each.year_from < 3)
     return SubsidySheet(
-        row=row, costs=costs, spare=spare, others=tuple(each for each in parts if each[1]),
-        unrendered=tuple(each for each in rows if each.funder_id == row.funder_id and each is not row
-                         and each.standing is Standing.TO_RENDER),
+        row=row,
+        costs=costs,
+        spare=spare,
+        others=tuple(each for each in parts if each[1]),
+        unrendered=tuple(
+            each
+            for each in rows
+            if each.funder_id == row.funder_id and each is not row and each.standing is Standing.TO_RENDER
+        ),
         de_minimis=total(small) if row.aid is Aid.DE_MINIMIS else ZERO,
-        files=tuple(made_from(FileRow, each) for each in files), answers=_answers(session, row.id),
+        files=tuple(made_from(FileRow, each) for each in files),
+        answers=_answers(session, row.id),
         vote=next((each for each in accounts_votes(session) if each.year == row.year_to), None),
         can_carry=not costs and session.scalar(before.where(Expense.year == row.year_from - 1).limit(1)) is not None,
         party_id=session.scalar(select(Party.id).join(Membership).where(Party.folded_name == row.funder).limit(1)),
-    )  # fmt: skip
+    )
 
 
 def _costs(session: Session, row: SubsidyRow) -> tuple[tuple[CostRow, ...], tuple[CostRow, ...]]:
@@ -74,8 +84,10 @@ def _costs(session: Session, row: SubsidyRow) -> tuple[tuple[CostRow, ...], tupl
     for expense in session.scalars(select(Expense).where(within).order_by(Expense.year, Expense.id)):
         percents = [share.percent for share, _name in by_expense[expense.id]]
         amounts = figures.shared(expense.paid, percents, row.currency)
-        shares = tuple(made_from(ShareRow, share, action=name, kept=kept, planned=share.planned or ZERO)
-                       for (share, name), kept in zip(by_expense[expense.id], amounts, strict=True))
+        shares = tuple(
+            made_from(ShareRow, share, action=name, kept=kept, planned=share.planned or ZERO)
+            for (share, name), kept in zip(by_expense[expense.id], amounts, strict=True)
+        )
         own = next((each for each in shares if each.action_id == row.action_id), none)
         twice = figures.over_shared(expense.paid, percents, row.currency)
         (spare if own is none else costs).append(
@@ -99,21 +111,31 @@ def accounts_votes(session: Session) -> list[AccountsVote]:
     One that was held without recording its votes is taken to have approved them.
     """
     query = (
-        select(Meeting, AgendaItem.title, Resolution.state).select_from(Meeting)
+        select(Meeting, AgendaItem.title, Resolution.state)
+        .select_from(Meeting)
         .join(AgendaItem, AgendaItem.meeting_id == Meeting.id)
         .join(Resolution, Resolution.agenda_item_id == AgendaItem.id, isouter=True)
         .where(AgendaItem.subject == Subject.ACCOUNTS, Meeting.kind.in_(ASSEMBLIES))
-        .where(Meeting.state.not_in(_DECIDES_NOTHING)).order_by(Meeting.held_on.desc(), Meeting.id.desc())
-    )  # fmt: skip
+        .where(Meeting.state.not_in(_DECIDES_NOTHING))
+        .order_by(Meeting.held_on.desc(), Meeting.id.desc())
+    )
     votes = []
     for meeting, title, state in session.execute(query).all():
         is_held = meeting.state is MeetingState.CLOSED or meeting.minutes_state not in (
-            MinutesState.NONE, MinutesState.DRAFT
+            MinutesState.NONE,
+            MinutesState.DRAFT,
         )
         is_approved = state is ResolutionState.ADOPTED or (is_held and state is None)
         if is_approved or not is_held:
             ended = financial_year(session, year_holding(session, meeting.held_on).year - 1)
             year = financial_year(session, year_named(title, ended.starts_on) or ended.year)
-            votes.append(AccountsVote(meeting_id=meeting.id, held_on=meeting.held_on, year=year.year, label=year.label,
-                                      is_approved=is_approved))  # fmt: skip
+            votes.append(
+                AccountsVote(
+                    meeting_id=meeting.id,
+                    held_on=meeting.held_on,
+                    year=year.year,
+                    label=year.label,
+                    is_approved=is_approved,
+                )
+            )
     return sorted(votes, key=lambda each: (-each.year, not each.is_approved))

@@ -177,8 +177,11 @@ class SubsidyRow:
         if self.is_over:
             return ()
         kinds = (StepKind.CONVENTION, *PAID) if self.granted else (self.current,)
-        days = [(each.due_on, each.kind) for each in self.steps
-                if each.kind in kinds and each.due_on and not each.done_on and (self.awaited or each.kind not in PAID)]
+        days = [
+            (each.due_on, each.kind)
+            for each in self.steps
+            if each.kind in kinds and each.due_on and not each.done_on and (self.awaited or each.kind not in PAID)
+        ]
         if self.granted and not self.step(StepKind.REPORT).done_on:
             days.append((self.report_due_on, StepKind.REPORT))
         if self.awaited and not self.instalments and (notified_on := self.step(StepKind.DECISION).done_on):
@@ -341,9 +344,12 @@ class SubsidySheet:
         row = self.row
         if self.printed_for is not None:
             return bool(row.granted) and self.printed_for is StepKind.REPORT
-        return bool(row.granted) and (row.today > row.closed_on or row.standing is not Standing.RUNNING
-                                      or self.kept > self.planned
-                                      or row.step(StepKind.REPORT).done_on is not None)
+        return bool(row.granted) and (
+            row.today > row.closed_on
+            or row.standing is not Standing.RUNNING
+            or self.kept > self.planned
+            or row.step(StepKind.REPORT).done_on is not None
+        )
 
     @property
     def cost(self) -> Decimal:
@@ -378,5 +384,6 @@ class SubsidySheet:
     def gaps(self) -> tuple[CostRow, ...]:
         """The lines whose gap needs a sentence; none where no budget was typed."""
         most = self.row.gap_percent
-        return tuple(each for each in self.costs
-                     if self.planned and figures.is_to_explain(each.own.planned, each.own.kept, most))
+        return tuple(
+            each for each in self.costs if self.planned and figures.is_to_explain(each.own.planned, each.own.kept, most)
+        )

@@ -43,14 +43,28 @@ class Readiness(enum.StrEnum):
 
 PAPERS = {
     StepKind.REQUEST: (
-        Paper.FORM, Paper.STATUTES, Paper.OFFICERS, Paper.ACCOUNTS, Paper.AUDITOR, Paper.ACTIVITY, Paper.BUDGET,
-        Paper.BANK, Paper.POWER, Paper.OTHER,
-    ),
-    StepKind.REPORT: (
-        Paper.FORM, Paper.ACTIVITY, Paper.CONVENTION, Paper.VOUCHERS, Paper.ACCOUNTS, Paper.AUDITOR, Paper.STORY,
+        Paper.FORM,
+        Paper.STATUTES,
+        Paper.OFFICERS,
+        Paper.ACCOUNTS,
+        Paper.AUDITOR,
+        Paper.ACTIVITY,
+        Paper.BUDGET,
+        Paper.BANK,
+        Paper.POWER,
         Paper.OTHER,
     ),
-}  # fmt: skip
+    StepKind.REPORT: (
+        Paper.FORM,
+        Paper.ACTIVITY,
+        Paper.CONVENTION,
+        Paper.VOUCHERS,
+        Paper.ACCOUNTS,
+        Paper.AUDITOR,
+        Paper.STORY,
+        Paper.OTHER,
+    ),
+}
 SEVERAL = (Paper.VOUCHERS, Paper.OTHER)
 """A file of any other kind takes the place of the one before."""
 

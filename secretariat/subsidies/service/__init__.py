@@ -51,9 +51,13 @@ class SubsidiesService(DossierActions, ExpenseActions):
             if command.id is not None:
                 self._open_row(unit, command.id)
             saved = unit.save(
-                Subsidy, command.id, command, funder_id=named(unit, Funder, command.funder).id,
-                action_id=named(unit, Action, command.action).id, year_to=command.year_to or command.year_from,
-            )  # fmt: skip
+                Subsidy,
+                command.id,
+                command,
+                funder_id=named(unit, Funder, command.funder).id,
+                action_id=named(unit, Action, command.action).id,
+                year_to=command.year_to or command.year_from,
+            )
             unit.label(N_("Subsidy “{title}” recorded"), title=self._row(unit, saved.id).title)
             return saved.id
 
@@ -63,13 +67,19 @@ class SubsidiesService(DossierActions, ExpenseActions):
             old = unit.get(Subsidy, subsidy_id)
             same = {"funder_id": old.funder_id, "action_id": old.action_id, "year_from": old.year_to + 1}
             if unit.session.scalar(select(Subsidy.id).filter_by(**same).limit(1)):
-                raise Refusal(N_("This request is there already for {year}: open it in the list."),
-                              year=str(old.year_to + 1))  # fmt: skip
+                raise Refusal(
+                    N_("This request is there already for {year}: open it in the list."), year=str(old.year_to + 1)
+                )
             asked = {each.key for each in QUESTIONS[StepKind.REQUEST] if not each.is_lasting}
-            new = unit.add(Subsidy(
-                **same, year_to=2 * old.year_to + 1 - old.year_from, aid=old.aid, asked=old.asked,
-                answers={key: text for key, text in old.answers.items() if key in asked},
-            ))  # fmt: skip
+            new = unit.add(
+                Subsidy(
+                    **same,
+                    year_to=2 * old.year_to + 1 - old.year_from,
+                    aid=old.aid,
+                    asked=old.asked,
+                    answers={key: text for key, text in old.answers.items() if key in asked},
+                )
+            )
             carry_key(unit, new, old.year_to)
             unit.label(N_("Subsidy “{title}” recorded"), title=self._row(unit, new.id).title)
             return new.id
@@ -104,8 +114,11 @@ class SubsidiesService(DossierActions, ExpenseActions):
                 raise _wrong("granted", N_("Payments or an account were noted for this subsidy: remove them first."))
             check_amounts(unit, command, "granted")
             if command.granted and command.granted != row.granted and command.granted < row.received:
-                raise _wrong("granted", N_("{amount} came already: correct this amount, or the payments first."),
-                             amount=money(row.received, row.currency))  # fmt: skip
+                raise _wrong(
+                    "granted",
+                    N_("{amount} came already: correct this amount, or the payments first."),
+                    amount=money(row.received, row.currency),
+                )
             subsidy = self._date(unit, row, StepKind.DECISION, command)
             subsidy.granted, subsidy.refusal = command.granted, command.refusal
 
@@ -163,14 +176,19 @@ class SubsidiesService(DossierActions, ExpenseActions):
             assert amount is not None
             left = row.amount - sum(each.amount or 0 for each in others if each.done_on)
             if amount > left:
-                raise _wrong("amount" if command.line_id is None else "line_id",
-                             N_("Only {left} are left to receive: correct this, or the amount granted."),
-                             left=money(left, row.currency))  # fmt: skip
+                raise _wrong(
+                    "amount" if command.line_id is None else "line_id",
+                    N_("Only {left} are left to receive: correct this, or the amount granted."),
+                    left=money(left, row.currency),
+                )
             if not command.is_another:
-                refuse_same(row, StepRow(id=command.id, kind=command.kind, amount=amount, done_on=done_on,
-                                         line_id=command.line_id))  # fmt: skip
-            unit.label(N_("“{title}”: payment of {amount} recorded"), title=row.title,
-                       amount=money(amount, row.currency))  # fmt: skip
+                refuse_same(
+                    row,
+                    StepRow(id=command.id, kind=command.kind, amount=amount, done_on=done_on, line_id=command.line_id),
+                )
+            unit.label(
+                N_("“{title}”: payment of {amount} recorded"), title=row.title, amount=money(amount, row.currency)
+            )
             typed_on = None if command.line_id else done_on
             step = unit.save(SubsidyStep, command.id, command, amount=amount, done_on=typed_on)
             if command.kind is StepKind.BALANCE:
@@ -198,5 +216,9 @@ def _check_day(row: SubsidyRow, done_on: date | None, after: StepKind | None) ->
     if done_on is not None and done_on > row.today:
         raise _wrong("done_on", N_("This day is still to come: type it as the day that is expected."))
     if done_on and after and (first := row.step(after).done_on) and done_on < first:
-        raise _wrong("done_on", N_("This is before the step “{step}”, of {day}: correct one of the two days."),
-                     step=_(after.label), day=short_date(first))  # fmt: skip
+        raise _wrong(
+            "done_on",
+            N_("This is before the step “{step}”, of {day}: correct one of the two days."),
+            step=_(after.label),
+            day=short_date(first),
+        )

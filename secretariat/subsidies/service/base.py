@@ -37,22 +37,31 @@ class SubsidyActions(Actions):
     @contextmanager
     def _keeping_accounts(self, unit: ReadUnit, subsidy_id: int) -> Iterator[None]:
         """Raises ``Settled`` where what is done inside takes from the account that another subsidy has rendered."""
-        rendered = [each for each in subsidies(unit.session, self._today(unit))
-                    if each.id != subsidy_id and each.step(StepKind.REPORT).done_on]  # fmt: skip
+        rendered = [
+            each
+            for each in subsidies(unit.session, self._today(unit))
+            if each.id != subsidy_id and each.step(StepKind.REPORT).done_on
+        ]
         told = [(row, _claims(unit, row)) for row in rendered]
         yield
         for row, before in told:
             after = _claims(unit, row)
             if any(after.get(id_, 0) < claim for id_, claim in before.items()):
                 raise Settled(
-                    N_("The account of “{title}” was sent to {funder} with this share of the expense. To lower it, "
-                       "first remove the day of that final account."), title=row.title, funder=row.funder,
-                )  # fmt: skip
+                    N_(
+                        "The account of “{title}” was sent to {funder} with this share of the expense. To lower it, "
+                        "first remove the day of that final account."
+                    ),
+                    title=row.title,
+                    funder=row.funder,
+                )
 
 
 def _claims(unit: ReadUnit, row: SubsidyRow) -> dict[int, Decimal]:
     """By expense, what the action of a subsidy keeps of it, not rounded."""
-    query = select(Expense.id, Expense.paid, ExpenseShare.percent).join(ExpenseShare).where(
-        ExpenseShare.action_id == row.action_id, Expense.year.between(row.year_from, row.year_to)
+    query = (
+        select(Expense.id, Expense.paid, ExpenseShare.percent)
+        .join(ExpenseShare)
+        .where(ExpenseShare.action_id == row.action_id, Expense.year.between(row.year_from, row.year_to))
     )
     return {id_: paid * percent / 100 for id_, paid, percent in unit.session.execute(query)}

@@ -48,8 +48,13 @@ class DossierActions(SubsidyActions):
 
     def _activity(self, session: Session, year: int) -> Activity:
         is_frozen, told = self._figures(session, year, self._store.clock.now())
-        return Activity(label=financial_year(session, year).label, is_frozen=is_frozen, members=told["came"],
-                        events=told["events"], participations=told["participations"])  # fmt: skip
+        return Activity(
+            label=financial_year(session, year).label,
+            is_frozen=is_frozen,
+            members=told["came"],
+            events=told["events"],
+            participations=told["participations"],
+        )
 
     def dossier(self, subsidy_id: int, step: StepKind | None = None) -> Dossier:
         """The papers of the request or of the final account; by default of the one in hand."""
@@ -78,9 +83,14 @@ class DossierActions(SubsidyActions):
             funder.papers = {**funder.papers, step.value: funder.papers.get(step.value, {}) | told}
 
     def keep_files(
-        self, subsidy_id: int, step: StepKind, paper: Paper, paths: Sequence[Path], expense_id: int | None = None,
+        self,
+        subsidy_id: int,
+        step: StepKind,
+        paper: Paper,
+        paths: Sequence[Path],
+        expense_id: int | None = None,
         progress: Progress | None = None,
-    ) -> None:  # fmt: skip
+    ) -> None:
         """Keep files as a paper of a step, all or none. Raises ``Refusal``, ``EnvironmentFault``, ``Cancelled``."""
         from secretariat.documents.merging import is_pdf, safe_pdf
 
@@ -91,9 +101,13 @@ class DossierActions(SubsidyActions):
         self.keep(subsidy_id, step, paper, files, expense_id)
 
     def keep(
-        self, subsidy_id: int, step: StepKind, paper: Paper, files: Sequence[tuple[str, bytes]],
+        self,
+        subsidy_id: int,
+        step: StepKind,
+        paper: Paper,
+        files: Sequence[tuple[str, bytes]],
         expense_id: int | None = None,
-    ) -> None:  # fmt: skip
+    ) -> None:
         """The same with names and bytes; what is there already is passed over. Raises ``Refusal``."""
         if paper not in PAPERS[step]:
             raise Refusal(N_("This paper is no part of this dossier: choose another kind."))
@@ -107,9 +121,14 @@ class DossierActions(SubsidyActions):
                 raise Refusal(N_("“{file}” is in this dossier already."), file=files[0][0])
 
     def _keep(
-        self, unit: WriteUnit, subsidy_id: int, step: StepKind, paper: Paper, files: Sequence[tuple[str, bytes]],
+        self,
+        unit: WriteUnit,
+        subsidy_id: int,
+        step: StepKind,
+        paper: Paper,
+        files: Sequence[tuple[str, bytes]],
         expense_id: int | None = None,
-    ) -> int:  # fmt: skip
+    ) -> int:
         from mimetypes import guess_type
 
         held = unit.session.scalars(select(SubsidyFile).filter_by(subsidy_id=subsidy_id, step=step, paper=paper)).all()
@@ -119,10 +138,17 @@ class DossierActions(SubsidyActions):
                 unit.delete(old)
         for name, content in new.values():
             kind = guess_type(name)[0] or "application/octet-stream"
-            unit.add(SubsidyFile(
-                subsidy_id=subsidy_id, step=step, paper=paper, expense_id=expense_id, name=name,
-                digest=keep(unit.session, content, file_name=name, media_type=kind), added_on=self._today(unit),
-            ))  # fmt: skip
+            unit.add(
+                SubsidyFile(
+                    subsidy_id=subsidy_id,
+                    step=step,
+                    paper=paper,
+                    expense_id=expense_id,
+                    name=name,
+                    digest=keep(unit.session, content, file_name=name, media_type=kind),
+                    added_on=self._today(unit),
+                )
+            )
         return len(new)
 
     def file_content(self, file_id: int) -> bytes:
@@ -143,8 +169,13 @@ class DossierActions(SubsidyActions):
         from secretariat.subsidies.printing import Writer
 
         today = dossier.sheet.row.today
-        return Writer(dossier, association_sheet(session), logo(session), officers_on(session, today),
-                      member_count(session, today))  # fmt: skip
+        return Writer(
+            dossier,
+            association_sheet(session),
+            logo(session),
+            officers_on(session, today),
+            member_count(session, today),
+        )
 
     def gather(self, dossier: Dossier, progress: Progress | None = None) -> tuple[Piece, ...]:
         """The files of all papers that are there, wanted or not: read, or written now. Raises ``Cancelled``."""

@@ -40,13 +40,16 @@ class ExpenseActions(SubsidyActions):
                 if id_ != command.id and bare(label) == bare(command.label):
                     said = N_("“{label}” is there already for this year: give this action a share of that expense.")
                     raise Invalid({"label": Refusal(said, label=label)})
-            wanted = {row.action_id if bare(name) == bare(row.action) else named(unit, Action, name).id: percent
-                      for name, percent in command.shares}
+            wanted = {
+                row.action_id if bare(name) == bare(row.action) else named(unit, Action, name).id: percent
+                for name, percent in command.shares
+            }
             if row.action_id not in wanted:
                 raise Invalid({"shares": Refusal(N_("Give “{action}” its share."), action=row.action)})
             expense = unit.save(Expense, command.id, command, paid=command.paid or Decimal(0))
-            held = {each.action_id: each
-                    for each in session.scalars(select(ExpenseShare).filter_by(expense_id=expense.id))}
+            held = {
+                each.action_id: each for each in session.scalars(select(ExpenseShare).filter_by(expense_id=expense.id))
+            }
             for action_id, percent in wanted.items():
                 share = held.pop(action_id, None) or ExpenseShare(expense_id=expense.id, action_id=action_id)
                 share.percent = percent
@@ -87,11 +90,14 @@ class ExpenseActions(SubsidyActions):
                 if own is None:
                     taken.append(expense.label)
                     continue
-                for said, old, amount in ((N_("{label} (paid: {old} → {new})"), expense.paid, line.paid),
-                                          (N_("{label} (planned: {old} → {new})"), own.planned, line.planned)):
+                for said, old, amount in (
+                    (N_("{label} (paid: {old} → {new})"), expense.paid, line.paid),
+                    (N_("{label} (planned: {old} → {new})"), own.planned, line.planned),
+                ):
                     if old and amount not in (None, old):
-                        replaced.append(_(said, label=expense.label, old=money(old, row.currency),
-                                          new=money(amount, row.currency)))  # fmt: skip
+                        replaced.append(
+                            _(said, label=expense.label, old=money(old, row.currency), new=money(amount, row.currency))
+                        )
                 expense.paid = expense.paid if line.paid is None else line.paid
                 own.planned = own.planned if line.planned is None else line.planned
             _tell(unit, file, taken, replaced)

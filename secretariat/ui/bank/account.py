@@ -46,9 +46,14 @@ def verdict(sheet: AccountSheet) -> tuple[str, str]:
     last = sheet.statement
     said = list(map(finding_text, sheet.findings[-2:]))
     if last is not None and last.unread_count:
-        said.append(ngettext("{count} line of “{file}” could not be read: download it once more.",
-                             "{count} lines of “{file}” could not be read: download it once more.",
-                             last.unread_count, file=last.file_name))  # fmt: skip
+        said.append(
+            ngettext(
+                "{count} line of “{file}” could not be read: download it once more.",
+                "{count} lines of “{file}” could not be read: download it once more.",
+                last.unread_count,
+                file=last.file_name,
+            )
+        )
     if said:
         return "warn", " ".join(said)
     if sheet.account.is_online:
@@ -119,10 +124,17 @@ class AccountPane(Panel):
         """One account among all; its list is filled by the view."""
         last = self._statement = sheet.statement
         self.title.setText(statement_title(sheet))
-        self._about.setText("" if last is None else ngettext(
-            "{count} line, from {first} to {last}", "{count} lines, from {first} to {last}", last.line_count,
-            first=short_date(last.first_on), last=short_date(last.last_on),
-        ))  # fmt: skip
+        self._about.setText(
+            ""
+            if last is None
+            else ngettext(
+                "{count} line, from {first} to {last}",
+                "{count} lines, from {first} to {last}",
+                last.line_count,
+                first=short_date(last.first_on),
+                last=short_date(last.last_on),
+            )
+        )
         if last is not None and sheet.account.line_count != last.line_count:
             self._about.setText(self._about.text() + " · " + _("{count} in all", count=sheet.account.line_count))
         self._show_accounts(sheet, others)
@@ -148,8 +160,12 @@ class AccountPane(Panel):
     def _show_files(self) -> None:
         self.files_menu.clear()
         for each in reversed(self._statements):
-            said = _("Remove “{file}”, from {first} to {last}", file=each.file_name, first=short_date(each.first_on),
-                     last=short_date(each.last_on))  # fmt: skip
+            said = _(
+                "Remove “{file}”, from {first} to {last}",
+                file=each.file_name,
+                first=short_date(each.first_on),
+                last=short_date(each.last_on),
+            )
             self.files_menu.addAction(said, partial(self.removal_asked.emit, each))
         self.files_menu.popup(self.files.mapToGlobal(self.files.rect().bottomLeft()))
 

@@ -58,19 +58,24 @@ class Bringing(Panel):
         """In the demonstration: a statement that fits what its members owe."""
         app = self._context.opened
         act(
-            self._context, lambda _progress: app.import_sample_statement(), owner=self,
+            self._context,
+            lambda _progress: app.import_sample_statement(),
+            owner=self,
             on_done=lambda taken: self._tell(Path(taken.file_name), taken),
-        )  # fmt: skip
+        )
 
     def take(self, file: Path, **how: Any) -> None:
         """Import a file, with what was answered so far."""
         bank = self._context.opened.bank
         self.ended.emit()
         act(
-            self._context, lambda progress: bank.import_file(file, progress=progress, **how),
-            on_done=partial(self._tell, file), owner=self, on_refused=partial(self._refused, file, how),
+            self._context,
+            lambda progress: bank.import_file(file, progress=progress, **how),
+            on_done=partial(self._tell, file),
+            owner=self,
+            on_refused=partial(self._refused, file, how),
             title=_("Reading “{file}”", file=file.name),
-        )  # fmt: skip
+        )
 
     def _tell(self, file: Path, taken: TakenFile) -> None:
         said = " ".join((taken_text(taken), *left_out_texts(taken.statements)))
@@ -79,8 +84,11 @@ class Bringing(Panel):
             at, cell = next(first for each in taken.statements for first in each.unread)
             said += " " + ngettext(
                 "{count} line could not be read: line {line}, “{cell}”.",
-                "{count} lines could not be read; the first is line {line}, “{cell}”.", count, line=at, cell=cell,
-            )  # fmt: skip
+                "{count} lines could not be read; the first is line {line}, “{cell}”.",
+                count,
+                line=at,
+                cell=cell,
+            )
         self._context.notify(said, undo=bool(taken.added_count), kind="warning" if count or taken.stale_on else "done")
         self.files |= {each.account: file for each in taken.statements}
         self.taken.emit(taken)

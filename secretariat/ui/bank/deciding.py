@@ -76,12 +76,20 @@ class LinePane(Panel):
         self._scroll = ScrollColumn(self._content)
         self._keys = pgettext("keys of Grant, Event, Gift, Bank fees, Other", "GEDFO")
         self._hints = stacked(
-            key_hints(("↑ ↓", _("line")), ("1–5", _("choose")), ("Return", _("match")), ("N", _("no dues")),
-                      ("I", _("ignore")), ("Ctrl+Z", _("undo"))),
+            key_hints(
+                ("↑ ↓", _("line")),
+                ("1–5", _("choose")),
+                ("Return", _("match")),
+                ("N", _("no dues")),
+                ("I", _("ignore")),
+                ("Ctrl+Z", _("undo")),
+            ),
             key_hints(*zip(self._keys, (_(each.label) for each in (*_OFFERED, Heading.OTHER)), strict=True)),
-        )  # fmt: skip
-        steps = (icon_button(icon, name, on=partial(self.stepped.emit, by), steps=True)
-                 for icon, name, by in (("up", _("Previous line"), -1), ("down", _("Next line"), 1)))  # fmt: skip
+        )
+        steps = (
+            icon_button(icon, name, on=partial(self.stepped.emit, by), steps=True)
+            for icon, name, by in (("up", _("Previous line"), -1), ("down", _("Next line"), 1))
+        )
         self._head = boxed(row(self.title, None, *steps, margins=(24, 0)))
         self.add(self._head, row(told, margins=(24, 0)), (self._scroll, 1), row(self._hints, margins=(24, 0)))
 
@@ -100,13 +108,18 @@ class LinePane(Panel):
         offered = [*self.headings.values(), button(_("Other…"), on=self._ask_words, compact=True)]
         made = Card(spacing=8, margins=(16, 10, 16, 12))
         made.add(
-            row(label(_("Something else"), "strong"), None,
-                button(_("Share otherwise"), "link", icon="split", on=self._share, compact=True), KeyCap("R"),
-                button(_("Ignore"), "link", on=self._ignore, compact=True), KeyCap("I")),
+            row(
+                label(_("Something else"), "strong"),
+                None,
+                button(_("Share otherwise"), "link", icon="split", on=self._share, compact=True),
+                KeyCap("R"),
+                button(_("Ignore"), "link", on=self._ignore, compact=True),
+                KeyCap("I"),
+            ),
             row((self.member, 1), KeyCap("/")),
             row(label(_("No dues:"), "small"), *offered, None, spacing=6),
             self._other,
-        )  # fmt: skip
+        )
         return made
 
     # What is shown
@@ -125,9 +138,11 @@ class LinePane(Panel):
         """What is typed for a line stays as long as that line waits."""
         before, self.row = self.row, line
         self.title.setText(title)
-        is_same = before is not None and (
-            before.id, before.shares, before.is_locked
-        ) == (line.id, line.shares, line.is_locked)
+        is_same = before is not None and (before.id, before.shares, before.is_locked) == (
+            line.id,
+            line.shares,
+            line.is_locked,
+        )
         if before == line or (is_same and (self.sharing is not None or self.member.text())):
             return
         if not is_same:
@@ -171,8 +186,10 @@ class LinePane(Panel):
         if rank is None and self._is_open:
             said = _("Nothing tells enough what this line is: choose with its key, or say something else below.")
             if proposals and proposals[0].lacks_payments:
-                said = _("Import the payments of HelloAsso first (Ctrl+I): without them, whoever paid there is still "
-                         "shown as owing. To go on without them, press 1.")  # fmt: skip
+                said = _(
+                    "Import the payments of HelloAsso first (Ctrl+I): without them, whoever paid there is still "
+                    "shown as owing. To go on without them, press 1."
+                )
             cards.insert(0, ResultStrip("warn", said))
         self._put(*cards)
         self._else.setVisible(self._is_open)
@@ -199,9 +216,9 @@ class LinePane(Panel):
         assert line.matched_on is not None
         made = Card(_("Noted on {day} by {name}", day=date_text(line.matched_on), name=line.matched_by), spacing=8)
         made.add(*(share_line(each, line.currency) for each in gathered(line.shares)))
-        buttons = [] if line.is_locked else [
-            button(_("Decide again"), icon="undo", on=partial(self.reopened.emit, line))
-        ]
+        buttons = (
+            [] if line.is_locked else [button(_("Decide again"), icon="undo", on=partial(self.reopened.emit, line))]
+        )
         if line.is_remembered and line.shares[0].kind in (MatchKind.PAYMENT, MatchKind.CLASSED):
             tip = _("The next lines of this payer, or with this text, are no longer proposed like this one.")
             said = _("No longer propose this for the same payer")
@@ -296,8 +313,11 @@ class LinePane(Panel):
             return True
         self._hints.setCurrentIndex(typed == "N")
         calls: dict[str, Callable[[], None]] = {
-            "\r": self._accept, "I": self._ignore, "R": self._share, "/": partial(self._go, self.member),
-        }  # fmt: skip
+            "\r": self._accept,
+            "I": self._ignore,
+            "R": self._share,
+            "/": partial(self._go, self.member),
+        }
         for rank, unshifted in enumerate(_UNSHIFTED):
             calls |= dict.fromkeys((str(rank + 1), unshifted.upper()), partial(self._choose, rank))
         if is_classing:

@@ -48,19 +48,28 @@ def entries(sheet: AccountSheet, certain: Sequence[MatchRow], unticked: Containe
     )
     found = [
         Entry(
-            id=row.id, group=(rank, f"{title} {len(rows)}"), texts=line_texts(row), amount=row.line.amount,
-            currency=row.currency, state=_state(row), day=row.line.booked_on, row=row,
+            id=row.id,
+            group=(rank, f"{title} {len(rows)}"),
+            texts=line_texts(row),
+            amount=row.line.amount,
+            currency=row.currency,
+            state=_state(row),
+            day=row.line.booked_on,
+            row=row,
         )
         for rank, (title, rows) in enumerate(parts, 1)
         for row in rows
-    ]  # fmt: skip
+    ]
     if not certain:
         return found
     together = Entry(
-        id=CERTAIN_ID, group=(0, pgettext("bank lines", "Certain")), currency=sheet.currency,
-        texts=(certain_text(len(sure)), _("to accept at once")), state=(_("Certain"), "ok", "done"),
+        id=CERTAIN_ID,
+        group=(0, pgettext("bank lines", "Certain")),
+        currency=sheet.currency,
+        texts=(certain_text(len(sure)), _("to accept at once")),
+        state=(_("Certain"), "ok", "done"),
         amount=sum((row.line.amount for row in sure.values()), Decimal(0)),
-    )  # fmt: skip
+    )
     return [together, *found]
 
 
@@ -80,8 +89,12 @@ def kinds_text(rows: Sequence[MatchRow]) -> str:
     kinds = ", ".join(text for count, text in said if count)
     if not (held := [row.counts_on for row in rows if row.counts_on]):
         return kinds
-    late = ngettext("{count} of a locked period will count on {day}", "{count} of a locked period will count on {day}",
-                    len(held), day=short_date(held[0]))  # fmt: skip
+    late = ngettext(
+        "{count} of a locked period will count on {day}",
+        "{count} of a locked period will count on {day}",
+        len(held),
+        day=short_date(held[0]),
+    )
     return f"{late} · {kinds}"
 
 
@@ -122,30 +135,93 @@ def _short_day(day: date | None) -> str:
 def entry_columns() -> tuple[Column, ...]:
     """Those of all lines, whose order is that of the work."""
     return (
-        Column(key="day", title=lambda: _("Date"), text=lambda each: _short_day(each.day), value=lambda each: each.day,
-               kind="muted", width=68, is_sortable=False),
-        Column(key="text", title=lambda: _("Line of the bank"), text=lambda each: each.texts[0], kind="two_lines",
-               second=lambda each: each.texts[1], width=150, stretch=1, is_sortable=False),
-        Column(key="amount", title=lambda: _("Amount"), text=lambda each: amount_text(each.amount, each.currency),
-               value=lambda each: each.amount, kind="amount", width=100, is_sortable=False),
-        Column(key="state", title=lambda: _("State"), text=lambda each: each.state[0], kind="pill",
-               tone=lambda each: each.state[1], sign=lambda each: each.state[2], width=116, is_sortable=False),
-    )  # fmt: skip
+        Column(
+            key="day",
+            title=lambda: _("Date"),
+            text=lambda each: _short_day(each.day),
+            value=lambda each: each.day,
+            kind="muted",
+            width=68,
+            is_sortable=False,
+        ),
+        Column(
+            key="text",
+            title=lambda: _("Line of the bank"),
+            text=lambda each: each.texts[0],
+            kind="two_lines",
+            second=lambda each: each.texts[1],
+            width=150,
+            stretch=1,
+            is_sortable=False,
+        ),
+        Column(
+            key="amount",
+            title=lambda: _("Amount"),
+            text=lambda each: amount_text(each.amount, each.currency),
+            value=lambda each: each.amount,
+            kind="amount",
+            width=100,
+            is_sortable=False,
+        ),
+        Column(
+            key="state",
+            title=lambda: _("State"),
+            text=lambda each: each.state[0],
+            kind="pill",
+            tone=lambda each: each.state[1],
+            sign=lambda each: each.state[2],
+            width=116,
+            is_sortable=False,
+        ),
+    )
 
 
 def certain_columns(is_ticked: Callable[[MatchRow], bool]) -> tuple[Column, ...]:
     """Those of the lines that are certain."""
     return (
         tick_column(is_ticked),
-        Column(key="day", title=lambda: _("Date"), text=lambda row: _short_day(row.line.booked_on), kind="muted",
-               value=lambda row: row.line.booked_on, width=60),
-        Column(key="text", title=lambda: _("Line of the bank"), text=lambda row: line_texts(row)[0], kind="two_lines",
-               second=lambda row: line_texts(row)[1], tip=lambda row: row.line.text, width=170, stretch=3),
-        Column(key="noted", title=lambda: _("Will be noted"), kind="two_lines", width=170, stretch=1,
-               text=lambda row: share_texts(row.proposals[0].shares[0])[0],
-               second=lambda row: share_texts(row.proposals[0].shares[0])[1]),
-        Column(key="proof", title=lambda: _("Because"), text=lambda row: proof_text(row.proposals[0]), kind="icon_text",
-               sign=lambda _row: "check", tone=lambda _row: "text", width=170),
-        Column(key="amount", title=lambda: _("Amount"), text=lambda row: amount_text(row.line.amount, row.currency),
-               value=lambda row: row.line.amount, kind="amount", width=104),
-    )  # fmt: skip
+        Column(
+            key="day",
+            title=lambda: _("Date"),
+            text=lambda row: _short_day(row.line.booked_on),
+            kind="muted",
+            value=lambda row: row.line.booked_on,
+            width=60,
+        ),
+        Column(
+            key="text",
+            title=lambda: _("Line of the bank"),
+            text=lambda row: line_texts(row)[0],
+            kind="two_lines",
+            second=lambda row: line_texts(row)[1],
+            tip=lambda row: row.line.text,
+            width=170,
+            stretch=3,
+        ),
+        Column(
+            key="noted",
+            title=lambda: _("Will be noted"),
+            kind="two_lines",
+            width=170,
+            stretch=1,
+            text=lambda row: share_texts(row.proposals[0].shares[0])[0],
+            second=lambda row: share_texts(row.proposals[0].shares[0])[1],
+        ),
+        Column(
+            key="proof",
+            title=lambda: _("Because"),
+            text=lambda row: proof_text(row.proposals[0]),
+            kind="icon_text",
+            sign=lambda _row: "check",
+            tone=lambda _row: "text",
+            width=170,
+        ),
+        Column(
+            key="amount",
+            title=lambda: _("Amount"),
+            text=lambda row: amount_text(row.line.amount, row.currency),
+            value=lambda row: row.line.amount,
+            kind="amount",
+            width=104,
+        ),
+    )

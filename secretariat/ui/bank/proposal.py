@@ -45,13 +45,26 @@ class _Ring(QWidget):
 def share_line(share: Share, currency: str) -> QWidget:
     """Whom a share is for, how much, and what is left of the due then."""
     name, noted = share_texts(share)
-    left = [] if share.left is None else [
-        label(
-            _("{amount} left", amount=amount_text(share.left, currency)), "small", tone="warn" if share.left else "ok"
+    left = (
+        []
+        if share.left is None
+        else [
+            label(
+                _("{amount} left", amount=amount_text(share.left, currency)),
+                "small",
+                tone="warn" if share.left else "ok",
+            )
+        ]
+    )
+    return boxed(
+        row(
+            Pill(share.number if share.due_id else noted),
+            (ElidedLabel(name), 1),
+            label(amount_text(share.amount, currency), "strong"),
+            *left,
+            spacing=10,
         )
-    ]  # fmt: skip
-    return boxed(row(Pill(share.number if share.due_id else noted), (ElidedLabel(name), 1),
-                     label(amount_text(share.amount, currency), "strong"), *left, spacing=10))  # fmt: skip
+    )
 
 
 class ProposalCard(Card):

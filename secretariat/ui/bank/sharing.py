@@ -88,8 +88,12 @@ class SharingCard(Card):
         self.more = button(_("Add a part"), "link", icon="plus", on=self._add_rest)
         self.save = button(_("Match"), "primary", icon="link", on=self._ask)
         self._leave = button(_("Cancel"), on=self.closed.emit)
-        self.add(self._rows, row(self.more, None, self.rest), self.problem,
-                 row(self.save, KeyCap("Ctrl+Return"), None, self._leave))  # fmt: skip
+        self.add(
+            self._rows,
+            row(self.more, None, self.rest),
+            self.problem,
+            row(self.save, KeyCap("Ctrl+Return"), None, self._leave),
+        )
         kept = [each for each in shares if each.party_id or each.heading]
         for share in kept or [Share(MatchKind.PAYMENT, self._whole)]:
             self._add(share)

@@ -69,7 +69,9 @@ class BankView(QWidget):
         self.sample.hide()
         self.chips, self._summary = ChipBar(), label("", "small", wrap=True)
         for key, text in (
-            ("certain", pgettext("bank lines", "Certain")), ("open", _("To decide")), ("all", _("Statement"))
+            ("certain", pgettext("bank lines", "Certain")),
+            ("open", _("To decide")),
+            ("all", _("Statement")),
         ):
             self.chips.add_state(key, text)
         self._bar = Panel("window", margins=(16, 8))
@@ -294,9 +296,7 @@ class BankView(QWidget):
 
     def _match(self, lines: Sequence[tuple[MatchRow, tuple[Share, ...]]], said: str) -> None:
         bank = self._context.opened.bank
-        self._do(
-            lambda: bank.match([MatchLine(line_id=each.id, shares=shares) for each, shares in lines]), said
-        )
+        self._do(lambda: bank.match([MatchLine(line_id=each.id, shares=shares) for each, shares in lines]), said)
 
     def _do(self, work: Callable[[], object], said: str) -> None:
         """One action at a time, and none before what follows from the last one was seen."""

@@ -198,9 +198,11 @@ def _to_fill(sheet: BodySheet) -> str:
         )
     else:
         said = ngettext(
-            "To fill by {date}: {count} seat", "To fill by {date}: {count} seats", count,
+            "To fill by {date}: {count} seat",
+            "To fill by {date}: {count} seats",
+            count,
             date=short_date(sheet.assembly_on),
-        )  # fmt: skip
+        )
     names = [each.person for each in sheet.ending[:_NAMED]]
     if len(sheet.ending) > _NAMED:
         names.append(ngettext("{count} other", "{count} others", len(sheet.ending) - _NAMED))

@@ -28,17 +28,41 @@ def _state(mandate: MandateRow, today: date) -> tuple[str, str, str]:
 def mandate_columns(on: Callable[[], date]) -> tuple[Column, ...]:
     """``on`` gives the day on which the mandates are looked at."""
     return (
-        Column(key="person", title=lambda: _("Person"), kind="two_lines", width=220, stretch=2,
-               second=lambda row: row.organisation, sort=lambda row: row.sort_key),
+        Column(
+            key="person",
+            title=lambda: _("Person"),
+            kind="two_lines",
+            width=220,
+            stretch=2,
+            second=lambda row: row.organisation,
+            sort=lambda row: row.sort_key,
+        ),
         Column(key="title", title=lambda: pgettext("mandate", "Function"), width=170, stretch=1),
-        Column(key="since", title=lambda: _("Since"), text=lambda row: short_date(row.starts_on), width=96,
-               sort=lambda row: row.starts_on),
-        Column(key="until", title=lambda: _("Until"), text=_until, width=96,
-               sort=lambda row: row.ended_on or row.planned_end_on or date.max),
+        Column(
+            key="since",
+            title=lambda: _("Since"),
+            text=lambda row: short_date(row.starts_on),
+            width=96,
+            sort=lambda row: row.starts_on,
+        ),
+        Column(
+            key="until",
+            title=lambda: _("Until"),
+            text=_until,
+            width=96,
+            sort=lambda row: row.ended_on or row.planned_end_on or date.max,
+        ),
         Column(key="origin", title=lambda: _("Origin"), text=_origin, width=150, kind="muted"),
-        Column(key="state", title=lambda: _("State"), text=lambda row: _state(row, on())[0], width=130, kind="pill",
-               tone=lambda row: _state(row, on())[1], sign=lambda row: _state(row, on())[2]),
-    )  # fmt: skip
+        Column(
+            key="state",
+            title=lambda: _("State"),
+            text=lambda row: _state(row, on())[0],
+            width=130,
+            kind="pill",
+            tone=lambda row: _state(row, on())[1],
+            sign=lambda row: _state(row, on())[2],
+        ),
+    )
 
 
 def _until(row: MandateRow) -> str:

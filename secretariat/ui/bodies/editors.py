@@ -85,16 +85,26 @@ class MandateEditor(Editor):
         self.body.set_options([(body.id, body.name) for body in bodies])
         self.person.set_choices(people)
         values = dict.fromkeys(self.form.fields) | {
-            "body_id": body_id or (bodies[0].id if bodies else None), "function": Function.MEMBER, "starts_on": today,
+            "body_id": body_id or (bodies[0].id if bodies else None),
+            "function": Function.MEMBER,
+            "starts_on": today,
             "origin": Origin.ELECTED,
-        }  # fmt: skip
+        }
         if mandate is not None:
             chosen = next(
-                (each for each in people if each.person_id == mandate.person_id
-                 and each.organisation_id == mandate.organisation_id),
-                PersonChoice(person_id=mandate.person_id, name=mandate.person, organisation="", search_key="",
-                             organisation_id=mandate.organisation_id),
-            )  # fmt: skip
+                (
+                    each
+                    for each in people
+                    if each.person_id == mandate.person_id and each.organisation_id == mandate.organisation_id
+                ),
+                PersonChoice(
+                    person_id=mandate.person_id,
+                    name=mandate.person,
+                    organisation="",
+                    search_key="",
+                    organisation_id=mandate.organisation_id,
+                ),
+            )
             values = {key: getattr(mandate, key) for key in self.form.fields}
             values |= {"title": mandate.given_title, "person": chosen}
             self.person.set_choices([*people, chosen])
@@ -103,13 +113,20 @@ class MandateEditor(Editor):
             [
                 (None, "—"),
                 *(
-                    (each.id, _("{name} ({body}, since {date})", name=each.person, body=each.body,
-                                date=short_date(each.starts_on)))
+                    (
+                        each.id,
+                        _(
+                            "{name} ({body}, since {date})",
+                            name=each.person,
+                            body=each.body,
+                            date=short_date(each.starts_on),
+                        ),
+                    )
                     for each in seats
                     if mandate is None or each.id != mandate.id
                 ),
             ]
-        )  # fmt: skip
+        )
         name = f"mandate:{mandate.id}" if mandate else "mandate:new"
         self.begin(values, title=_("Edit the mandate") if mandate else _("New mandate"), draft_name=name)
         self._follow_body()

@@ -73,22 +73,39 @@ def read_group(app: Application, body_id: int | None) -> Group:
     held = [each.id for each in events if each.status is EventStatus.HELD and each.starts_at > now - _YEAR]
     comers = {each.person_id or each.name: each for each in app.events.comers(held)}
     people = [
-        Person(id=seat.id, mandate_id=seat.id, name=seat.person, organisation=seat.organisation, title=seat.title,
-               count=came.count if (came := comers.pop(seat.person_id, None)) else 0)
+        Person(
+            id=seat.id,
+            mandate_id=seat.id,
+            name=seat.person,
+            organisation=seat.organisation,
+            title=seat.title,
+            count=came.count if (came := comers.pop(seat.person_id, None)) else 0,
+        )
         for seat in app.bodies.mandates(body.id)
         if seat.is_sitting
-    ]  # fmt: skip
+    ]
     people += [
-        Person(id=f"came:{key}", mandate_id=None, name=each.name, organisation=each.organisation_name, title="",
-               count=each.count)
+        Person(
+            id=f"came:{key}",
+            mandate_id=None,
+            name=each.name,
+            organisation=each.organisation_name,
+            title="",
+            count=each.count,
+        )
         for key, each in comers.items()
-    ]  # fmt: skip
+    ]
     meetings = (meeting_entry(each, str(app.zone)) for each in app.meetings.meetings() if each.body_id == body.id)
     dates = sorted((*map(event_entry, events), *meetings), key=lambda each: abs(each.starts_at - now))
     return Group(
-        groups=groups, body=body, people=tuple(people), dates=tuple(dates), held_count=len(held), now=now,
+        groups=groups,
+        body=body,
+        people=tuple(people),
+        dates=tuple(dates),
+        held_count=len(held),
+        now=now,
         decisions=app.decisions.decisions(body_id=body.id),
-    )  # fmt: skip
+    )
 
 
 class GroupPage(QWidget):
@@ -107,8 +124,11 @@ class GroupPage(QWidget):
         self.about = ElidedLabel("", "small")
         self.edit = button(_("Edit the body"), "link", on=lambda: self.body_asked.emit(self.choice.value()))
         self.parts = ChipBar()
-        for key, text in ((PEOPLE, pgettext("group", "People")), (DATES, pgettext("events", "Gatherings")),
-                          (DECISIONS, _("Decisions"))):  # fmt: skip
+        for key, text in (
+            (PEOPLE, pgettext("group", "People")),
+            (DATES, pgettext("events", "Gatherings")),
+            (DECISIONS, _("Decisions")),
+        ):
             self.parts.add_state(key, text)
         self.add = button("", icon="plus", compact=True, on=self._add)
         self.tables = {
@@ -193,12 +213,25 @@ class GroupPage(QWidget):
             return ngettext("{count} of {held}", "{count} of {held}", person.count, held=held) if held else ""
 
         return (
-            Column(key="name", title=lambda: _("Person"), kind="two_lines", width=220, min_width=140, stretch=2,
-                   second=lambda person: person.organisation),
+            Column(
+                key="name",
+                title=lambda: _("Person"),
+                kind="two_lines",
+                width=220,
+                min_width=140,
+                stretch=2,
+                second=lambda person: person.organisation,
+            ),
             Column(key="title", title=lambda: pgettext("mandate", "Function"), width=150, stretch=1),
-            Column(key="count", title=lambda: _("Came in 12 months"), kind="number", width=160, text=came,
-                   value=lambda person: person.count),
-        )  # fmt: skip
+            Column(
+                key="count",
+                title=lambda: _("Came in 12 months"),
+                kind="number",
+                width=160,
+                text=came,
+                value=lambda person: person.count,
+            ),
+        )
 
 
 def _standing(person: Person) -> tuple[int, str]:
@@ -207,15 +240,39 @@ def _standing(person: Person) -> tuple[int, str]:
 
 def _date_columns() -> tuple[Column, ...]:
     return (
-        Column(key="day", title=lambda: _("Date"), text=lambda entry: short_date(entry.starts_at.date()), width=112,
-               value=lambda entry: entry.starts_at.date()),
-        Column(key="title", title=lambda: pgettext("event", "Gathering"), kind="two_lines", width=220, min_width=120,
-               stretch=1, second=lambda entry: " · ".join(filter(None, (entry.hour, entry.place)))),
-        Column(key="present", title=lambda: pgettext("events", "Present"), kind="number", width=84,
-               value=lambda entry: int(entry.present) if entry.present else None),
-        Column(key="state", title=lambda: _("State"), kind="pill", width=130, text=lambda entry: entry.state.text,
-               tone=lambda entry: entry.state.tone, sign=lambda entry: entry.state.sign),
-    )  # fmt: skip
+        Column(
+            key="day",
+            title=lambda: _("Date"),
+            text=lambda entry: short_date(entry.starts_at.date()),
+            width=112,
+            value=lambda entry: entry.starts_at.date(),
+        ),
+        Column(
+            key="title",
+            title=lambda: pgettext("event", "Gathering"),
+            kind="two_lines",
+            width=220,
+            min_width=120,
+            stretch=1,
+            second=lambda entry: " · ".join(filter(None, (entry.hour, entry.place))),
+        ),
+        Column(
+            key="present",
+            title=lambda: pgettext("events", "Present"),
+            kind="number",
+            width=84,
+            value=lambda entry: int(entry.present) if entry.present else None,
+        ),
+        Column(
+            key="state",
+            title=lambda: _("State"),
+            kind="pill",
+            width=130,
+            text=lambda entry: entry.state.text,
+            tone=lambda entry: entry.state.tone,
+            sign=lambda entry: entry.state.sign,
+        ),
+    )
 
 
 def _decision_columns() -> list[Column]:

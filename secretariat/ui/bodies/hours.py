@@ -50,26 +50,58 @@ def _time() -> str:
 
 def _columns() -> tuple[Column, ...]:
     return (
-        Column(key="given_on", title=lambda: _("Day"), text=lambda each: short_date(each.given_on), width=112,
-               sort=lambda each: each.given_on),
-        Column(key="person", title=lambda: _("Person"), width=140, stretch=1,
-               tip=lambda each: f"{each.person}\n{each.organisation}".strip()),
+        Column(
+            key="given_on",
+            title=lambda: _("Day"),
+            text=lambda each: short_date(each.given_on),
+            width=112,
+            sort=lambda each: each.given_on,
+        ),
+        Column(
+            key="person",
+            title=lambda: _("Person"),
+            width=140,
+            stretch=1,
+            tip=lambda each: f"{each.person}\n{each.organisation}".strip(),
+        ),
         Column(key="organisation", title=lambda: _("Member"), kind="muted", width=130, stretch=1),
         Column(key="to", title=lambda: _("Given to"), text=given_to, width=160, stretch=2),
-        Column(key="minutes", title=_time, text=lambda each: duration(each.minutes), width=80,
-               sort=lambda each: each.minutes),
-    )  # fmt: skip
+        Column(
+            key="minutes",
+            title=_time,
+            text=lambda each: duration(each.minutes),
+            width=80,
+            sort=lambda each: each.minutes,
+        ),
+    )
 
 
 def _sum_columns() -> tuple[Column, ...]:
     return (
-        Column(key="name", title=lambda: _("Member"), text=lambda each: each.row.name, width=140, stretch=1,
-               sort=lambda each: each.row.sort_key),
-        Column(key="minutes", title=_time, text=lambda each: duration(each.row.minutes), width=90,
-               sort=lambda each: each.row.minutes),
-        Column(key="days", title=lambda: _("Days given"), kind="number", width=72,
-               text=lambda each: number(days_of(each.row.minutes)), value=lambda each: days_of(each.row.minutes)),
-    )  # fmt: skip
+        Column(
+            key="name",
+            title=lambda: _("Member"),
+            text=lambda each: each.row.name,
+            width=140,
+            stretch=1,
+            sort=lambda each: each.row.sort_key,
+        ),
+        Column(
+            key="minutes",
+            title=_time,
+            text=lambda each: duration(each.row.minutes),
+            width=90,
+            sort=lambda each: each.row.minutes,
+        ),
+        Column(
+            key="days",
+            title=lambda: _("Days given"),
+            kind="number",
+            width=72,
+            text=lambda each: number(days_of(each.row.minutes)),
+            value=lambda each: days_of(each.row.minutes),
+        ),
+    )
 
 
 class HoursPage(QWidget):
@@ -99,8 +131,9 @@ class HoursPage(QWidget):
         both = row(spacing=16)
         self._sums_card = Card(margins=(1,), spacing=0)
         for table, card, stretch in (
-            (self.table, Card(margins=(1,), spacing=0), 3), (self.sum_table, self._sums_card, 1),
-        ):  # fmt: skip
+            (self.table, Card(margins=(1,), spacing=0), 3),
+            (self.sum_table, self._sums_card, 1),
+        ):
             card.add(table)
             both.addWidget(card, stretch)
         self.tools = (self.year, self.rate, self.papers, self.add)
@@ -190,9 +223,12 @@ class HoursEditor(Editor):
         values = dict.fromkeys(self.form.fields) | {"given_on": today}
         if entry is not None:
             chosen = PersonChoice(
-                person_id=entry.person_id, name=entry.person, organisation_id=entry.organisation_id,
-                organisation=entry.organisation, search_key="",
-            )  # fmt: skip
+                person_id=entry.person_id,
+                name=entry.person,
+                organisation_id=entry.organisation_id,
+                organisation=entry.organisation,
+                search_key="",
+            )
             people = [*people, chosen]
             values = {key: getattr(entry, key) for key in self.form.fields} | {"person": chosen}
         self.person.set_choices(people)

@@ -34,8 +34,13 @@ _NAMED = 3
 
 def _counted(occasion: Occasion, minutes: int) -> str:
     count = len(occasion.people)
-    return ngettext("{count} person × {length} = {time}", "{count} persons × {length} = {time}", count,
-                    length=duration(minutes), time=duration(count * minutes))  # fmt: skip
+    return ngettext(
+        "{count} person × {length} = {time}",
+        "{count} persons × {length} = {time}",
+        count,
+        length=duration(minutes),
+        time=duration(count * minutes),
+    )
 
 
 class Proposal(ResultStrip):
@@ -54,13 +59,19 @@ class Proposal(ResultStrip):
     def show_occasions(self, year: int, occasions: Sequence[Occasion]) -> None:
         self._year, self._occasions = year, occasions
         minutes = sum(each.total_minutes for each in occasions)
-        said = ngettext("The presences of {count} sitting give {time} that are not noted.",
-                        "The presences of {count} sittings give {time} that are not noted.",
-                        sum(each.minutes > 0 for each in occasions), time=duration(minutes))  # fmt: skip
+        said = ngettext(
+            "The presences of {count} sitting give {time} that are not noted.",
+            "The presences of {count} sittings give {time} that are not noted.",
+            sum(each.minutes > 0 for each in occasions),
+            time=duration(minutes),
+        )
         which = ""
         if not minutes:
-            said = ngettext("The length of {count} sitting is not known: choose it.",
-                            "The length of {count} sittings is not known: choose it for each.", len(occasions))
+            said = ngettext(
+                "The length of {count} sitting is not known: choose it.",
+                "The length of {count} sittings is not known: choose it for each.",
+                len(occasions),
+            )
             names = [f"{each.title} ({short_date(each.on)})" for each in occasions[:_NAMED]]
             which = ", ".join(names + ["…"] * (len(occasions) > _NAMED))
         self.set_result("info", said if occasions else "", which)
@@ -97,11 +108,20 @@ class RateEditor(Editor):
         form = Form()
         form.add("since", _("From the day"), DateEdit(Tense.EITHER, today=context.today), 6, required=True)
         form.add("amount", _("An hour is worth"), self.amount, 6)
-        form.add_widget(label(_("Time is valued at the rate of the day on which it was given. To take a rate of yours "
-                                "away, give its day and no amount."), "small", wrap=True))  # fmt: skip
+        form.add_widget(
+            label(
+                _(
+                    "Time is valued at the rate of the day on which it was given. To take a rate of yours "
+                    "away, give its day and no amount."
+                ),
+                "small",
+                wrap=True,
+            )
+        )
         form.add_widget(self.known)
-        super().__init__(form, lambda values: SetHourRate(**values), title=_("Hourly rate"), verb=_("Record"),
-                         drafts=context.drafts)  # fmt: skip
+        super().__init__(
+            form, lambda values: SetHourRate(**values), title=_("Hourly rate"), verb=_("Record"), drafts=context.drafts
+        )
 
     def open_rates(self, found: HoursYear) -> None:
         self.amount.set_currency(currency(found.currency))
@@ -115,16 +135,19 @@ def papers_menu(context: UiContext, owner: QWidget, year: int, entry: HoursRow |
     menu.aboutToHide.connect(menu.deleteLater)
 
     def offer(title: str, write: Writer) -> None:
-        menu.addAction(title, lambda: preview_print(context, owner, write, title=title, waiting=title,
-                                                    file_name=f"{title} {year}.pdf"))  # fmt: skip
+        menu.addAction(
+            title,
+            lambda: preview_print(context, owner, write, title=title, waiting=title, file_name=f"{title} {year}.pdf"),
+        )
 
     def each(target: Path, progress: Progress, person_id: int | None = None, is_attestation: bool = False) -> int:
         return service.print_hours(target, year, progress, person_id=person_id, is_attestation=is_attestation)
 
     if entry is not None:
         offer(_("Sheet to sign: {name}", name=entry.person), partial(each, person_id=entry.person_id))
-        offer(_("Attestation: {name}", name=entry.person),
-              partial(each, person_id=entry.person_id, is_attestation=True))  # fmt: skip
+        offer(
+            _("Attestation: {name}", name=entry.person), partial(each, person_id=entry.person_id, is_attestation=True)
+        )
         menu.addSeparator()
     offer(_("Sheets to sign, one for each person"), each)
     offer(_("Attestations of volunteering"), partial(each, is_attestation=True))

@@ -139,8 +139,9 @@ class BodiesView(MeetingPart):
 
     def _mandates(self) -> QWidget:
         self.choice = named(ComboField([(None, _("All bodies"))]), _("Body"), least=140)
-        self.on = named(DateEdit(Tense.EITHER, self._context.today(), today=self._context.today), _("Who sat on"),
-                        width=136)
+        self.on = named(
+            DateEdit(Tense.EITHER, self._context.today(), today=self._context.today), _("Who sat on"), width=136
+        )
         self.search = SearchField(_("Person, organisation…"), widths=(120, 216))
         self.edit_body = button(_("Edit the body"), "link", on=self._edit_chosen_body)
         self.model = RowsModel(
@@ -150,14 +151,18 @@ class BodiesView(MeetingPart):
         )
         self.table = RowsView(self.model, row_height=46, name=_("Mandates"))
         self.empty = EmptyState(
-            "people", _("Nobody sits here yet"), _("Add the first mandate."),
+            "people",
+            _("Nobody sits here yet"),
+            _("Add the first mandate."),
             [button(_("New mandate"), on=self.new_mandate)],
-        )  # fmt: skip
+        )
         self._stack = stacked(self.table, centred(self.empty))
         card = framed(self._stack)
         page = Panel("window", margins=(0,), spacing=12)
-        page.add(row(label(_("Who sat on"), "small"), self.on, 8, self.search, 8, self.choice, self.edit_body, None),
-                 (card, 1))
+        page.add(
+            row(label(_("Who sat on"), "small"), self.on, 8, self.search, 8, self.choice, self.edit_body, None),
+            (card, 1),
+        )
         spaced(page.content, spacing=12)
         return page
 
@@ -289,9 +294,13 @@ class BodiesView(MeetingPart):
             return
         self._open(self.mandate_editor)
         self.mandate_editor.open_mandate(
-            bodies, self._loaded.people, mandates=self._loaded.mandates, mandate=mandate,
-            body_id=body_id or self.choice.value(), today=self._loaded.today,
-        )  # fmt: skip
+            bodies,
+            self._loaded.people,
+            mandates=self._loaded.mandates,
+            mandate=mandate,
+            body_id=body_id or self.choice.value(),
+            today=self._loaded.today,
+        )
 
     def _open_by_id(self, mandate_id: int) -> None:
         if self._loaded is not None:
@@ -343,10 +352,13 @@ class BodiesView(MeetingPart):
     def _print_officers(self, changed_on: date) -> None:
         service = self._app.bodies
         preview_print(
-            self._context, self, lambda target, progress: service.print_officers(target, changed_on, progress),
+            self._context,
+            self,
+            lambda target, progress: service.print_officers(target, changed_on, progress),
             title=_("Persons in charge of the administration"),
-            file_name=_("officers {date}.pdf", date=changed_on.isoformat()), waiting=_("Writing the list"),
-        )  # fmt: skip
+            file_name=_("officers {date}.pdf", date=changed_on.isoformat()),
+            waiting=_("Writing the list"),
+        )
 
     def _end(self, mandates: Sequence[MandateRow]) -> None:
         """Suppr ends a running mandate today; it is never erased."""

@@ -106,9 +106,10 @@ class GapsCard(Card):
         missing = ngettext("{count} thing is missing", "{count} things are missing", len(gaps))
         self.title.setText(missing if gaps else _("Nothing is missing"))
         self.note.setText(
-            _("Nothing is blocked: what remains is pointed out to the accountant.") if gaps
+            _("Nothing is blocked: what remains is pointed out to the accountant.")
+            if gaps
             else _("Of the statements, cheques and payments that the program knows of.")
-        )  # fmt: skip
+        )
         if self._shown != (gaps, is_locked):  # the cursor stays on its button
             self._shown = (gaps, is_locked)
             clear(self._lines)
@@ -165,9 +166,10 @@ class TotalsCard(Card):
         year = accounts.year
         self.title.setText(_("The accounts of dues {year}", year=year).strip())
         screens = {
-            Term.OWED_BEFORE: _("Period before"), Term.OWED_AFTER: pgettext("dues", "To collect"),
+            Term.OWED_BEFORE: _("Period before"),
+            Term.OWED_AFTER: pgettext("dues", "To collect"),
             Term.CALLED: _("Campaign {year}", year=year),
-        }  # fmt: skip
+        }
         for total in accounts.totals:
             term, said, off = total.term, term_words(accounts, total), difference_text(accounts, total)
             for shown, text in zip(self._words[term], said, strict=True):
@@ -219,8 +221,10 @@ class PiecesCard(Card):
     def __init__(self) -> None:
         super().__init__(margins=_MARGINS, spacing=4)
         self.lines = {piece: PieceLine() for piece in Piece}
-        self.add(row(label(_("In the file"), "sub"), None, label(_("one .zip file, with a first page"), "small")),
-                 *self.lines.values())  # fmt: skip
+        self.add(
+            row(label(_("In the file"), "sub"), None, label(_("one .zip file, with a first page"), "small")),
+            *self.lines.values(),
+        )
 
     def show_tables(self, accounts: Accounts, tables: Mapping[Piece, Table]) -> None:
         for piece, shown in self.lines.items():
@@ -240,24 +244,34 @@ class LockCard(Card):
         super().__init__(margins=_MARGINS, spacing=10)
         self.pill, self.text = Pill(), _wrapped("", "small")
         self.lock = button("", icon="lock", on=on_lock)
-        self.add(row(Picture("lock"), label(pgettext("books", "Lock"), "sub"), None, self.pill), self.text,
-                 (self.lock, Qt.AlignmentFlag.AlignLeft))  # fmt: skip
+        self.add(
+            row(Picture("lock"), label(pgettext("books", "Lock"), "sub"), None, self.pill),
+            self.text,
+            (self.lock, Qt.AlignmentFlag.AlignLeft),
+        )
 
     def show_accounts(self, accounts: Accounts, *, can_write: bool) -> None:
         last_on, locking, until = accounts.span.last_on, accounts.locking, accounts.locked_until
         first = standing_text(accounts) if locking else ""
         if not locking and until is not None and until >= accounts.span.first_on:
             first = _("The accounts are locked already, until {date}.", date=short_date(until))
-        said = (_("The accounts no longer change until {date}.", date=short_date(locking.until)) if locking
-                else _("Afterwards, the accounts no longer change until {date}.", date=short_date(last_on)))
-        later = _("An unpaid cheque or a mistake is noted on the day it is found, and the accountant’s figures stay "
-                  "true.")  # fmt: skip
+        said = (
+            _("The accounts no longer change until {date}.", date=short_date(locking.until))
+            if locking
+            else _("Afterwards, the accounts no longer change until {date}.", date=short_date(last_on))
+        )
+        later = _(
+            "An unpaid cheque or a mistake is noted on the day it is found, and the accountant’s figures stay true."
+        )
         self.text.setText(f"{first} {said} {later}".strip())
         if locking:
             self.pill.set_state(pgettext("books", "Locked"), "ok", "done")
         else:
             self.pill.set_state(pgettext("books", "Open"), "info", "wait")
-        self.lock.setText(_("Lock until {date}", date=short_date(last_on)) if accounts.is_over
-                          else _("Lock from {date} on", date=short_date(last_on + DAY)))  # fmt: skip
+        self.lock.setText(
+            _("Lock until {date}", date=short_date(last_on))
+            if accounts.is_over
+            else _("Lock from {date} on", date=short_date(last_on + DAY))
+        )
         self.lock.setEnabled(accounts.is_over and can_write)
         set_shown(self.lock, locking is None)

@@ -57,9 +57,16 @@ class PeriodField(ComboField):
         form.add("first_on", _("First day"), DateEdit(Tense.PAST, today=today), 6, required=True)
         form.add("last_on", _("Last day"), DateEdit(Tense.PAST, today=today), 6, required=True)
         FormDialog(
-            self._page, form, title=_("Period"), verb=_("Show it"), make=lambda values: chosen_span(**values),
-            send=typed.append, then=lambda: self.chosen.emit(typed[-1]), size=QSize(520, 260), draft_name="period",
-        ).begin({})  # fmt: skip
+            self._page,
+            form,
+            title=_("Period"),
+            verb=_("Show it"),
+            make=lambda values: chosen_span(**values),
+            send=typed.append,
+            then=lambda: self.chosen.emit(typed[-1]),
+            size=QSize(520, 260),
+            draft_name="period",
+        ).begin({})
 
 
 def _years(span: Span) -> str:

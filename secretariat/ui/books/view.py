@@ -60,8 +60,13 @@ class AccountsView(Page):
         self._is_narrow: bool | None = None
         self._is_making = False
         self.pill, self.period, self.steps = Pill(), PeriodField(self), StepsRail()
-        self.make = button(_("Make the file"), "primary", icon="download", on=self.export_rows,
-                           tip=shortcut_hint(_("Make the file"), "Ctrl+E"))  # fmt: skip
+        self.make = button(
+            _("Make the file"),
+            "primary",
+            icon="download",
+            on=self.export_rows,
+            tip=shortcut_hint(_("Make the file"), "Ctrl+E"),
+        )
         self.more = icon_button("more", _("More actions"), on=self._show_more)
         self.header = PageHeader(_("File for the accountant"), "", self.period, self.make, self.more)
         self.header.beside.insertWidget(1, self.pill)
@@ -136,8 +141,12 @@ class AccountsView(Page):
         self.period.show_accounts(accounts)
         self.make.setText(_("Make the file again") if accounts.given else _("Make the file"))
         self.make.setEnabled(not accounts.is_empty)
-        self.empty.set_texts(_("Nothing happened in {year}", year=accounts.year) if accounts.year
-                             else _("Nothing happened in this period"), _("Choose another period above."))  # fmt: skip
+        self.empty.set_texts(
+            _("Nothing happened in {year}", year=accounts.year)
+            if accounts.year
+            else _("Nothing happened in this period"),
+            _("Choose another period above."),
+        )
         self.empty.set_actions([])
         self._stack.setCurrentIndex(0 if accounts.is_empty else 1)
         self.gaps.show_accounts(accounts, can_write=self._can_write)
@@ -171,10 +180,14 @@ class AccountsView(Page):
             ("lock", pgettext("books", "Lock"), _("until {date}", date=short_date(accounts.span.last_on)), is_locked),
         )
         now = next((key for key, _name, _detail, is_done in steps if not is_done), "")
-        self.steps.set_steps([
-            Step(key=key, name=name, detail=detail, state="done" if is_done else "current" if key == now else "later")
-            for key, name, detail, is_done in (() if accounts.is_empty else steps)
-        ])  # fmt: skip
+        self.steps.set_steps(
+            [
+                Step(
+                    key=key, name=name, detail=detail, state="done" if is_done else "current" if key == now else "later"
+                )
+                for key, name, detail, is_done in (() if accounts.is_empty else steps)
+            ]
+        )
 
     # What is asked
 
@@ -187,9 +200,13 @@ class AccountsView(Page):
         if target is not None:
             self._is_making = True
             act(
-                self.context, partial(books.make_file, target, accounts.span, self.pieces.chosen()), lane="files",
-                title=_("Making the accountant’s file"), on_done=partial(self._made, accounts, target), owner=self,
-            ).ended.connect(self._ended)  # fmt: skip
+                self.context,
+                partial(books.make_file, target, accounts.span, self.pieces.chosen()),
+                lane="files",
+                title=_("Making the accountant’s file"),
+                on_done=partial(self._made, accounts, target),
+                owner=self,
+            ).ended.connect(self._ended)
 
     def _ended(self) -> None:
         self._is_making = False
@@ -197,9 +214,11 @@ class AccountsView(Page):
     def _made(self, accounts: Accounts, target: Path, made: MadeFile) -> None:
         said = _("“{name}” made, the same as before", name=target.name) if made.is_same else ""
         self.context.notify(
-            said or _("“{name}” made", name=target.name), written=target, action=_("Prepare the e-mail"),
+            said or _("“{name}” made", name=target.name),
+            written=target,
+            action=_("Prepare the e-mail"),
             on_action=partial(self._prepare_mail, accounts, target),
-        )  # fmt: skip
+        )
         if self.steps.isHidden() and accounts.is_over and accounts.locking is None:  # nothing else points to it
             self._go_to_step("lock")
 
@@ -215,8 +234,12 @@ class AccountsView(Page):
             refuse_useless(content, archive.name)
             attached = Attachment(name=archive.name, content=content, kind="application/zip")
             draft = passing(passing_folder("drafts") / f"{archive.stem}.eml")
-            text = _("Hello,\n\nPlease find attached our file {span}. Its first page gives the totals, and says what "
-                     "is missing.\n\n{name}", span=period, name=name)  # fmt: skip
+            text = _(
+                "Hello,\n\nPlease find attached our file {span}. Its first page gives the totals, and says what "
+                "is missing.\n\n{name}",
+                span=period,
+                name=name,
+            )
             subject = _("{name}: accounts {span}", name=name, span=period)
             write_mail(draft, Mail(name="", email="", subject=subject, text=text, attachments=(attached,)))
             return draft
@@ -269,8 +292,13 @@ class AccountsView(Page):
         context = self.context
         if (target := context.ask_save(self, _("Make the file"), name, ((_("ZIP archive"), "*.zip"),))) is not None:
             said = _("“{name}” made, the same as before", name=target.name)
-            act(context, lambda _progress: context.opened.books.write_given(digest, target), lane="files", owner=self,
-                on_done=lambda _none: context.notify(said, written=target))  # fmt: skip
+            act(
+                context,
+                lambda _progress: context.opened.books.write_given(digest, target),
+                lane="files",
+                owner=self,
+                on_done=lambda _none: context.notify(said, written=target),
+            )
 
     def _show_more(self) -> None:
         menu = self.menu()

@@ -57,10 +57,18 @@ class Veil(QWidget):
 class SheetDialog(QDialog):
     """A window-modal sheet: fill ``body`` and ``footer``; ``size`` is the design's, less on small windows."""
 
-    def __init__(self, parent: QWidget | None, title: str, subtitle: str = "", *, size: QSize | None = None,
-                 is_closable: bool = True) -> None:
-        super().__init__(parent.window() if parent is not None else None,
-                         Qt.WindowType.Dialog | Qt.WindowType.FramelessWindowHint)
+    def __init__(
+        self,
+        parent: QWidget | None,
+        title: str,
+        subtitle: str = "",
+        *,
+        size: QSize | None = None,
+        is_closable: bool = True,
+    ) -> None:
+        super().__init__(
+            parent.window() if parent is not None else None, Qt.WindowType.Dialog | Qt.WindowType.FramelessWindowHint
+        )
         self.setAttribute(Qt.WidgetAttribute.WA_TranslucentBackground)
         self.setWindowModality(Qt.WindowModality.WindowModal)
         self.setWindowTitle(title)
@@ -80,8 +88,15 @@ class SheetDialog(QDialog):
         self._rule = line()
         self.setLayout(column(self.head, (self.body, 1), self._rule, self.footer, spacing=0, margins=(1,)))
 
-    def add_button(self, text: str, kind: str = "secondary", *, icon: str = "", on: Callable[..., Any] | None = None,
-                   is_default: bool = False) -> QPushButton:
+    def add_button(
+        self,
+        text: str,
+        kind: str = "secondary",
+        *,
+        icon: str = "",
+        on: Callable[..., Any] | None = None,
+        is_default: bool = False,
+    ) -> QPushButton:
         """Add a button at the bottom right, which calls ``on`` when pressed. The default one answers Entrée."""
         made = button(text, kind, icon=icon, on=on)
         self.footer.addWidget(made)

@@ -30,10 +30,17 @@ class BugDialog(SheetDialog):
     def __init__(self, parent: QWidget | None, details: str, code: str) -> None:
         super().__init__(parent, _("Something unforeseen happened"), _("Code {code}", code=code), size=QSize(640, 420))
         self._details = details
-        self.body.addWidget(label(
-            _("What was recorded is kept. You can go on working; if it happens again, copy the details and send them "
-              "to the person who looks after the program."), "muted", wrap=True,
-        ))
+        self.body.addWidget(
+            label(
+                _(
+                    "What was recorded is kept. You can go on working; if it happens again, copy "
+                    "the details and send them "
+                    "to the person who looks after the program."
+                ),
+                "muted",
+                wrap=True,
+            )
+        )
         shown = QPlainTextEdit(details)
         shown.setReadOnly(True)
         shown.setProperty("readOnly", True)

@@ -49,9 +49,7 @@ def ask_open_file(parent: QWidget | None, title: str, kinds: Sequence[tuple[str,
     return _remembered(chosen)
 
 
-def ask_save_file(
-    parent: QWidget | None, title: str, name: str, kinds: Sequence[tuple[str, str]] = ()
-) -> Path | None:
+def ask_save_file(parent: QWidget | None, title: str, name: str, kinds: Sequence[tuple[str, str]] = ()) -> Path | None:
     """A file to write, or ``None``; the name that is proposed and the one that is chosen are such as travel.
 
     A name without one of the endings of ``kinds`` gets the ending of the kind that was chosen.

@@ -25,10 +25,21 @@ class FormDialog(SheetDialog):
     It stands over the window of its page, or ``over`` another dialog.
     """
 
-    def __init__(self, page: Page, form: Form, *, title: str, subtitle: str = "", verb: str,
-                 make: Callable[[dict[str, Any]], Any], send: Callable[[Any], Any],
-                 then: Callable[[], Any] | None = None, size: QSize | None = None, draft_name: str,
-                 over: SheetDialog | None = None) -> None:
+    def __init__(
+        self,
+        page: Page,
+        form: Form,
+        *,
+        title: str,
+        subtitle: str = "",
+        verb: str,
+        make: Callable[[dict[str, Any]], Any],
+        send: Callable[[Any], Any],
+        then: Callable[[], Any] | None = None,
+        size: QSize | None = None,
+        draft_name: str,
+        over: SheetDialog | None = None,
+    ) -> None:
         super().__init__(over or page, title, subtitle, size=size or QSize(640, 420))
         self._page, self._context = page, page.context
         self.form, self._make, self._send, self._then = form, make, send, then
@@ -55,9 +66,7 @@ class FormDialog(SheetDialog):
 
     def submit(self) -> None:
         """Check everything, then send the request."""
-        command = recorded_command(
-            self.form, self._make, on_wrong=self._show_points, on_refused=self.show_refusal
-        )
+        command = recorded_command(self.form, self._make, on_wrong=self._show_points, on_refused=self.show_refusal)
         if command is not None:
             self.problems.show_points({})
             self._record(command)

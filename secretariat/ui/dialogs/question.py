@@ -14,8 +14,9 @@ class Question(SheetDialog):
     """``verb`` does it, ``safe`` leaves everything as it is and answers Échap; it also answers Entrée when the
     action ``is_final``."""
 
-    def __init__(self, parent: QWidget | None, title: str, text: str = "", *, verb: str, safe: str = "",
-                 is_final: bool = True) -> None:
+    def __init__(
+        self, parent: QWidget | None, title: str, text: str = "", *, verb: str, safe: str = "", is_final: bool = True
+    ) -> None:
         super().__init__(parent, title, is_closable=False)
         if text:
             self.body.addWidget(label(text, "muted", wrap=True))
@@ -24,8 +25,9 @@ class Question(SheetDialog):
         (self.safe if is_final else self.act).setFocus()
 
 
-def ask_question(parent: QWidget | None, title: str, text: str = "", *, verb: str, safe: str = "",
-                 is_final: bool = True) -> bool:
+def ask_question(
+    parent: QWidget | None, title: str, text: str = "", *, verb: str, safe: str = "", is_final: bool = True
+) -> bool:
     """Ask and wait; true when the verb was chosen."""
     question = Question(parent, title, text, verb=verb, safe=safe, is_final=is_final)
     chosen = question.exec() == Question.DialogCode.Accepted

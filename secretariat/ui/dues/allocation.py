@@ -33,8 +33,16 @@ class _Line(QWidget):
         self.part = label("", "strong")
         self.rest = label("", "strong")
         self.setLayout(
-            row(self.box, Pill(due.reference, small=True), label(due.label, "small"), None, self.part, 4, self.rest,
-                spacing=6)
+            row(
+                self.box,
+                Pill(due.reference, small=True),
+                label(due.label, "small"),
+                None,
+                self.part,
+                4,
+                self.rest,
+                spacing=6,
+            )
         )
 
     def say(self, part: Decimal, currency: str) -> None:

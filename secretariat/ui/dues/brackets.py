@@ -53,15 +53,23 @@ class BracketRow(QWidget):
         self.from_edit = _number(_("From how many employees"), line.from_headcount if line else 0)
         self.to_edit = _number(_("To how many employees"), line.to_headcount if line else None)
         self.to_edit.setPlaceholderText(_("and more"))
-        self.amount = named(MoneyEdit(line.amount if line else None, currency=currency), _("Amount of the dues"),
-                            width=AMOUNT_WIDTH)
+        self.amount = named(
+            MoneyEdit(line.amount if line else None, currency=currency), _("Amount of the dues"), width=AMOUNT_WIDTH
+        )
         self.wrong: TypedOver = self.amount
         self.remove = icon_button("x", _("Remove this bracket"), on=self.remove_asked.emit)
         self.message: QLabel = label("", "small", tone="bad", wrap=True)
         self.message.hide()
-        self._bounds = boxed(row(label(pgettext("bracket", "from"), "small"), self.from_edit,
-                                 label(pgettext("bracket", "to"), "small"), self.to_edit,
-                                 label(_("employees:"), "small"), None))
+        self._bounds = boxed(
+            row(
+                label(pgettext("bracket", "from"), "small"),
+                self.from_edit,
+                label(pgettext("bracket", "to"), "small"),
+                self.to_edit,
+                label(_("employees:"), "small"),
+                None,
+            )
+        )
         self._all = ElidedLabel(_("the same for all:"), "small")
         for each in (self._all, self._bounds):
             each.setFixedWidth(LEAD_WIDTH)
@@ -131,8 +139,14 @@ class CategoryCard(Card):
     changed = Signal()
 
     def __init__(
-        self, category: CategoryChoice, lines: tuple[ScaleLineRow, ...], currency: Currency, *, is_read_only: bool,
-        is_brief: bool = False, parent: QWidget | None = None,
+        self,
+        category: CategoryChoice,
+        lines: tuple[ScaleLineRow, ...],
+        currency: Currency,
+        *,
+        is_read_only: bool,
+        is_brief: bool = False,
+        parent: QWidget | None = None,
     ) -> None:
         super().__init__(margins=(16, 9, 16, 9), spacing=6, parent=parent)
         self.category, self._currency, self._is_brief = category, currency, is_brief

@@ -75,8 +75,13 @@ class CallDialog(SheetDialog):
 
     def add_days(self, called_on: date, due_on: date) -> None:
         """Ask for the day of the call, which is today, and for the last day to pay."""
-        self.form.add("called_on", _("Day of the call"), DateEdit(Tense.EITHER, called_on, today=lambda: called_on), 6,
-                      required=True)
+        self.form.add(
+            "called_on",
+            _("Day of the call"),
+            DateEdit(Tense.EITHER, called_on, today=lambda: called_on),
+            6,
+            required=True,
+        )
         due = DateEdit(Tense.COMING, due_on, today=lambda: called_on)
         self.form.add("due_on", _("Due date"), due, 6, required=True)
 
@@ -111,8 +116,13 @@ class CallDialog(SheetDialog):
         self._asked += 1
         asked = self._asked
         preview = self._calling.preview
-        act(self._context, lambda _progress: (asked, preview(command)), on_done=self._show_preview,
-            on_refused=self._refused, owner=self)
+        act(
+            self._context,
+            lambda _progress: (asked, preview(command)),
+            on_done=self._show_preview,
+            on_refused=self._refused,
+            owner=self,
+        )
 
     def _show_preview(self, answer: tuple[int, CampaignPreview]) -> None:
         asked, preview = answer
@@ -122,14 +132,28 @@ class CallDialog(SheetDialog):
         self.figure.setText(money(preview.total, preview.currency))
         said = [ngettext("{count} member to call", "{count} members to call", preview.count)]
         if preview.reduced_count:
-            said.append(ngettext("{count} of them with a reduced amount", "{count} of them with a reduced amount",
-                                 preview.reduced_count))
+            said.append(
+                ngettext(
+                    "{count} of them with a reduced amount",
+                    "{count} of them with a reduced amount",
+                    preview.reduced_count,
+                )
+            )
         if preview.reductions.count:
-            said.append(ngettext("{count} reduction by rule ({amount})", "{count} reductions by rule ({amount})",
-                                 preview.reductions.count, amount=money(-preview.reductions.amount, preview.currency)))
+            said.append(
+                ngettext(
+                    "{count} reduction by rule ({amount})",
+                    "{count} reductions by rule ({amount})",
+                    preview.reductions.count,
+                    amount=money(-preview.reductions.amount, preview.currency),
+                )
+            )
         if preview.exempt_count:
-            said.append(ngettext("{count} exempt member is not called", "{count} exempt members are not called",
-                                 preview.exempt_count))
+            said.append(
+                ngettext(
+                    "{count} exempt member is not called", "{count} exempt members are not called", preview.exempt_count
+                )
+            )
         self.sentence.setText(" · ".join(said))
         clear(self._by_category)
         for name, figure in preview.by_category.items():
@@ -224,8 +248,9 @@ class CallYearDialog(CallDialog):
     """Calls the dues of the next year."""
 
     def __init__(self, parent: QWidget | None, context: UiContext, draft: CampaignDraft) -> None:
-        subtitle = _("From {starts_on} to {ends_on}", starts_on=date_text(draft.starts_on),
-                     ends_on=date_text(draft.ends_on))
+        subtitle = _(
+            "From {starts_on} to {ends_on}", starts_on=date_text(draft.starts_on), ends_on=date_text(draft.ends_on)
+        )
         super().__init__(parent, context, _("Call the dues of {year}", year=draft.label), subtitle)
         self._draft = draft
         form = self.form
@@ -237,12 +262,17 @@ class CallYearDialog(CallDialog):
         form.add("scale_id", _("Scale"), scales)
         self.vote, self._votes = label("", "small", tone="warn", wrap=True), AssemblyVotes()
         form.add_widget(self.vote)
-        form.add("prorata", _("Who joins during the year pays"), ComboField(
-            [(method, _(text)) for method, text in PRORATAS.items()]))
+        form.add(
+            "prorata",
+            _("Who joins during the year pays"),
+            ComboField([(method, _(text)) for method, text in PRORATAS.items()]),
+        )
         form.set_values({"scale_id": draft.scale_id, "prorata": draft.prorata})
         dues = context.opened.dues
-        self.build(Calling(command=self._command, preview=dues.campaign_preview, carry_out=dues.call_dues),
-                   f"call:{draft.year}")
+        self.build(
+            Calling(command=self._command, preview=dues.campaign_preview, carry_out=dues.call_dues),
+            f"call:{draft.year}",
+        )
         self._say_ahead()
         form.changed.connect(lambda _key: self._say_vote(self._votes))
         self._live = Live(self, context, lambda app: app.directory.assembly_votes(), self._say_vote)
@@ -256,8 +286,14 @@ class CallYearDialog(CallDialog):
     def _say_ahead(self) -> None:
         draft, day = self._draft, self.form.values()["called_on"]
         self.ahead.setVisible(day is not None and day < draft.starts_on)
-        self.ahead.setText(_("Called before {day}, these dues are in the accounts of the year before: as owed, and set "
-                             "apart as income of {year}.", day=date_text(draft.starts_on), year=draft.label))
+        self.ahead.setText(
+            _(
+                "Called before {day}, these dues are in the accounts of the year before: as owed, and set "
+                "apart as income of {year}.",
+                day=date_text(draft.starts_on),
+                year=draft.label,
+            )
+        )
 
     def _command(self) -> CallDues:
         draft, values = self._draft, self.form.values()
@@ -278,14 +314,18 @@ class CallMissingDialog(CallDialog):
 
     def __init__(self, parent: QWidget | None, context: UiContext, campaign: CampaignRow, today: Any) -> None:
         super().__init__(
-            parent, context, _("Call more members for {year}", year=campaign.label),
+            parent,
+            context,
+            _("Call more members for {year}", year=campaign.label),
             _("Who joined since, and those whose headcount or category was missing."),
         )
         self._campaign = campaign
         self.add_days(today, max(campaign.due_on, today + TERM))
         dues = context.opened.dues
-        self.build(Calling(command=self._command, preview=dues.missing_preview, carry_out=dues.call_missing),
-                   f"call:missing:{campaign.id}")
+        self.build(
+            Calling(command=self._command, preview=dues.missing_preview, carry_out=dues.call_missing),
+            f"call:missing:{campaign.id}",
+        )
 
     def _command(self) -> CallMissing:
         values = self.form.values()

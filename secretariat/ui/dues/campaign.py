@@ -147,9 +147,9 @@ class CampaignView(QWidget):
         self.card.show_sheet(sheet)
         self.list.set_rows(sheet.rows)
         self.list.hide_unused(("promised", "disputed", "cancelled"))
-        self.payment.set_tasks(campaign_tasks(
-            sheet, call=self.year.call_missing, choose=self.list.choose, show_late=self.show_late
-        ))  # fmt: skip
+        self.payment.set_tasks(
+            campaign_tasks(sheet, call=self.year.call_missing, choose=self.list.choose, show_late=self.show_late)
+        )
         if is_first:
             if not self._split.is_narrow:
                 self._split.show_panel(WIDTH)

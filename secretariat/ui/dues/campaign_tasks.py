@@ -24,31 +24,53 @@ def campaign_tasks(
     tasks: list[Task] = []
     if sheet.uncalled_count:
         count = sheet.uncalled_count
-        tasks.append(Task(
-            icon="people", tone="info", title=ngettext("{count} member to call", "{count} members to call", count),
-            detail=_("Joined since, or something was missing"), verb=pgettext("task", "Call"), call=call,
-        ))
+        tasks.append(
+            Task(
+                icon="people",
+                tone="info",
+                title=ngettext("{count} member to call", "{count} members to call", count),
+                detail=_("Joined since, or something was missing"),
+                verb=pgettext("task", "Call"),
+                call=call,
+            )
+        )
     for late in sheet.late:
         count = late.figure.count
         detail = _("{amount} to ask for", amount=money(late.figure.amount, sheet.currency))
-        tasks.append(Task(
-            icon="alert", tone="bad", title=ngettext("{count} due is late", "{count} dues are late", count),
-            detail=f"{late.year} · {detail}", verb=pgettext("task", "See"), call=partial(show_late, late.year),
-        ))
+        tasks.append(
+            Task(
+                icon="alert",
+                tone="bad",
+                title=ngettext("{count} due is late", "{count} dues are late", count),
+                detail=f"{late.year} · {detail}",
+                verb=pgettext("task", "See"),
+                call=partial(show_late, late.year),
+            )
+        )
     missed = [row for row in sheet.rows if row.promised_on and row.promised_on < sheet.on and is_promised(row)]
     if missed:
-        tasks.append(Task(
-            icon="clock", tone="plum",
-            title=ngettext("{count} promise not kept", "{count} promises not kept", len(missed)),
-            detail=_names(missed), verb=pgettext("task", "See"), call=lambda: choose("promised"),
-        ))
+        tasks.append(
+            Task(
+                icon="clock",
+                tone="plum",
+                title=ngettext("{count} promise not kept", "{count} promises not kept", len(missed)),
+                detail=_names(missed),
+                verb=pgettext("task", "See"),
+                call=lambda: choose("promised"),
+            )
+        )
     disputed = [row for row in sheet.rows if row.is_disputed and row.balance > 0]
     if disputed:
-        tasks.append(Task(
-            icon="note", tone="warn",
-            title=ngettext("{count} due is disputed", "{count} dues are disputed", len(disputed)),
-            detail=_names(disputed), verb=pgettext("task", "See"), call=lambda: choose("disputed"),
-        ))
+        tasks.append(
+            Task(
+                icon="note",
+                tone="warn",
+                title=ngettext("{count} due is disputed", "{count} dues are disputed", len(disputed)),
+                detail=_names(disputed),
+                verb=pgettext("task", "See"),
+                call=lambda: choose("disputed"),
+            )
+        )
     return tasks
 
 

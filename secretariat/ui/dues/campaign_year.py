@@ -57,11 +57,14 @@ class YearActions(QObject):
         if campaign is None or self.sheet is None:
             return
         figures = self.sheet.figures
-        still = ngettext("{count} due is still owed and can be paid after the closing.",
-                         "{count} dues are still owed and can be paid after the closing.",
-                         figures.late.count + figures.to_come.count)
-        if not self._context.ask(self._view, _("Close the year {year}?", year=campaign.label), still,
-                                 verb=_("Close the year")):
+        still = ngettext(
+            "{count} due is still owed and can be paid after the closing.",
+            "{count} dues are still owed and can be paid after the closing.",
+            figures.late.count + figures.to_come.count,
+        )
+        if not self._context.ask(
+            self._view, _("Close the year {year}?", year=campaign.label), still, verb=_("Close the year")
+        ):
             return
         app, command = self._app, CloseCampaign(id=campaign.id, version=campaign.version)
         act(self._context, lambda _progress: app.dues.close_campaign(command), owner=self)

@@ -86,31 +86,89 @@ def due_columns(setting: Setting) -> tuple[Column, ...]:
         return "bad" if row.standing is Standing.LATE and not row.is_cancelled else "text"
 
     return (
-        Column(key="name", title=lambda: _("Member"), sort=lambda row: row.sort_key, kind="strong", width=184,
-               min_width=150, stretch=1),
+        Column(
+            key="name",
+            title=lambda: _("Member"),
+            sort=lambda row: row.sort_key,
+            kind="strong",
+            width=184,
+            min_width=150,
+            stretch=1,
+        ),
         Column(key="number", title=lambda: _("N°"), width=64, kind="muted", is_hidden=True),
         Column(key="reference", title=lambda: _("Reference"), width=128, kind="muted"),
         Column(key="invoice", title=lambda: _("Invoice"), width=128, kind="muted", is_hidden=True),
         Column(key="category", title=lambda: _("Category"), width=120, kind="muted", is_hidden=True),
-        Column(key="bracket", title=lambda: _("Bracket"), text=lambda row: bracket_text(row.bracket),
-               sort=lambda row: row.headcount, width=66, kind="muted"),
-        Column(key="headcount", title=lambda: _("Headcount"),
-               text=lambda row: "" if row.headcount is None else str(row.headcount),
-               value=lambda row: row.headcount, width=76, kind="number", is_hidden=True),
-        Column(key="called", title=lambda: pgettext("dues", "Called"), text=lambda row: short_money(
-               row.called, setting.currency), value=lambda row: row.called, width=88, kind="amount"),
-        Column(key="paid", title=lambda: pgettext("dues", "Received"), text=lambda row: amount(row.paid),
-               value=lambda row: row.paid, width=88, kind="amount"),
-        Column(key="balance", title=lambda: pgettext("dues", "Left"), text=lambda row: amount(row.balance),
-               value=lambda row: row.balance, width=88, kind="amount", tone=late_tone),
-        Column(key="due_on", title=lambda: _("Due date"), text=lambda row: short_date(row.due_on),
-               value=lambda row: row.due_on, width=94, tone=late_tone, is_hidden=True),
-        Column(key="state", title=lambda: pgettext("dues", "State"), text=state_word, width=98, kind="pill",
-               tone=state_tone, sign=state_sign,
-               sort=lambda row: (list(Standing).index(row.standing), row.is_cancelled)),
-        Column(key="follow_up", title=lambda: _("Follow-up"), text=lambda row: follow_up(row, setting.today),
-               sort=lambda row: row.promised_on or row.last_paid_on or row.called_on, width=142, kind="muted"),
-    )  # fmt: skip
+        Column(
+            key="bracket",
+            title=lambda: _("Bracket"),
+            text=lambda row: bracket_text(row.bracket),
+            sort=lambda row: row.headcount,
+            width=66,
+            kind="muted",
+        ),
+        Column(
+            key="headcount",
+            title=lambda: _("Headcount"),
+            text=lambda row: "" if row.headcount is None else str(row.headcount),
+            value=lambda row: row.headcount,
+            width=76,
+            kind="number",
+            is_hidden=True,
+        ),
+        Column(
+            key="called",
+            title=lambda: pgettext("dues", "Called"),
+            text=lambda row: short_money(row.called, setting.currency),
+            value=lambda row: row.called,
+            width=88,
+            kind="amount",
+        ),
+        Column(
+            key="paid",
+            title=lambda: pgettext("dues", "Received"),
+            text=lambda row: amount(row.paid),
+            value=lambda row: row.paid,
+            width=88,
+            kind="amount",
+        ),
+        Column(
+            key="balance",
+            title=lambda: pgettext("dues", "Left"),
+            text=lambda row: amount(row.balance),
+            value=lambda row: row.balance,
+            width=88,
+            kind="amount",
+            tone=late_tone,
+        ),
+        Column(
+            key="due_on",
+            title=lambda: _("Due date"),
+            text=lambda row: short_date(row.due_on),
+            value=lambda row: row.due_on,
+            width=94,
+            tone=late_tone,
+            is_hidden=True,
+        ),
+        Column(
+            key="state",
+            title=lambda: pgettext("dues", "State"),
+            text=state_word,
+            width=98,
+            kind="pill",
+            tone=state_tone,
+            sign=state_sign,
+            sort=lambda row: (list(Standing).index(row.standing), row.is_cancelled),
+        ),
+        Column(
+            key="follow_up",
+            title=lambda: _("Follow-up"),
+            text=lambda row: follow_up(row, setting.today),
+            sort=lambda row: row.promised_on or row.last_paid_on or row.called_on,
+            width=142,
+            kind="muted",
+        ),
+    )
 
 
 def payment_face(row: PaymentRow) -> Decimal:
@@ -131,26 +189,72 @@ def payment_columns(setting: Setting) -> tuple[Column, ...]:
     number, name = Column(key="member_number", title=lambda: _("No.")), Column(key="name", title=lambda: _("Member"))
     cheque = Column(key="cheque_number", title=lambda: _("Cheque n°"))
     reference = Column(key="reference", title=lambda: _("Reference"))
-    received = Column(key="amount", title=lambda: pgettext("payment", "Amount"),
-                      value=lambda row: row.received)  # fmt: skip
+    received = Column(key="amount", title=lambda: pgettext("payment", "Amount"), value=lambda row: row.received)
     return (
-        Column(key="paid_on", title=lambda: pgettext("payment", "Date"), text=lambda row: short_date(row.paid_on),
-               value=lambda row: row.paid_on, width=104, tone=tone, is_brief=True),
+        Column(
+            key="paid_on",
+            title=lambda: pgettext("payment", "Date"),
+            text=lambda row: short_date(row.paid_on),
+            value=lambda row: row.paid_on,
+            width=104,
+            tone=tone,
+            is_brief=True,
+        ),
         Column(key="number", title=lambda: _("Receipt n°"), width=122, kind="muted"),
-        Column(key="name", title=lambda: _("Member"), sort=lambda row: row.sort_key, kind="strong", width=180,
-               min_width=156, stretch=1, tone=tone, written=(number, name)),
-        Column(key="method", title=lambda: _("Means and reference"), text=means, tip=means, width=170, min_width=128,
-               stretch=1, is_brief=True, written=(method, cheque, reference)),
+        Column(
+            key="name",
+            title=lambda: _("Member"),
+            sort=lambda row: row.sort_key,
+            kind="strong",
+            width=180,
+            min_width=156,
+            stretch=1,
+            tone=tone,
+            written=(number, name),
+        ),
+        Column(
+            key="method",
+            title=lambda: _("Means and reference"),
+            text=means,
+            tip=means,
+            width=170,
+            min_width=128,
+            stretch=1,
+            is_brief=True,
+            written=(method, cheque, reference),
+        ),
         Column(key="bank", title=lambda: _("Bank"), width=120, kind="muted", is_hidden=True),
         Column(key="slip", title=lambda: _("Slip"), width=120, kind="muted", is_hidden=True),
-        Column(key="allocated", title=lambda: _("Allocated to"), text=lambda row: row.allocated_to, width=124,
-               kind="muted", tip=lambda row: row.allocated_to, is_brief=True),
-        Column(key="amount", title=lambda: pgettext("payment", "Amount"),
-               text=lambda row: short_money(payment_face(row), setting.currency), value=payment_face, width=94,
-               kind="amount", tone=tone, is_brief=True, written=(received,)),
-        Column(key="state", title=lambda: pgettext("payment", "State"), text=payment_state, width=124, kind="pill",
-               tone=lambda row: payment_look(row)[0], sign=lambda row: payment_look(row)[1]),
-    )  # fmt: skip
+        Column(
+            key="allocated",
+            title=lambda: _("Allocated to"),
+            text=lambda row: row.allocated_to,
+            width=124,
+            kind="muted",
+            tip=lambda row: row.allocated_to,
+            is_brief=True,
+        ),
+        Column(
+            key="amount",
+            title=lambda: pgettext("payment", "Amount"),
+            text=lambda row: short_money(payment_face(row), setting.currency),
+            value=payment_face,
+            width=94,
+            kind="amount",
+            tone=tone,
+            is_brief=True,
+            written=(received,),
+        ),
+        Column(
+            key="state",
+            title=lambda: pgettext("payment", "State"),
+            text=payment_state,
+            width=124,
+            kind="pill",
+            tone=lambda row: payment_look(row)[0],
+            sign=lambda row: payment_look(row)[1],
+        ),
+    )
 
 
 def ending_text(ending: Ending | None) -> str:
@@ -185,8 +289,15 @@ def payment_look(row: PaymentRow) -> tuple[str, str]:
 
 def payment_fate(row: PaymentRow, code: str) -> list[str]:
     """What went back of a payment, sentence by sentence."""
-    said = [_("{amount} of {whole} refunded on {day}", amount=money(each.amount, code), whole=money(row.amount, code),
-              day=short_date(each.refunded_on)) for each in row.refunds]  # fmt: skip
+    said = [
+        _(
+            "{amount} of {whole} refunded on {day}",
+            amount=money(each.amount, code),
+            whole=money(row.amount, code),
+            day=short_date(each.refunded_on),
+        )
+        for each in row.refunds
+    ]
     if row.cancelled_on:
         said.append(_("Cancelled on {day}: {reason}", day=short_date(row.cancelled_on), reason=row.cancel_reason))
     return said

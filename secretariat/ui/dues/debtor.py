@@ -37,8 +37,9 @@ from secretariat.ui.widgets.steps import Happening, Timeline
 _TOLD, _LETTERS = 10, 200  # of the notes, in a tooltip
 _History = tuple[Sequence[PaymentRow], Sequence[MessageRow], Sequence[NoteRow]]
 _WAYS = {
-    Hold.AT_BANK: (N_("See the lines of the bank"), BankLines()), Hold.UNSENT: (N_("Finish the mailing"), Mail()),
-}  # fmt: skip
+    Hold.AT_BANK: (N_("See the lines of the bank"), BankLines()),
+    Hold.UNSENT: (N_("Finish the mailing"), Mail()),
+}
 """Where what holds a letter back is seen to."""
 
 
@@ -61,17 +62,20 @@ class DebtorSheet(Inspector):
         self.remind = button("", icon="send", on=self.remind_asked.emit)
         self.more = icon_button("more", _("Other actions"), on=self.more_asked.emit, kind="secondary")
         top = Panel("surface", margins=(16, 2, 16, 12), spacing=10)
-        top.add(row(self._avatar, (column(self.name, self._about, spacing=0), 1), spacing=12),
-                column(self.amount, self._since, spacing=0),
-                row(self.pay, KeyCap("Return"), None, self.remind, self.more, spacing=6))  # fmt: skip
+        top.add(
+            row(self._avatar, (column(self.name, self._about, spacing=0), 1), spacing=12),
+            column(self.amount, self._since, spacing=0),
+            row(self.pay, KeyCap("Return"), None, self.remind, self.more, spacing=6),
+        )
         self._dues, self._facts, self.history = column(spacing=6), column(spacing=6), Timeline()
         self.panel.add_section(top, rule=False)
         link = "" if context.opened.store.is_read_only else _("Note an exchange")
         follow = Section(_("Follow-up"), link=link, on_link=self.exchange_asked.emit, icon="plus")
         for section, content in (
-            (Section(_("Dues owed")), self._dues), (follow, self._facts),
+            (Section(_("Dues owed")), self._dues),
+            (follow, self._facts),
             (Section(_("Payments and letters")), self.history),
-        ):  # fmt: skip
+        ):
             section.add(content)
             self.panel.add_section(section)
         self.panel.body.add(None)
@@ -97,8 +101,12 @@ class DebtorSheet(Inspector):
         self.remind.setVisible(bool(debt.late))
         clear(self._dues)
         for due in reversed(debt.dues):
-            head = row(label(due.label, "strong"), label(due.reference, "small"), None,
-                       label(money(due.balance, code), "strong"))  # fmt: skip
+            head = row(
+                label(due.label, "strong"),
+                label(due.reference, "small"),
+                None,
+                label(money(due.balance, code), "strong"),
+            )
             self._dues.addWidget(boxed(column(head, label(_due_detail(due, code), "small", wrap=True), spacing=0)))
         clear(self._facts)
         for icon, text in _facts(debt, self._setting.today):
@@ -124,25 +132,33 @@ class DebtorSheet(Inspector):
     def _show_history(self, found: _History) -> None:
         today, code, local = self._setting.today, self._setting.currency, self._context.local
         lines = [
-            (local(each.at).date(), each.subject or squeeze(each.text),
-             _("Promised for {day}", day=day_month(each.promised_on, today)) if each.promised_on else _("Exchange"),
-             "warn")
+            (
+                local(each.at).date(),
+                each.subject or squeeze(each.text),
+                _("Promised for {day}", day=day_month(each.promised_on, today)) if each.promised_on else _("Exchange"),
+                "warn",
+            )
             for each in found[2]
-        ]  # fmt: skip
+        ]
         lines += [
-            (each.paid_on, f"{_(METHODS[each.method])} · {money(each.amount, code)}",
-             " · ".join(payment_fate(each, code) or filter(None, (each.number, each.allocated_to))),
-             "ok" if each.is_received else "neutral")
+            (
+                each.paid_on,
+                f"{_(METHODS[each.method])} · {money(each.amount, code)}",
+                " · ".join(payment_fate(each, code) or filter(None, (each.number, each.allocated_to))),
+                "ok" if each.is_received else "neutral",
+            )
             for each in found[0]
-        ]  # fmt: skip
+        ]
         lines += [
             (each.sent_on or local(each.state_at).date(), each.title, what_became(each, local, today), "info")
             for each in found[1]
         ]
-        self.history.set_items([
-            Happening(when=day_month(day, today), title=title, detail=detail, tone=tone)
-            for day, title, detail, tone in sorted(lines, key=lambda line: line[0], reverse=True)
-        ])  # fmt: skip
+        self.history.set_items(
+            [
+                Happening(when=day_month(day, today), title=title, detail=detail, tone=tone)
+                for day, title, detail, tone in sorted(lines, key=lambda line: line[0], reverse=True)
+            ]
+        )
         said = lines[: min(len(found[2]), _TOLD)]
         self.history.setToolTip("\n".join(f"{short_date(day)} · {text[:_LETTERS]}" for day, text, *_rest in said))
 

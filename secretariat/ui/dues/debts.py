@@ -44,15 +44,20 @@ class DebtsView(QWidget):
         self.setting = Setting()
         self.card = DebtsCard()
         chips = {
-            Course.TO_REMIND: _("To remind"), Course.LEFT_OUT: pgettext("debts", "Left out"),
+            Course.TO_REMIND: _("To remind"),
+            Course.LEFT_OUT: pgettext("debts", "Left out"),
             Course.TO_COME: pgettext("dues", "To come"),
-        }  # fmt: skip
+        }
         self.list = ListCard(
             debt_columns(self.setting),
-            (("all", pgettext("debts", "All"), bool),
-             *((each, word, lambda row, each=each: row.course is each) for each, word in chips.items())),
-            hint=_("Member or reference"), name=pgettext("dues", "To collect"), nothing=_("Nobody here"),
-        )  # fmt: skip
+            (
+                ("all", pgettext("debts", "All"), bool),
+                *((each, word, lambda row, each=each: row.course is each) for each, word in chips.items()),
+            ),
+            hint=_("Member or reference"),
+            name=pgettext("dues", "To collect"),
+            nothing=_("Nobody here"),
+        )
         self.sheet = DebtorSheet(context, self.setting)
         for each in (self.card.pay, self.sheet.pay):
             each.setEnabled(not context.opened.store.is_read_only)
@@ -133,9 +138,12 @@ class DebtsView(QWidget):
     def _say_empty(self, sheet: DebtsSheet) -> None:
         go = self._context.go_to
         if sheet.label:
-            said = ngettext("{count} due of {count} for {year}, and nothing is owed of another year.",
-                            "{count} dues of {count} for {year}, and nothing is owed of another year.",
-                            sheet.settled_count, year=sheet.label)  # fmt: skip
+            said = ngettext(
+                "{count} due of {count} for {year}, and nothing is owed of another year.",
+                "{count} dues of {count} for {year}, and nothing is owed of another year.",
+                sheet.settled_count,
+                year=sheet.label,
+            )
             self._empty.set_texts(_("Everything is paid"), said)
             typing = button(_("Type payments"), icon="euro", on=lambda: go(NewPayment()))
             typing.setEnabled(self.sheet.pay.isEnabled())

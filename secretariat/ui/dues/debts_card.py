@@ -39,8 +39,11 @@ class DebtsCard(Card):
             Course.TO_COME: BarPart(value=1, token="info_fill", text=_("Not due yet")),
         }
         self.figures = {course: CardFigure(part.text, part.token) for course, part in self._parts.items()}
-        self.add(row((column(self.title, self.detail, spacing=2), 1), self.why, self.pay, self.notice, self.remind),
-                 self.bar, row(*((each, 1) for each in self.figures.values()), spacing=16))  # fmt: skip
+        self.add(
+            row((column(self.title, self.detail, spacing=2), 1), self.why, self.pay, self.notice, self.remind),
+            self.bar,
+            row(*((each, 1) for each in self.figures.values()), spacing=16),
+        )
 
     def show_sheet(self, sheet: DebtsSheet) -> None:
         """Show what is owed; somebody must owe."""
@@ -69,8 +72,11 @@ class DebtsCard(Card):
                 count = _("{reminders} to remind, {notices} to give notice to", reminders=reminders, notices=notices)
             tone = "bad" if course is Course.TO_REMIND and figure.count else ""
             self.figures[course].say(money(figure.amount, code), count, tone=tone)
-        parts = [BarPart(value=float(figure.amount), token=self._parts[course].token, text=self._parts[course].text)
-                 for course, figure in figures.items() if figure.amount]  # fmt: skip
+        parts = [
+            BarPart(value=float(figure.amount), token=self._parts[course].token, text=self._parts[course].text)
+            for course, figure in figures.items()
+            if figure.amount
+        ]
         self.bar.set_parts(parts, sentence=", ".join(each.accessibleName() for each in self.figures.values()))
         self.set_compact(self._is_compact)
 

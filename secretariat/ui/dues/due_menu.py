@@ -47,10 +47,14 @@ def carry_out(context: UiContext, form: SideForm, command: object) -> None:
     """Do what a short form asks; it closes then, or says why not."""
     dues = context.opened.dues
     works: dict[type, Callable[[Any], tuple[int, ...] | None]] = {
-        AdjustDue: dues.adjust_due, CancelDue: dues.cancel_due, FollowDue: dues.follow_due,
-        AgreeInstalments: dues.agree_instalments, IssueInvoices: dues.issue_invoices, NoteExchange: dues.note_exchange,
+        AdjustDue: dues.adjust_due,
+        CancelDue: dues.cancel_due,
+        FollowDue: dues.follow_due,
+        AgreeInstalments: dues.agree_instalments,
+        IssueInvoices: dues.issue_invoices,
+        NoteExchange: dues.note_exchange,
         CreditInvoice: lambda asked: (dues.credit_invoice(asked),),
-    }  # fmt: skip
+    }
 
     def done(invoice_ids: tuple[int, ...] | None) -> None:
         form.give_up()

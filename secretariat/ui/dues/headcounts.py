@@ -60,8 +60,10 @@ class HeadcountsView(QWidget):
                 ("same", _("Same bracket"), lambda each: each.outcome is Outcome.SAME),
                 ("silent", _("No answer"), lambda each: each.outcome is Outcome.SILENT),
             ),
-            hint=_("Member"), name=_("Headcounts"), nothing=_("Nobody here"),
-        )  # fmt: skip
+            hint=_("Member"),
+            name=_("Headcounts"),
+            nothing=_("Nobody here"),
+        )
         self._empty = EmptyState("people", "")
         self._split = ListWithSide(self._make_card(), self.entry, self.list, empty=self._empty, record=self.panel)
         self.setLayout(column(self._split, spacing=0))
@@ -164,23 +166,35 @@ class HeadcountsView(QWidget):
         total, moved = len(sheet.rows), sum(each.outcome in IN_ANOTHER_BRACKET for each in sheet.rows)
         silent = sum(each.outcome is Outcome.SILENT for each in sheet.rows)
         if unknown := len(self._unknown):
-            said = ngettext("{count} name to recognise: open its line", "{count} names to recognise: open each line",
-                            unknown)  # fmt: skip
+            said = ngettext(
+                "{count} name to recognise: open its line", "{count} names to recognise: open each line", unknown
+            )
         elif silent == total:
             said = _("The answers come with the payments: type the first name")
         else:
-            said = ngettext("Call of {day}: {count} answer of {total}", "Call of {day}: {count} answers of {total}",
-                            total - silent, total=total, day=full_day_month(sheet.campaign.called_on))  # fmt: skip
+            said = ngettext(
+                "Call of {day}: {count} answer of {total}",
+                "Call of {day}: {count} answers of {total}",
+                total - silent,
+                total=total,
+                day=full_day_month(sheet.campaign.called_on),
+            )
         self.detail.setText(said)
         same = total - moved - silent
         parts = (
-            BarPart(value=moved, token="info_fill", text=ngettext("{count} changes bracket", "{count} change bracket",
-                                                                  moved)),
+            BarPart(
+                value=moved,
+                token="info_fill",
+                text=ngettext("{count} changes bracket", "{count} change bracket", moved),
+            ),
             BarPart(value=same, token="ok_fill", text=ngettext("{count} stays in it", "{count} stay in theirs", same)),
             BarPart(value=silent, token="neutral_fill", text=_("{count} without an answer", count=silent)),
-        )  # fmt: skip
-        self.bar.set_parts([each for each in parts if each.value and silent < total], total=total,
-                           sentence=", ".join(each.text for each in parts))  # fmt: skip
+        )
+        self.bar.set_parts(
+            [each for each in parts if each.value and silent < total],
+            total=total,
+            sentence=", ".join(each.text for each in parts),
+        )
         self.legend.set_parts(parts)
         self.ask.setText(ngettext("Ask it again", "Ask the {count} again", silent))
         self.ask.setVisible(bool(silent))
@@ -214,8 +228,14 @@ class HeadcountsView(QWidget):
         """Note what a sheet says of members who are recognised, in one step; the other lines are listed first."""
         app, kinds = self._context.opened, ((_("Tables"), _TABLES), (_("All files"), "*"))
         if (source := self._context.ask_open(self, _("Import answers"), kinds)) is not None:
-            act(self._context, partial(app.dues.read_answers, source), lane="files", title=_("Import answers"),
-                on_done=self._take, owner=self)  # fmt: skip
+            act(
+                self._context,
+                partial(app.dues.read_answers, source),
+                lane="files",
+                title=_("Import answers"),
+                on_done=self._take,
+                owner=self,
+            )
 
     def _take(self, answers: Answers) -> None:
         def show(_nothing: None = None) -> None:

@@ -39,10 +39,23 @@ class AnswerEntry(Card):
         self._doubted: NoteHeadcounts | None = None
         self.member, self.count = PayerEdit(marks_first=True), headcount_edit()
         self.form = Form()
-        self.form.add("party_id", _("Member"), self.member, 8, missing=_("Choose the member who answered."),
-                      check=self._known, help=_("Type a name, then Enter"))  # fmt: skip
-        self.form.add("count", _("Employees declared"), self.count, 4, check=self._understood,
-                      missing=_("Type a whole number of jobs, for example 38."))  # fmt: skip
+        self.form.add(
+            "party_id",
+            _("Member"),
+            self.member,
+            8,
+            missing=_("Choose the member who answered."),
+            check=self._known,
+            help=_("Type a name, then Enter"),
+        )
+        self.form.add(
+            "count",
+            _("Employees declared"),
+            self.count,
+            4,
+            check=self._understood,
+            missing=_("Type a whole number of jobs, for example 38."),
+        )
         self.note = button(_("Note it"), "primary", icon="check", on=self.submit)
         self.said = label("", "small")
         side = boxed(column(label(" ", "field"), row(self.note, KeyCap("Return"), None), self.said, None, spacing=4))
@@ -95,8 +108,12 @@ class AnswerEntry(Card):
         if found is None or self._sheet is None:
             return None
         if so_far is not None and self._doubted is not None and self._doubted.counts == {found.id: count}:
-            return "warning", ngettext("{count} employee so far: {typed}, is that right?",
-                                       "{count} employees so far: {typed}, is that right?", so_far, typed=count)
+            return "warning", ngettext(
+                "{count} employee so far: {typed}, is that right?",
+                "{count} employees so far: {typed}, is that right?",
+                so_far,
+                typed=count,
+            )
         return "ok", _("Bracket {bracket}", bracket=bracket_text(self._sheet.at(found, count).bracket))
 
     def _go_on(self, party_id: int | None) -> None:
@@ -124,9 +141,10 @@ class AnswerEntry(Card):
             self.form.focus("party_id")
             return
         command = recorded_command(
-            self.form, lambda values: NoteHeadcounts(counts={values["party_id"]: values["count"]}),
+            self.form,
+            lambda values: NoteHeadcounts(counts={values["party_id"]: values["count"]}),
             on_refused=lambda refusal: self.form.set_error("count", str(refusal)),
-        )  # fmt: skip
+        )
         if command is None:
             return
         typed, so_far, line = self.form.values(), self._so_far(), self._line
@@ -147,5 +165,10 @@ class AnswerEntry(Card):
             self._context.notify(str(refusal), kind="refused")
 
         app = self._context.opened
-        act(self._context, lambda _progress: app.dues.note_headcounts(command), on_refused=refused, owner=self,
-            on_done=lambda _done: self.recognised.emit(line))  # fmt: skip
+        act(
+            self._context,
+            lambda _progress: app.dues.note_headcounts(command),
+            on_refused=refused,
+            owner=self,
+            on_done=lambda _done: self.recognised.emit(line),
+        )

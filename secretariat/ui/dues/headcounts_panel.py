@@ -68,8 +68,10 @@ class CorrectionPanel(SidePanel):
         self.title.setText(title if count else correcting(0))
         self.figure.setText(signed_money(change, code))
         self.figure.setVisible(bool(count))
-        shares = (ngettext("{count} will pay more", "{count} will pay more", more) if more else "",
-                  ngettext("{count} will pay less", "{count} will pay less", fewer) if fewer else "")  # fmt: skip
+        shares = (
+            ngettext("{count} will pay more", "{count} will pay more", more) if more else "",
+            ngettext("{count} will pay less", "{count} will pay less", fewer) if fewer else "",
+        )
         over = _("The year {year} is over: headcounts will serve for the next call.", year=sheet.campaign.label)
         none = _("A call is offered here as soon as a headcount takes it to another bracket.")
         self.shares.setText((", ".join(filter(None, shares)) if count else none) if sheet.is_open else over)

@@ -30,7 +30,10 @@ Offer = tuple[str, Callable[[], object]]
 
 
 def invoice_offers(
-    owner: QWidget, dues: Sequence[DueRow], book: InvoiceBook, context: UiContext,
+    owner: QWidget,
+    dues: Sequence[DueRow],
+    book: InvoiceBook,
+    context: UiContext,
     open_form: Callable[[SideForm], object],
 ) -> list[Offer]:
     """What may be done about the invoices of these dues; of one due, all its papers can be written again."""
@@ -53,16 +56,26 @@ def invoice_offers(
             said = _("Print {number} with what was paid…", number=row.number)
             offers.append((said, partial(_print, owner, context, row, is_updated=True)))
     for row in standing:
-        offers.append((_("Cancel the invoice by a credit note…"),
-                       lambda row=row: open_form(credit_form(row, book.currency, context.drafts))))  # type: ignore[misc]
+        offers.append(
+            (
+                _("Cancel the invoice by a credit note…"),
+                lambda row=row: open_form(credit_form(row, book.currency, context.drafts)),
+            )
+        )  # type: ignore[misc]
     return offers
 
 
 def _print(owner: QWidget, context: UiContext, invoice: InvoiceRow, *, is_updated: bool = False) -> None:
     """Its page once more; nothing is noted as sent."""
     write = partial(context.opened.dues_letters.write_invoice, invoice.id, is_updated=is_updated)
-    preview_print(context, owner, write, title=invoice.number,
-                  file_name=f"{invoice.number}.pdf", waiting=_("Writing the messages"))  # fmt: skip
+    preview_print(
+        context,
+        owner,
+        write,
+        title=invoice.number,
+        file_name=f"{invoice.number}.pdf",
+        waiting=_("Writing the messages"),
+    )
 
 
 def issue_form(dues: Sequence[DueRow], book: InvoiceBook, drafts: Drafts) -> SideForm:
@@ -70,8 +83,13 @@ def issue_form(dues: Sequence[DueRow], book: InvoiceBook, drafts: Drafts) -> Sid
     form = Form()
     taxes = ComboField([(each, _(each.label)) for each in Taxation if each.territory is book.territory])
     taxes.setCurrentIndex(taxes.findData(book.rows[-1].taxation) if book.rows else -1)
-    form.add("taxation", _("VAT") if book.territory is Territory.METROPOLE else _("TGC"), taxes, required=True,
-             help=_("Your accountant knows which. The amount that is owed stays the same: it holds the tax."))
+    form.add(
+        "taxation",
+        _("VAT") if book.territory is Territory.METROPOLE else _("TGC"),
+        taxes,
+        required=True,
+        help=_("Your accountant knows which. The amount that is owed stays the same: it holds the tax."),
+    )
     if len(dues) == 1:
         form.add("order_reference", _("Member’s order number"), QLineEdit(), help=_("If the member gave you one."))
     form.add_widget(reform := label("", "small", wrap=True))
@@ -88,15 +106,24 @@ def issue_form(dues: Sequence[DueRow], book: InvoiceBook, drafts: Drafts) -> Sid
     sentence = ngettext(
         "{name}, {total}. The invoice gets its number now, and is never changed: only a credit note cancels it.",
         "{count} dues, {total}. The invoices get their numbers now, and never change: only credit notes cancel them.",
-        len(dues), name=dues[0].name, total=total,
-    )  # fmt: skip
+        len(dues),
+        name=dues[0].name,
+        total=total,
+    )
 
     def make(values: Mapping[str, Any]) -> IssueInvoices:
         return IssueInvoices(due_ids=tuple(due.id for due in dues), **values)
 
     verb = ngettext("Issue the invoice", "Issue the invoices", len(dues))
-    return SideForm(_("Invoice") if len(dues) == 1 else _("Invoices"), sentence, form, make, verb=verb, drafts=drafts,
-                    draft_name=f"due-invoiced:{dues[0].id}:{len(dues)}")
+    return SideForm(
+        _("Invoice") if len(dues) == 1 else _("Invoices"),
+        sentence,
+        form,
+        make,
+        verb=verb,
+        drafts=drafts,
+        draft_name=f"due-invoiced:{dues[0].id}:{len(dues)}",
+    )
 
 
 def credit_form(invoice: InvoiceRow, code: str, drafts: Drafts) -> SideForm:
@@ -104,11 +131,23 @@ def credit_form(invoice: InvoiceRow, code: str, drafts: Drafts) -> SideForm:
     form = Form()
     form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True, help=_("Printed on the credit note."))
     total = money(invoice.total, code)
-    sentence = _("{number}, {total} to {name}: the credit note cancels all of it. The due stays owed, and can be "
-                 "changed or invoiced again.", number=invoice.number, total=total, name=invoice.name)
+    sentence = _(
+        "{number}, {total} to {name}: the credit note cancels all of it. The due stays owed, and can be "
+        "changed or invoiced again.",
+        number=invoice.number,
+        total=total,
+        name=invoice.name,
+    )
 
     def make(values: Mapping[str, Any]) -> CreditInvoice:
         return CreditInvoice(id=invoice.id, reason=values["reason"])
 
-    return SideForm(_("Credit note"), sentence, form, make, verb=_("Issue the credit note"), drafts=drafts,
-                    draft_name=f"invoice-credited:{invoice.id}")
+    return SideForm(
+        _("Credit note"),
+        sentence,
+        form,
+        make,
+        verb=_("Issue the credit note"),
+        drafts=drafts,
+        draft_name=f"invoice-credited:{invoice.id}",
+    )

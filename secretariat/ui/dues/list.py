@@ -60,13 +60,17 @@ class ListCard(Card):
             self.chips.add_state(key, word)
         self.columns = icon_button("columns", _("Choose the columns"), on=self._choose_columns)
         self.model = RowsModel(columns)
-        self.table = (RowsView(self.model, row_height=32, name=name) if is_ticked is None
-                      else TickedRowsView(self.model, is_ticked, row_height=32, name=name))  # fmt: skip
+        self.table = (
+            RowsView(self.model, row_height=32, name=name)
+            if is_ticked is None
+            else TickedRowsView(self.model, is_ticked, row_height=32, name=name)
+        )
         self.footer = StatusFooter()
         self.empty = EmptyState("search", "")
         self._stack = stacked(self.table, centred(self.empty))
-        self.bar = row(self.search, 4, None if many_chips else (self.chips, 1), self.columns, margins=(12, 8, 12, 8),
-                       spacing=8)  # fmt: skip
+        self.bar = row(
+            self.search, 4, None if many_chips else (self.chips, 1), self.columns, margins=(12, 8, 12, 8), spacing=8
+        )
         self.bar.setAlignment(self.chips, Qt.AlignmentFlag.AlignVCenter)
         self.add(self.bar)
         if many_chips:  # they have a line of their own
@@ -168,6 +172,4 @@ class ListCard(Card):
         state = self._state()
         self.empty.set_texts(title, _("A filter is in force: {name}.", name=state) if state else "")
         self.empty.offer_near(text, (each.name for each in self.model.kept_rows()), self.search.setText)
-        self.empty.set_actions(
-            [button(_("Show everything"), icon="x", on=self.clear_filters)] if state or text else []
-        )
+        self.empty.set_actions([button(_("Show everything"), icon="x", on=self.clear_filters)] if state or text else [])

@@ -49,7 +49,14 @@ from secretariat.ui.widgets.fields import SearchField
 from secretariat.ui.widgets.subtabs import SubTabs
 
 _Part = (
-    DebtsView | CampaignView | PaymentsView | BankView | SubsidiesView | ScaleView | PileView | AccountsView
+    DebtsView
+    | CampaignView
+    | PaymentsView
+    | BankView
+    | SubsidiesView
+    | ScaleView
+    | PileView
+    | AccountsView
     | HeadcountsView
 )
 V = TypeVar("V", DebtsView, CampaignView, PaymentsView, ScaleView)
@@ -62,10 +69,17 @@ class DuesPage(Page):
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.context = context
-        self.tabs = SubTabs([
-            ("debts", pgettext("dues", "To collect")), ("campaign", _("Campaign")), ("payments", _("Payments")),
-            ("bank", _("Bank")), ("subsidies", _("Subsidies")), ("scale", _("Scale")), ("accountant", _("Accountant")),
-        ])  # fmt: skip
+        self.tabs = SubTabs(
+            [
+                ("debts", pgettext("dues", "To collect")),
+                ("campaign", _("Campaign")),
+                ("payments", _("Payments")),
+                ("bank", _("Bank")),
+                ("subsidies", _("Subsidies")),
+                ("scale", _("Scale")),
+                ("accountant", _("Accountant")),
+            ]
+        )
         self._stack = QStackedWidget()
         self.setLayout(column(self.tabs, (self._stack, 1), spacing=0))
         self._within = ""  # what stands in the place of the chosen part: the pile, the headcounts

@@ -36,8 +36,12 @@ class Paying(QObject):
     def read(self, party_id: int, show: Callable[[PaymentDraft], None] | None = None) -> Job:
         """Show what a member owes."""
         app = self._app
-        return act(self._context, lambda _progress: app.dues.payment_draft(party_id),
-                   on_done=show or self.panel.set_draft, owner=self._view)  # fmt: skip
+        return act(
+            self._context,
+            lambda _progress: app.dues.payment_draft(party_id),
+            on_done=show or self.panel.set_draft,
+            owner=self._view,
+        )
 
     def begin(self, party_id: int) -> None:
         """The same, with the cursor where one types first."""
@@ -71,5 +75,12 @@ class Paying(QObject):
             self.panel.close_recorded()
             self.done.emit()
 
-        send(self._context, self.panel.form, command, self._app.dues.record_payment, on_done=recorded,
-             on_refused=refused, owner=self._view)  # fmt: skip
+        send(
+            self._context,
+            self.panel.form,
+            command,
+            self._app.dues.record_payment,
+            on_done=recorded,
+            on_refused=refused,
+            owner=self._view,
+        )

@@ -115,8 +115,7 @@ class PaymentPanel(SidePanel):
     def _form(self) -> Form:
         form = Form()
         form.add("party_id", _("Member"), self.payer, missing=_("Choose who pays."))
-        form.add("amount", pgettext("payment", "Amount"), self.amount, 6,
-                 missing=_("Type the amount received."))
+        form.add("amount", pgettext("payment", "Amount"), self.amount, 6, missing=_("Type the amount received."))
         form.add("paid_on", _("Received on"), self.paid_on, 6, missing=_("Type the day on which it was received."))
         form.add("method", pgettext("payment", "Means"), self.method)
         form.add("cheque_number", _("Cheque n°"), self.cheque, 6)

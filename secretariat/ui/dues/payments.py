@@ -158,8 +158,12 @@ class PaymentsView(QWidget):
         for each in (self.type, first, *self.sheet.recording):
             each.setEnabled(not self._app.store.is_read_only)
         self.list.bar.insertWidget(1, self.year)
-        fill(self.list.bar, icon_button("download", _("Export"), on=self.export_asked.emit),
-             icon_button("printer", _("Print the list"), on=self.print_asked.emit), self.type)
+        fill(
+            self.list.bar,
+            icon_button("download", _("Export"), on=self.export_asked.emit),
+            icon_button("printer", _("Print the list"), on=self.print_asked.emit),
+            self.type,
+        )
         self._split = ListWithSide(self.list, empty=empty, record=self.sheet)
         self.setLayout(column(self._split, spacing=0))
 
@@ -265,8 +269,15 @@ class PaymentsView(QWidget):
 
     def _open(self, form: SideForm, record: Callable[[Any], object]) -> None:
         def sent(command: object) -> None:
-            send(self._context, form.form, command, record,
-                 on_done=lambda _result: form.give_up(), on_refused=form.show_refusal, owner=form)  # fmt: skip
+            send(
+                self._context,
+                form.form,
+                command,
+                record,
+                on_done=lambda _result: form.give_up(),
+                on_refused=form.show_refusal,
+                owner=form,
+            )
 
         self._split.open_form(form)
         form.closed.connect(self._leave_form)

@@ -74,8 +74,15 @@ class PileView(QWidget):
 
     def _build(self) -> None:
         self.back = icon_button("back", _("Back to the payments"), on=self.closed.emit, key="Esc")
-        head = row(self.back, label(_("Type payments"), "title"), None, self.row.method, 8,
-                   label(pgettext("pile", "Received on"), "small"), self.row.paid_on)  # fmt: skip
+        head = row(
+            self.back,
+            label(_("Type payments"), "title"),
+            None,
+            self.row.method,
+            8,
+            label(pgettext("pile", "Received on"), "small"),
+            self.row.paid_on,
+        )
         self.empty, self.footer = EmptyState("cheque", ""), StatusFooter()
         self.footer.setFixedHeight(32)
         self.table.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)
@@ -319,8 +326,9 @@ class PileView(QWidget):
             self._context.notify(_("Type a cheque first, or join those that wait."), kind="refused")
         elif not self._is_slipping and self._is_meant():
             self._is_slipping = True
-            act(self._context, lambda _progress: self._app.dues.make_slip(ids), on_done=made,
-                owner=self).ended.connect(ended)  # fmt: skip
+            act(self._context, lambda _progress: self._app.dues.make_slip(ids), on_done=made, owner=self).ended.connect(
+                ended
+            )
 
     def _is_meant(self) -> bool:
         """A difference never blocks the slip, but it is not passed over unseen."""

@@ -84,7 +84,7 @@ class _Lines(QStyledItemDelegate):
             (title, look.font("bodym"), "text", flag.AlignTop),
             (detail, look.font("small"), "text2", flag.AlignBottom),
             (amount, look.font("body", 600), "text", flag.AlignRight | flag.AlignVCenter),
-        ):  # fmt: skip
+        ):
             painter.setFont(font)
             painter.setPen(look.color(colour))
             painter.drawText(box, int(place), painter.fontMetrics().elidedText(text, Qt.TextElideMode.ElideRight, room))
@@ -115,8 +115,16 @@ class OwingEdit(QLineEdit):
         self.proposals.setStyleSheet("border: 0; padding: 0; background: transparent")
         self.proposals.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.proposals.setItemDelegate(_Lines(self.proposals))
-        keys = row(KeyCap("Return"), label(_("takes the chosen one"), "small"), 6, KeyCap("Up+Down"),
-                   label(_("choose"), "small"), None, spacing=6, margins=(8, 2))  # fmt: skip
+        keys = row(
+            KeyCap("Return"),
+            label(_("takes the chosen one"), "small"),
+            6,
+            KeyCap("Up+Down"),
+            label(_("choose"), "small"),
+            None,
+            spacing=6,
+            margins=(8, 2),
+        )
         self._frame.setLayout(column((self.proposals, 1), line(), keys, spacing=3, margins=(4,)))
         self.proposals.clicked.connect(lambda _index: self.take())
         self.proposals.currentTextChanged.connect(self.setAccessibleDescription)
@@ -156,9 +164,10 @@ class OwingEdit(QLineEdit):
             return
         others = [each for each in known.payers if each.party_id != self._first.party_id]
         found = [
-            each for each in others
+            each
+            for each in others
             if all(word in each.search_key or word in known.of(each.party_id).search_key for word in words)
-        ]  # fmt: skip
+        ]
         payers = nsmallest(_MOST, found, key=lambda each: self._rank(each, words))
         if not found:
             near = near_names(text, (each.name for each in others))

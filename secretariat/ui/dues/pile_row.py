@@ -55,11 +55,15 @@ class PileRow(Card):
         self.name, self.amount = OwingEdit(known, screen), MoneyEdit()
         self.number, self.bank, self.reference = TypedOver(), TypedOver(), TypedOver()
         self.fields: dict[QWidget, FieldRow] = {
-            control: FieldRow(text, control) for control, text in (
-                (self.name, _("Member")), (self.amount, pgettext("payment", "Amount")), (self.number, _("Cheque n°")),
-                (self.bank, _("Bank")), (self.reference, _("Reference")),
+            control: FieldRow(text, control)
+            for control, text in (
+                (self.name, _("Member")),
+                (self.amount, pgettext("payment", "Amount")),
+                (self.number, _("Cheque n°")),
+                (self.bank, _("Bank")),
+                (self.reference, _("Reference")),
             )
-        }  # fmt: skip
+        }
         self.banks = QStringListModel(self)
         completer = completion(self.banks, self, _("Banks met before"))
         completer.setCompletionMode(QCompleter.CompletionMode.InlineCompletion)
@@ -122,11 +126,17 @@ class PileRow(Card):
     def typed(self) -> Typed:
         """What stands there now, as far as it is understood."""
         return replace(
-            self._held, method=self.method.value(), paid_on=self.paid_on.value(), who=self.name.who,
-            amount=self.amount.value(), number=self.number.text().strip(), bank=self.bank.text().strip(),
-            reference=self.reference.text().strip(), kept_until=self.later.day.value(),
+            self._held,
+            method=self.method.value(),
+            paid_on=self.paid_on.value(),
+            who=self.name.who,
+            amount=self.amount.value(),
+            number=self.number.text().strip(),
+            bank=self.bank.text().strip(),
+            reference=self.reference.text().strip(),
+            kept_until=self.later.day.value(),
             others=tuple((each.name.who, each.part.value() or ZERO) for each in self.others if each.name.who),
-        )  # fmt: skip
+        )
 
     def show_typed(self, typed: Typed) -> None:
         """Show a payment, or an empty row; the cursor is in the name."""
@@ -247,8 +257,10 @@ class PileRow(Card):
 
     def _is_right(self) -> bool:
         known, typed = self._known, self.typed()
-        checks = [(self.fields[self.name], "" if typed.who else _("Choose who pays.")),
-                  (self.fields[self.amount], _wrong(self.amount, N_("Type the amount.")))]  # fmt: skip
+        checks = [
+            (self.fields[self.name], "" if typed.who else _("Choose who pays.")),
+            (self.fields[self.amount], _wrong(self.amount, N_("Type the amount."))),
+        ]
         if typed.method is PaymentMethod.CHEQUE and typed.number and not "".join(typed.number.split()).isdecimal():
             checks.append((self.fields[self.number], _("Figures only.")))
         named_before = {typed.party_id}
@@ -257,8 +269,10 @@ class PileRow(Card):
             is_new, left = party_id is not None and party_id not in named_before, known.of(party_id).left
             named_before.add(party_id)
             too_much = _("Owes {amount} only.", amount=money(left, known.currency)) if part > left else ""
-            checks += [(each.name_field, "" if is_new else _("Choose another member in the list.")),
-                       (each.part_field, _wrong(each.part, N_("Type the amount.")) or too_much)]  # fmt: skip
+            checks += [
+                (each.name_field, "" if is_new else _("Choose another member in the list.")),
+                (each.part_field, _wrong(each.part, N_("Type the amount.")) or too_much),
+            ]
         checks.append((self.fields[self.amount], _("Less than the parts below.") if typed.own < 0 else ""))
         if not self.later.isHidden():
             is_over = typed.kept_until is not None and typed.kept_until <= self._today()

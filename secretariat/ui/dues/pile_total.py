@@ -84,25 +84,37 @@ class PileTotal(QObject):
         self.field = FieldRow(_("Total of your calculator"), self.machine)
         self.typed, self.left, self._left_is = label("", "strong"), label("", "strong"), label("", "muted")
         top = Panel("surface", margins=(16, 4, 16, 12), spacing=10)
-        top.add(self.field, self._bars[0], row(label(pgettext("pile", "Typed"), "muted"), None, self.typed),
-                row(self._left_is, None, self.left))  # fmt: skip
+        top.add(
+            self.field,
+            self._bars[0],
+            row(label(pgettext("pile", "Typed"), "muted"), None, self.typed),
+            row(self._left_is, None, self.left),
+        )
         self.to_bank, self.count, self.kept = label("", "fig"), label("", "medium"), label()
         self._kept_total = label()
         self._keeping = boxed(row(Picture("clock", "info"), self.kept, None, self._kept_total))
         self._bringing, self.checked = Section(), label("", "small", wrap=True)
         self.beside, self._beside_bar = label("", "small", wrap=True), label("", "small", wrap=True)
-        self._bringing.add(label(_("To bring to the bank"), "small"), row(self.to_bank, None, self.count),
-                           self._keeping, self.checked, self.beside)  # fmt: skip
+        self._bringing.add(
+            label(_("To bring to the bank"), "small"),
+            row(self.to_bank, None, self.count),
+            self._keeping,
+            self.checked,
+            self.beside,
+        )
         self.waiting, self._waiting_total = label("", "medium", wrap=True), label("", "small")
         self.join = button(_("Join"), compact=True, on=self.join_asked.emit)
         self._waits, self._latest, self._slips = Section(), Section(_("Latest slips")), column(spacing=4)
-        self._waits.add(row(Tile("cheque", "warn", 32), (column(self.waiting, self._waiting_total, spacing=0), 1),
-                            self.join))  # fmt: skip
+        self._waits.add(
+            row(Tile("cheque", "warn", 32), (column(self.waiting, self._waiting_total, spacing=0), 1), self.join)
+        )
         self._latest.add(self._slips)
         self.drawer, self._kept = Section(_("Kept cheques")), column(spacing=6)
         self.drawer.add(self._kept)
-        self._parts = {each: boxed(column(line(), each, spacing=0))
-                       for each in (self._bringing, self._waits, self.drawer, self._latest)}  # fmt: skip
+        self._parts = {
+            each: boxed(column(line(), each, spacing=0))
+            for each in (self._bringing, self._waits, self.drawer, self._latest)
+        }
         panel.body.add(top, *self._parts.values(), None)
         self._key = KeyCap("Ctrl+P")
         panel.set_foot(self.prints[0], self._key, None)
@@ -130,9 +142,14 @@ class PileTotal(QObject):
         self._small.clear()
 
     def show_pile(
-        self, sheet: PileSheet, lines: Sequence[PileLine], counted: Sequence[PileLine], typing: Decimal | None,
-        *, is_cheques: bool,
-    ) -> None:  # fmt: skip
+        self,
+        sheet: PileSheet,
+        lines: Sequence[PileLine],
+        counted: Sequence[PileLine],
+        typing: Decimal | None,
+        *,
+        is_cheques: bool,
+    ) -> None:
         """Say ``lines``, of which the adding machine has ``counted`` some or all."""
         code = sheet.currency
         if code != self._code:
@@ -168,8 +185,9 @@ class PileTotal(QObject):
         said = ngettext(
             "{count} cheque for a place ({amount}) is on no slip and no statement: bank it separately.",
             "{count} cheques for places ({amount}) are on no slip and no statement: bank them separately.",
-            len(self.of_places), amount=money(sum(self.of_places, ZERO), code),
-        )  # fmt: skip
+            len(self.of_places),
+            amount=money(sum(self.of_places, ZERO), code),
+        )
         for each in (self.beside, self._beside_bar):
             each.setText(said)
             each.setVisible(is_cheques and bool(self.of_places) and (each is self.beside or not is_typing))
@@ -180,15 +198,24 @@ class PileTotal(QObject):
         self.to_bank.setText(money(total_of(going), code))
         self.count.setText(ngettext("{count} cheque", "{count} cheques", len(going)))
         first = min((each.kept_until for each in kept if each.kept_until), default=sheet.on)
-        self.kept.setText(ngettext("{count} kept until {day}", "{count} kept, the first until {day}", len(kept),
-                                   day=day_month(first, sheet.on)))  # fmt: skip
+        self.kept.setText(
+            ngettext(
+                "{count} kept until {day}",
+                "{count} kept, the first until {day}",
+                len(kept),
+                day=day_month(first, sheet.on),
+            )
+        )
         self._kept_total.setText(money(total_of(kept), code))
         self._keeping.setVisible(bool(kept))
         bare = sum(not each.cheque_number for each in lines)
         numbers = Counter(each.cheque_number for each in lines if each.cheque_number)
         doubts = [_("Several cheques have the number {number}", number=each) for each in numbers if numbers[each] > 1]
-        doubts += [ngettext("{count} cheque has no number: F2 corrects it",
-                            "{count} cheques have no number: F2 corrects them", bare)] * bool(bare)  # fmt: skip
+        doubts += [
+            ngettext(
+                "{count} cheque has no number: F2 corrects it", "{count} cheques have no number: F2 corrects them", bare
+            )
+        ] * bool(bare)
         self.checked.setText("\n".join(doubts) or _("No cheque is there twice"))
         theme.set_prop(self.checked, tone="warn" if doubts else "ok")
         self.checked.setVisible(bool(doubts) or len(lines) > 1)

@@ -132,10 +132,18 @@ def as_typed(line: PileLine, known: Known) -> Typed:
             other = who(share.party_id, share.name)
             others[other] = others.get(other, ZERO) + share.amount
     return Typed(
-        method=line.method, paid_on=line.paid_on, who=who(line.party_id, line.name), amount=line.amount,
-        number=line.cheque_number, bank=line.bank, reference=line.reference, others=tuple(others.items()),
-        kept_until=line.kept_until, keeps_credit=bool(line.credit), corrected=line,
-    )  # fmt: skip
+        method=line.method,
+        paid_on=line.paid_on,
+        who=who(line.party_id, line.name),
+        amount=line.amount,
+        number=line.cheque_number,
+        bank=line.bank,
+        reference=line.reference,
+        others=tuple(others.items()),
+        kept_until=line.kept_until,
+        keeps_credit=bool(line.credit),
+        corrected=line,
+    )
 
 
 def _shared(owing: Owing, amount: Decimal) -> Allotment:

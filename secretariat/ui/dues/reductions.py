@@ -66,8 +66,14 @@ class RuleRow(QWidget):
         self.complete = button("", "link", compact=True)
         for each in (self.message, self.complete):
             each.hide()
-        self.setLayout(column(row(self.applied, self.kind, self.percent, self.remove, None, self.consequence),
-                              self.message, row(_TICK_WIDTH, self.complete, None), spacing=2))  # fmt: skip
+        self.setLayout(
+            column(
+                row(self.applied, self.kind, self.percent, self.remove, None, self.consequence),
+                self.message,
+                row(_TICK_WIDTH, self.complete, None),
+                spacing=2,
+            )
+        )
         for signal in (self.applied.toggled, self.kind.activated, self.percent.textEdited):
             signal.connect(lambda _value: self.edited.emit())
         self.percent.editingFinished.connect(self.judge)
@@ -80,8 +86,9 @@ class RuleRow(QWidget):
     def rule(self) -> Reduction:
         """The rule as typed; a percentage that is missing counts as 0, which is refused beside it."""
         kind, parameter = _RULES[self.kind.value()]
-        return Reduction(kind=kind, parameter=parameter, percent=self.percent.value() or 0,
-                         is_applied=self.applied.isChecked())  # fmt: skip
+        return Reduction(
+            kind=kind, parameter=parameter, percent=self.percent.value() or 0, is_applied=self.applied.isChecked()
+        )
 
     def judge(self) -> None:
         self.say(None if self.percent.value() else Refusal(PERCENT_WANTED))
@@ -100,9 +107,11 @@ class RuleRow(QWidget):
         count = "" if missing else count or members_text(effect.count)
         whole = pgettext("reduction", "in all") if effect.after else ""  # the amounts above it are differences
         self.consequence.say(", ".join(filter(None, (count, whole))), money(effect.after, currency) if whole else "")
-        self.complete.setText(ngettext(
-            "{count} founding day is missing: complete", "{count} founding days are missing: complete", missing
-        ))  # fmt: skip
+        self.complete.setText(
+            ngettext(
+                "{count} founding day is missing: complete", "{count} founding days are missing: complete", missing
+            )
+        )
         self.complete.setVisible(bool(missing))
 
 

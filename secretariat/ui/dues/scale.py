@@ -140,9 +140,11 @@ class ScaleView(QWidget):
         if not self._is_touched or not (self.form.edited() or self.amounts.value() != self._amounts_shown):
             return True
         return self._context.ask(
-            self, _("Forget what was typed in “{name}”?", name=self.name.text()), _("It is not recorded yet."),
+            self,
+            _("Forget what was typed in “{name}”?", name=self.name.text()),
+            _("It is not recorded yet."),
             verb=_("Forget it"),
-        )  # fmt: skip
+        )
 
     # Editing
 
@@ -208,8 +210,9 @@ class ScaleView(QWidget):
         self.prorata.setEnabled(not is_used)
         self.amounts.fill(self._sheet, amounts, is_used=is_used)
         self._amounts_shown = self.amounts.value()
-        self.frame.set_standing(is_saved=self._shown is not None, is_used=is_used,
-                                is_read_only=self._app.store.is_read_only)  # fmt: skip
+        self.frame.set_standing(
+            is_saved=self._shown is not None, is_used=is_used, is_read_only=self._app.store.is_read_only
+        )
         self._say_vote()
         self._try()
 
@@ -235,8 +238,12 @@ class ScaleView(QWidget):
         if bracket_faults(lines):
             self._show_forecast(None)
             return
-        tried = TryScale(id=self._shown.id if self._shown is not None else None, lines=lines, reductions=rules,
-                         effective_on=self.effective_on.value() or self._context.today())  # fmt: skip
+        tried = TryScale(
+            id=self._shown.id if self._shown is not None else None,
+            lines=lines,
+            reductions=rules,
+            effective_on=self.effective_on.value() or self._context.today(),
+        )
         self._slow.start()
         self._trial.ask(lambda app: app.dues.try_scale(tried), self._show_forecast)
 
@@ -304,8 +311,15 @@ class ScaleView(QWidget):
     def save(self) -> None:
         """Save the scale, or go to the first bracket to correct."""
         if self.frame.may_record and (command := self._command()) is not None:
-            send(self._context, self.form, command, self._app.dues.save_scale, on_done=self._saved,
-                 on_refused=self._refused, owner=self)  # fmt: skip
+            send(
+                self._context,
+                self.form,
+                command,
+                self._app.dues.save_scale,
+                on_done=self._saved,
+                on_refused=self._refused,
+                owner=self,
+            )
 
     def _saved(self, scale_id: int) -> None:
         self._is_touched = False
@@ -345,9 +359,10 @@ class ScaleView(QWidget):
         self.form.set_typed(typed)
         self._touch()
         self.strip.set_result(
-            "warn", _("Somebody else changed this scale meanwhile: read it again, then save it."),
+            "warn",
+            _("Somebody else changed this scale meanwhile: read it again, then save it."),
             _("What you typed stands over what is recorded now."),
-        )  # fmt: skip
+        )
 
     def areas(self) -> list[QWidget]:
         """Where F6 goes."""

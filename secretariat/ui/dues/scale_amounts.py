@@ -48,8 +48,9 @@ class ScaleAmounts(QWidget):
         self.cards = []
         for category in sheet.categories:
             own = tuple(line for line in lines if line.category_id == category.id)
-            card = CategoryCard(category, own, currency(sheet.currency), is_read_only=is_used,
-                                is_brief=bool(sheet.scales))  # fmt: skip
+            card = CategoryCard(
+                category, own, currency(sheet.currency), is_read_only=is_used, is_brief=bool(sheet.scales)
+            )
             for each in card.rows:
                 if each.amount.value() == -1:
                     each.amount.set_value(None)

@@ -150,27 +150,40 @@ class ForecastPanel(SidePanel):
         self.basis.setVisible(bool(self.basis.text()))
         shown = [False] * len(self._parts)
         if sheet is not None and is_used:
-            years = [(each.label, money(each.called, sheet.currency), money(each.received, sheet.currency))
-                     for each in sheet.served]  # fmt: skip
+            years = [
+                (each.label, money(each.called, sheet.currency), money(each.received, sheet.currency))
+                for each in sheet.served
+            ]
             titles = (_("By year"), pgettext("dues", "Called"), pgettext("dues", "Received"))
             self.figures.show_lines([titles, *years], has_total=False)
             shown[0] = True
         elif sheet is not None:
             found = sheet.forecast
             self.figures.show_lines(sums(found, sheet.currency), has_total=True)
-            self.silent.setText(ngettext(
-                "{count} headcount was not given again", "{count} headcounts were not given again", sheet.silent_count
-            ))  # fmt: skip
-            shown = [bool(found.rows), self._say_shares(found), self._say_movers(found, sheet.currency),
-                     self._say_probable(sheet), bool(sheet.silent_count)]  # fmt: skip
+            self.silent.setText(
+                ngettext(
+                    "{count} headcount was not given again",
+                    "{count} headcounts were not given again",
+                    sheet.silent_count,
+                )
+            )
+            shown = [
+                bool(found.rows),
+                self._say_shares(found),
+                self._say_movers(found, sheet.currency),
+                self._say_probable(sheet),
+                bool(sheet.silent_count),
+            ]
         for part, is_shown in zip(self._parts, shown, strict=True):
             part.setVisible(is_shown)
 
     def _say_shares(self, found: Forecast) -> bool:
         self._who.setText(_("Who will pay more, who less") if found.former else _("Who will pay what"))
         tokens = ("info_fill", "neutral_fill", "ok_fill")
-        parts = [BarPart(value=count, token=token, text=text)
-                 for count, token, text in zip(found.shares, tokens, shares_texts(found), strict=True)]  # fmt: skip
+        parts = [
+            BarPart(value=count, token=token, text=text)
+            for count, token, text in zip(found.shares, tokens, shares_texts(found), strict=True)
+        ]
         self.bar.set_parts([each for each in parts if each.value], sentence=", ".join(shares_texts(found)))
         self.legend.set_parts(parts)
         for each in (self.bar, self.legend):
@@ -182,12 +195,17 @@ class ForecastPanel(SidePanel):
         movers = sorted((each for each in found.rows if each.changes_bracket), key=lambda each: -abs(each.change))
         brackets = {each.price.line.bracket for each in movers}
         if len(brackets) == 1 and (bracket := bracket_text(brackets.pop())):
-            title = ngettext("{count} goes to the bracket {bracket}", "{count} go to the bracket {bracket}",
-                             len(movers), bracket=bracket)  # fmt: skip
+            title = ngettext(
+                "{count} goes to the bracket {bracket}",
+                "{count} go to the bracket {bracket}",
+                len(movers),
+                bracket=bracket,
+            )
         else:
             title = ngettext("{count} changes bracket", "{count} change bracket", len(movers))
-        named = [(each.name, money(each.before, currency), money(each.price.amount, currency))
-                 for each in movers[:_NAMED]]  # fmt: skip
+        named = [
+            (each.name, money(each.before, currency), money(each.price.amount, currency)) for each in movers[:_NAMED]
+        ]
         self.movers.show_lines([(title,), *named], has_total=False)
         return bool(movers)
 
@@ -215,8 +233,9 @@ class ComparedDialog(SheetDialog):
     def __init__(self, parent: QWidget, context: UiContext, sheet: ForecastSheet) -> None:
         found, self._currency = sheet.forecast, sheet.currency
         title = _("Who would pay what in {year}", year=found.tariff.label)
-        super().__init__(parent, title, _("The same members, with the same headcounts, for a whole year."),
-                         size=QSize(1060, 660))  # fmt: skip
+        super().__init__(
+            parent, title, _("The same members, with the same headcounts, for a whole year."), size=QSize(1060, 660)
+        )
         chips = (
             ("more", _("Pay more"), lambda each: each.change > 0),
             ("same", _("Pay the same"), lambda each: not each.change),
@@ -224,9 +243,12 @@ class ComparedDialog(SheetDialog):
             ("moved", _("Change bracket"), lambda each: each.changes_bracket),
         )
         self.list = ListCard(
-            self._columns(found), (("all", pgettext("debts", "All"), bool), *(chips if found.former else ())),
-            hint=_("Member"), name=title, nothing=_("Nobody here"),
-        )  # fmt: skip
+            self._columns(found),
+            (("all", pgettext("debts", "All"), bool), *(chips if found.former else ())),
+            hint=_("Member"),
+            name=title,
+            nothing=_("Nobody here"),
+        )
         self._is_compared = found.former is not None
         self.list.table.notes = lambda rows: self.list.notes(*self._totals(rows))
         self.list.shown_changed.connect(lambda: self.list.footer.say(*self._totals(self.list.model.shown_rows())))
@@ -246,23 +268,65 @@ class ComparedDialog(SheetDialog):
 
     def _columns(self, found: Forecast) -> tuple[Column, ...]:
         code, former = self._currency, found.former
-        before = Column(key="before", title=lambda: former.label if former else "", width=100, kind="amount",
-                        text=lambda each: short_money(each.before, code), value=lambda each: each.before)  # fmt: skip
-        change = Column(key="change", title=lambda: _("Difference"), width=104, kind="amount", value=lambda e: e.change,
-                        text=lambda each: signed_money(each.change, code) if each.change else "")  # fmt: skip
+        before = Column(
+            key="before",
+            title=lambda: former.label if former else "",
+            width=100,
+            kind="amount",
+            text=lambda each: short_money(each.before, code),
+            value=lambda each: each.before,
+        )
+        change = Column(
+            key="change",
+            title=lambda: _("Difference"),
+            width=104,
+            kind="amount",
+            value=lambda e: e.change,
+            text=lambda each: signed_money(each.change, code) if each.change else "",
+        )
         return (
-            Column(key="name", title=lambda: _("Member"), sort=lambda each: each.member.sort_key, kind="strong",
-                   width=180, min_width=140, stretch=1),
-            Column(key="headcount", title=lambda: _("Headcount"), value=lambda each: each.member.headcount, width=76,
-                   text=lambda each: "" if each.member.headcount is None else str(each.member.headcount),
-                   kind="number"),
-            Column(key="bracket", title=lambda: _("Bracket"), width=150, kind="muted",
-                   text=lambda each: bracket_text(each.price.line.bracket) or each.member.category,
-                   sort=lambda each: (each.member.category, each.price.line.from_headcount)),
-            Column(key="reduction", title=lambda: _("Reduction"), width=130, min_width=90, stretch=1, kind="muted",
-                   text=lambda each: each.price.reduction.name if each.price.reduction else ""),
+            Column(
+                key="name",
+                title=lambda: _("Member"),
+                sort=lambda each: each.member.sort_key,
+                kind="strong",
+                width=180,
+                min_width=140,
+                stretch=1,
+            ),
+            Column(
+                key="headcount",
+                title=lambda: _("Headcount"),
+                value=lambda each: each.member.headcount,
+                width=76,
+                text=lambda each: "" if each.member.headcount is None else str(each.member.headcount),
+                kind="number",
+            ),
+            Column(
+                key="bracket",
+                title=lambda: _("Bracket"),
+                width=150,
+                kind="muted",
+                text=lambda each: bracket_text(each.price.line.bracket) or each.member.category,
+                sort=lambda each: (each.member.category, each.price.line.from_headcount),
+            ),
+            Column(
+                key="reduction",
+                title=lambda: _("Reduction"),
+                width=130,
+                min_width=90,
+                stretch=1,
+                kind="muted",
+                text=lambda each: each.price.reduction.name if each.price.reduction else "",
+            ),
             *([before] if former else []),
-            Column(key="after", title=lambda: found.tariff.label, width=100, kind="amount",
-                   text=lambda each: short_money(each.price.amount, code), value=lambda each: each.price.amount),
+            Column(
+                key="after",
+                title=lambda: found.tariff.label,
+                width=100,
+                kind="amount",
+                text=lambda each: short_money(each.price.amount, code),
+                value=lambda each: each.price.amount,
+            ),
             *([change] if former else []),
-        )  # fmt: skip
+        )

@@ -34,8 +34,9 @@ class ScaleVote(QWidget):
         self._effective_on: date | None = None
         self._is_changed = False
         self.pill = Pill()
-        self.choose = button(_("Vote…"), "link", on=self._offer, compact=True,
-                             tip=_("Choose the resolution that votes it"))  # fmt: skip
+        self.choose = button(
+            _("Vote…"), "link", on=self._offer, compact=True, tip=_("Choose the resolution that votes it")
+        )
         self.setLayout(row(self.pill, self.choose, spacing=2))
         self._live = Live(self, context, lambda app: app.directory.assembly_votes(), self._read)
 
@@ -99,8 +100,10 @@ def unvoted_text(scale: ScaleRow, votes: AssemblyVotes) -> str:
         return ""
     if found is not None and found.state not in _UNDECIDED:
         return _("The assembly of {day} did not adopt this scale.", day=date_text(day))
-    return _("This scale is not voted yet: the assembly meets on {day}. Once called, its amounts no longer change.",
-             day=date_text(day))  # fmt: skip
+    return _(
+        "This scale is not voted yet: the assembly meets on {day}. Once called, its amounts no longer change.",
+        day=date_text(day),
+    )
 
 
 def _coming(scale: ScaleRow | None, effective_on: date | None, votes: AssemblyVotes) -> date | None:

@@ -119,28 +119,50 @@ def adjust_form(due: DueRow, code: str, drafts: Drafts) -> SideForm:
     form.add("reason", pgettext("dues", "Reason"), QLineEdit(due.reason), required=True, help=_("Kept in the history."))
     if due.paid:
         form.add("keep_credit", _("Paid too much"), QCheckBox(_("Keep it as credit, to be used or refunded")))
-    sentence = _("{name}, {reference}: {called} called, {paid} received.", name=due.name, reference=due.reference,
-                 called=money(due.called, code), paid=money(due.paid, code))
+    sentence = _(
+        "{name}, {reference}: {called} called, {paid} received.",
+        name=due.name,
+        reference=due.reference,
+        called=money(due.called, code),
+        paid=money(due.paid, code),
+    )
 
     def make(values: Mapping[str, Any]) -> AdjustDue:
         return AdjustDue(id=due.id, version=due.version, **values)
 
-    return SideForm(_("Change the amount due"), sentence, form, make, verb=_("Change the amount"), drafts=drafts,
-                    draft_name=f"due-amount:{due.id}")
+    return SideForm(
+        _("Change the amount due"),
+        sentence,
+        form,
+        make,
+        verb=_("Change the amount"),
+        drafts=drafts,
+        draft_name=f"due-amount:{due.id}",
+    )
 
 
 def cancel_due_form(due: DueRow, drafts: Drafts) -> SideForm:
     """A due called by mistake."""
     form = Form()
     form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True, help=_("Kept in the history."))
-    sentence = _("{name}: the due {reference} keeps its reference and is no longer asked for.", name=due.name,
-                 reference=due.reference)
+    sentence = _(
+        "{name}: the due {reference} keeps its reference and is no longer asked for.",
+        name=due.name,
+        reference=due.reference,
+    )
 
     def make(values: Mapping[str, Any]) -> CancelDue:
         return CancelDue(id=due.id, version=due.version, reason=values["reason"])
 
-    return SideForm(_("Cancel the due"), sentence, form, make, verb=_("Cancel the due"), drafts=drafts,
-                    draft_name=f"due-cancelled:{due.id}")
+    return SideForm(
+        _("Cancel the due"),
+        sentence,
+        form,
+        make,
+        verb=_("Cancel the due"),
+        drafts=drafts,
+        draft_name=f"due-cancelled:{due.id}",
+    )
 
 
 def follow_form(due: DueRow, today: date, drafts: Drafts) -> SideForm:
@@ -152,24 +174,46 @@ def follow_form(due: DueRow, today: date, drafts: Drafts) -> SideForm:
     disputed = QCheckBox(_("The member disputes this due"))
     disputed.setChecked(due.is_disputed)
     form.add("is_disputed", _("Dispute"), disputed)
-    sentence = _("{name}, {reference}: nothing is reminded before the day promised, nor while it is disputed.",
-                 name=due.name, reference=due.reference)
+    sentence = _(
+        "{name}, {reference}: nothing is reminded before the day promised, nor while it is disputed.",
+        name=due.name,
+        reference=due.reference,
+    )
 
     def make(values: Mapping[str, Any]) -> FollowDue:
         return FollowDue(id=due.id, version=due.version, **values)
 
-    return SideForm(_("Follow the due"), sentence, form, make, verb=_("Note the follow-up"), drafts=drafts,
-                    draft_name=f"due-followed:{due.id}")
+    return SideForm(
+        _("Follow the due"),
+        sentence,
+        form,
+        make,
+        verb=_("Note the follow-up"),
+        drafts=drafts,
+        draft_name=f"due-followed:{due.id}",
+    )
 
 
 def exchange_form(debt: DebtRow, today: date, drafts: Drafts) -> SideForm:
     """A call, a word at a meeting."""
     form = Form()
     form.add("text", _("What was said"), QLineEdit(), required=True)
-    form.add("promised_on", _("Promised for"), DateEdit(Tense.COMING, None, today=lambda: today), 8,
-             help=_("If a day was promised: no reminder is written until it has passed."))
-    return SideForm(_("Note an exchange"), debt.name, form, lambda values: NoteExchange(party_id=debt.id, **values),
-                    verb=_("Note the exchange"), drafts=drafts, draft_name=f"debtor-heard:{debt.id}")
+    form.add(
+        "promised_on",
+        _("Promised for"),
+        DateEdit(Tense.COMING, None, today=lambda: today),
+        8,
+        help=_("If a day was promised: no reminder is written until it has passed."),
+    )
+    return SideForm(
+        _("Note an exchange"),
+        debt.name,
+        form,
+        lambda values: NoteExchange(party_id=debt.id, **values),
+        verb=_("Note the exchange"),
+        drafts=drafts,
+        draft_name=f"debtor-heard:{debt.id}",
+    )
 
 
 def instalments_form(due: DueRow, code: str, today: date, drafts: Drafts) -> SideForm:
@@ -179,15 +223,20 @@ def instalments_form(due: DueRow, code: str, today: date, drafts: Drafts) -> Sid
     count.set_value(max(len(due.instalments), 3))
     form.add("count", _("Instalments"), count, 5, required=True)
     form.add("due_on", _("The first by"), DateEdit(Tense.COMING, today, today=lambda: today), 7, required=True)
-    sentence = _("{name}, {reference}: {amount} in equal parts, a month apart. Only what has its day behind it is"
-                 " reminded.", name=due.name, reference=due.reference, amount=money(due.balance, code))  # fmt: skip
+    sentence = _(
+        "{name}, {reference}: {amount} in equal parts, a month apart. Only what has its day behind it is reminded.",
+        name=due.name,
+        reference=due.reference,
+        amount=money(due.balance, code),
+    )
 
     def make(values: Mapping[str, Any]) -> AgreeInstalments:
         parts = monthly(due.balance, values["count"], values["due_on"], currency(code))
         return AgreeInstalments(id=due.id, version=due.version, parts=parts)
 
-    return SideForm(_("Pay in instalments"), sentence, form, make, verb=_("Agree"), drafts=drafts,
-                    draft_name=f"due-parted:{due.id}")
+    return SideForm(
+        _("Pay in instalments"), sentence, form, make, verb=_("Agree"), drafts=drafts, draft_name=f"due-parted:{due.id}"
+    )
 
 
 class _EndingSegment(Segment):
@@ -211,53 +260,107 @@ class _EndingSegment(Segment):
 def refund_form(payment: PaymentRow, code: str, today: date, drafts: Drafts) -> SideForm:
     """What was paid too much goes back."""
     form = Form()
-    form.add("amount", pgettext("payment", "Amount"), MoneyEdit(payment.credit, currency=currency(code)), 6,
-             required=True)  # fmt: skip
+    form.add(
+        "amount", pgettext("payment", "Amount"), MoneyEdit(payment.credit, currency=currency(code)), 6, required=True
+    )
     form.add("refunded_on", _("Refunded on"), DateEdit(Tense.PAST, today, today=lambda: today), 6, required=True)
     form.add("method", pgettext("payment", "Means"), MethodSegment())
-    sentence = _("{name} has {credit} as credit on the payment {number}. Note here what you have paid back: the dues"
-                 " stay paid.", name=payment.name, credit=money(payment.credit, code), number=payment.number)
+    sentence = _(
+        "{name} has {credit} as credit on the payment {number}. Note here what you have paid back: the dues stay paid.",
+        name=payment.name,
+        credit=money(payment.credit, code),
+        number=payment.number,
+    )
     make = partial(RefundCredit, id=payment.id, version=payment.version)
-    return SideForm(_("Refund the credit"), sentence, form, lambda values: make(**values), verb=_("Note the refund"),
-                    drafts=drafts, draft_name=f"payment-refunded:{payment.id}")  # fmt: skip
+    return SideForm(
+        _("Refund the credit"),
+        sentence,
+        form,
+        lambda values: make(**values),
+        verb=_("Note the refund"),
+        drafts=drafts,
+        draft_name=f"payment-refunded:{payment.id}",
+    )
 
 
 def assign_form(payment: PaymentRow, payers: Sequence[PayerRow], code: str, drafts: Drafts) -> SideForm:
     """The wrong member, or none."""
     form, member = Form(), PayerEdit(marks_first=True)
     member.set_payers(payers)
-    form.add("party_id", _("Whose it is"), member, required=True,
-             help=_("It goes to the oldest dues of this member; what it pays for others too stays theirs."))
-    sentence = _("{number}, {amount}, is noted under {name}. It keeps its number, its slip and its line of the bank.",
-                 number=payment.number, amount=money(payment.amount, code), name=payment.name)
+    form.add(
+        "party_id",
+        _("Whose it is"),
+        member,
+        required=True,
+        help=_("It goes to the oldest dues of this member; what it pays for others too stays theirs."),
+    )
+    sentence = _(
+        "{number}, {amount}, is noted under {name}. It keeps its number, its slip and its line of the bank.",
+        number=payment.number,
+        amount=money(payment.amount, code),
+        name=payment.name,
+    )
     make = partial(AssignPayment, id=payment.id, version=payment.version)
-    return SideForm(_("Change the member"), sentence, form, lambda values: make(**values), verb=_("Change the member"),
-                    drafts=drafts, draft_name=f"payment-assigned:{payment.id}")  # fmt: skip
+    return SideForm(
+        _("Change the member"),
+        sentence,
+        form,
+        lambda values: make(**values),
+        verb=_("Change the member"),
+        drafts=drafts,
+        draft_name=f"payment-assigned:{payment.id}",
+    )
 
 
 def cancel_payment_form(payment: PaymentRow, code: str, today: date, drafts: Drafts) -> SideForm:
     """A cheque that bounced, a payment typed twice."""
     form = Form()
-    form.add("reason", pgettext("dues", "Reason"), QLineEdit(), required=True,
-             help=_("For example: cheque returned unpaid. Kept in the history."))
+    form.add(
+        "reason",
+        pgettext("dues", "Reason"),
+        QLineEdit(),
+        required=True,
+        help=_("For example: cheque returned unpaid. Kept in the history."),
+    )
     how, day = _EndingSegment(), DateEdit(Tense.PAST, today, today=lambda: today)
-    form.add("ending", _("What happened"), how,
-             help=_("A mistake counts for no day that is not locked. Its bank line, if any, is to be decided again."))
-    form.add("ended_on", _("Since"), day, required=True,
-             help=_("The day that the bank says: until then it stays received."))
+    form.add(
+        "ending",
+        _("What happened"),
+        how,
+        help=_("A mistake counts for no day that is not locked. Its bank line, if any, is to be decided again."),
+    )
+    form.add(
+        "ended_on", _("Since"), day, required=True, help=_("The day that the bank says: until then it stays received.")
+    )
     day.setEnabled(False)
     how.value_changed.connect(lambda key: day.setEnabled(key != "mistake"))
-    sentence = _("{number}, {amount} from {name}: the payment keeps its number and its dues are owed again.",
-                 number=payment.number, amount=money(payment.amount, code), name=payment.name)
+    sentence = _(
+        "{number}, {amount} from {name}: the payment keeps its number and its dues are owed again.",
+        number=payment.number,
+        amount=money(payment.amount, code),
+        name=payment.name,
+    )
     sentence += " " + _("If only the member is wrong, do not cancel: “Change the member”.")
 
     def make(values: Mapping[str, Any]) -> CancelPayment:
         ending = None if values["ending"] == "mistake" else Ending(values["ending"])
-        return CancelPayment(id=payment.id, version=payment.version, reason=values["reason"],
-                             ended_on=values["ended_on"] if ending else None, ending=ending)
+        return CancelPayment(
+            id=payment.id,
+            version=payment.version,
+            reason=values["reason"],
+            ended_on=values["ended_on"] if ending else None,
+            ending=ending,
+        )
 
-    return SideForm(_("Cancel the payment"), sentence, form, make, verb=_("Cancel the payment"), drafts=drafts,
-                    draft_name=f"payment-cancelled:{payment.id}")
+    return SideForm(
+        _("Cancel the payment"),
+        sentence,
+        form,
+        make,
+        verb=_("Cancel the payment"),
+        drafts=drafts,
+        draft_name=f"payment-cancelled:{payment.id}",
+    )
 
 
 class ListWithSide(PanelSplit):

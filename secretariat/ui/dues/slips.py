@@ -14,6 +14,10 @@ def print_slip(context: UiContext, owner: QWidget, slip_id: int, number: str) ->
 
     app, title = context.opened, _("Cheque deposit slip {number}", number=number)
     preview_print(
-        context, owner, lambda target, _progress: app.dues.write_slip(slip_id, target, app.association.logo()),
-        title=title, file_name=f"{number}.pdf", waiting=title,
-    )  # fmt: skip
+        context,
+        owner,
+        lambda target, _progress: app.dues.write_slip(slip_id, target, app.association.logo()),
+        title=title,
+        file_name=f"{number}.pdf",
+        waiting=title,
+    )

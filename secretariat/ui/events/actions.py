@@ -124,9 +124,10 @@ class EventActions(QObject):
         """Write what is shown as a table, or the year as a calendar, by the extension that is chosen."""
         first, last, events = date(day.year, 1, 1), date(day.year, 12, 31), self._app.events
         year = OtherFormat(
-            name=_("Calendar of the year"), pattern="*.ics",
+            name=_("Calendar of the year"),
+            pattern="*.ics",
             write=lambda target: events.export_calendar(target, first, last),
-        )  # fmt: skip
+        )
         export_shown(self._context, self._page, shown, year)
 
     def print_attendance(self, sheet: EventSheet) -> None:

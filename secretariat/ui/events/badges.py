@@ -56,9 +56,12 @@ class BadgesDialog(SheetsDialog):
             "{count} person of the waiting list gets none.", "{count} people of the waiting list get none.", waiting
         )
         self.ready(
-            count, today=f"{event.title} {event.starts_on.isoformat()}", left_out=left_out, missing=("",) * waiting,
+            count,
+            today=f"{event.title} {event.starts_on.isoformat()}",
+            left_out=left_out,
+            missing=("",) * waiting,
             said=said if count else _("Nobody has a place yet: type how many blank badges you want."),
-        )  # fmt: skip
+        )
 
     def write_sheets(
         self, target: Path | BinaryIO, placing: Placing, progress: Progress | None, *, is_preview: bool
@@ -66,6 +69,11 @@ class BadgesDialog(SheetsDialog):
         badges = self._badges
         assert badges is not None
         return write_badges(
-            target, replace(badges, badges=badges.badges[:PREVIEWED]) if is_preview else badges, sheet=placing.sheet,
-            start_cell=placing.start_cell, offset_mm=placing.offset_mm, outlines=placing.outlines, progress=progress,
-        )  # fmt: skip
+            target,
+            replace(badges, badges=badges.badges[:PREVIEWED]) if is_preview else badges,
+            sheet=placing.sheet,
+            start_cell=placing.start_cell,
+            offset_mm=placing.offset_mm,
+            outlines=placing.outlines,
+            progress=progress,
+        )

@@ -146,8 +146,9 @@ class Door(QWidget):
         return (
             _("no place left")
             if free == 0
-            else ngettext("{count} place free of {total}", "{count} places free of {total}", free,
-                          total=sheet.row.capacity)
+            else ngettext(
+                "{count} place free of {total}", "{count} places free of {total}", free, total=sheet.row.capacity
+            )
         )
 
     def _today(self) -> date:
@@ -306,9 +307,13 @@ class Door(QWidget):
         if not rows or self._sheet is None:
             return
         menu = person_menu(
-            self, rows[0], toggle=self._toggle if self.is_door else None, mark=self.desk.mark,
-            withdraw=lambda chosen: self._withdraw((chosen,)), more=self.of_people.of_person(self._sheet, rows[0]),
-        )  # fmt: skip
+            self,
+            rows[0],
+            toggle=self._toggle if self.is_door else None,
+            mark=self.desk.mark,
+            withdraw=lambda chosen: self._withdraw((chosen,)),
+            more=self.of_people.of_person(self._sheet, rows[0]),
+        )
         menu.popup(place)
 
     def _await_next(self) -> None:

@@ -65,8 +65,16 @@ class LastResult(QFrame):
         self.undo = button(_("Undo"), "link", on=self.undo_asked.emit, compact=True)
         self.next = button("", "link", on=self._go_on, compact=True)
         self._next: Callable[[], object] | None = None
-        self.setLayout(row(self._sign, (column(self.text, self.detail, spacing=0), 1), self.next, self.undo, spacing=12,
-                           margins=(14, 5, 8, 5)))
+        self.setLayout(
+            row(
+                self._sign,
+                (column(self.text, self.detail, spacing=0), 1),
+                self.next,
+                self.undo,
+                spacing=12,
+                margins=(14, 5, 8, 5),
+            )
+        )
         self.hide()
 
     def say(

@@ -168,9 +168,14 @@ class EventEditor(Editor):
         for key in ("body_id", "mode"):  # they stand on one line
             self._form.fields[key].title.setMinimumHeight(kinds.sizeHint().height())
         super().__init__(
-            self._form, self._command, title=_("New event"), verb=_("Create the event"), drafts=context.drafts,
-            draft_name="event:new", parent=parent,
-        )  # fmt: skip
+            self._form,
+            self._command,
+            title=_("New event"),
+            verb=_("Create the event"),
+            drafts=context.drafts,
+            draft_name="event:new",
+            parent=parent,
+        )
 
     def offer(self, agenda: YearAgenda) -> None:
         """Follow the kinds, the clubs and the other events, also while something is typed."""
@@ -188,10 +193,15 @@ class EventEditor(Editor):
         start = datetime.combine(day, _FIRST)
         end = start + _LENGTH
         values = dict.fromkeys(self._form.fields) | {
-            "starts_on": start.date(), "starts": start.time(), "ends_on": end.date(), "ends": end.time(),
-            "kind": usual.value if usual in offered or not offered else offered[0], "mode": EventMode.ON_SITE,
-            "body_id": group and group.id, "title": group and group.name,
-        }  # fmt: skip
+            "starts_on": start.date(),
+            "starts": start.time(),
+            "ends_on": end.date(),
+            "ends": end.time(),
+            "kind": usual.value if usual in offered or not offered else offered[0],
+            "mode": EventMode.ON_SITE,
+            "body_id": group and group.id,
+            "title": group and group.name,
+        }
         self._open(agenda, values, _("New event"), "event:new" if group is None else f"event:new:{group.id}")
 
     def open_sheet(self, sheet: EventSheet, agenda: YearAgenda) -> None:

@@ -196,9 +196,14 @@ def read_year(app: Application, year: int) -> YearAgenda:
     ]
     entries = tuple(sorted([*events, *meetings], key=lambda entry: (entry.starts_at, entry.id)))
     return YearAgenda(
-        year=year, entries=entries, counts=app.events.counts(year), defaults=defaults, kinds=app.events.kinds(),
-        rooms=app.events.rooms(), groups=tuple(each for each in app.bodies.bodies() if each.kind in GROUPS),
-    )  # fmt: skip
+        year=year,
+        entries=entries,
+        counts=app.events.counts(year),
+        defaults=defaults,
+        kinds=app.events.kinds(),
+        rooms=app.events.rooms(),
+        groups=tuple(each for each in app.bodies.bodies() if each.kind in GROUPS),
+    )
 
 
 def family(entry: AgendaEntry) -> str:

@@ -151,10 +151,17 @@ def open_half_day(page: Page, sheet: HalfDaysSheet, hours: Hours | None, *, over
     usual = [Hours(day, *each) for day in days for each in ((time(9), time(12, 30)), (time(13, 30), time(17)))]
     shown = hours or next((each for each in usual if not any(map(each.overlaps, sheet.half_days))), None)
     dialog = FormDialog(
-        page, form, title=_("Hours of the half-day") if hours else _("New half-day"), subtitle=event.title,
-        verb=_("Save"), make=make, send=page.context.opened.attendance.save_half_day, size=QSize(600, 260),
-        draft_name=f"half-day-{event.id}" + (f"-{hours.day}-{hours.starts:%H%M}" if hours else ""), over=over,
-    )  # fmt: skip
+        page,
+        form,
+        title=_("Hours of the half-day") if hours else _("New half-day"),
+        subtitle=event.title,
+        verb=_("Save"),
+        make=make,
+        send=page.context.opened.attendance.save_half_day,
+        size=QSize(600, 260),
+        draft_name=f"half-day-{event.id}" + (f"-{hours.day}-{hours.starts:%H%M}" if hours else ""),
+        over=over,
+    )
     if shown is None:
         dialog.begin({"starts_on": event.ends_on})
     else:

@@ -253,8 +253,9 @@ class MonthView(QWidget):
             return (title,)
         telling = self._telling.get(entry.title, entry.title)
         words = title.split(" ")
-        count = next((at for at in range(len(words) - 1, 0, -1)
-                      if metrics.horizontalAdvance(" ".join(words[:at])) <= room), 0)  # fmt: skip
+        count = next(
+            (at for at in range(len(words) - 1, 0, -1) if metrics.horizontalAdvance(" ".join(words[:at])) <= room), 0
+        )
         if not may_have_two or not count:
             return (telling,)
         rest = " ".join(words[count:])

@@ -169,10 +169,13 @@ class EventPanel(SidePanel):
             said.append(f"{count} {word}")
         self._in_short.setText(" · ".join(f"{count} {word}" for _name, count, word in shown if count) or said[0])
         if counts.present or is_over or event.status is EventStatus.RUNNING:
-            total, parts = counts.registered, [
-                BarPart(value=counts.present, token="ok_fill", text=shown[1][2]),
-                BarPart(value=counts.excused, token="neutral_fill", text=shown[3][2]),
-            ]  # fmt: skip
+            total, parts = (
+                counts.registered,
+                [
+                    BarPart(value=counts.present, token="ok_fill", text=shown[1][2]),
+                    BarPart(value=counts.excused, token="neutral_fill", text=shown[3][2]),
+                ],
+            )
         else:
             total, parts = event.capacity or 0, [BarPart(value=counts.taken, token="accent", text=shown[2][2])]
         self._bar.set_parts(parts, total=max(total, counts.taken, 1), sentence=", ".join(said))

@@ -70,8 +70,11 @@ class PeopleActions(QObject):
             yield kept, "check", partial(self._do, tickets.keep_overpaid, row.id)
         for each in row.moneys:
             if each.id is not None:
-                said = _("Noted by mistake: {amount} on {day}", amount=formats.money(each.amount, sheet.currency),
-                         day=formats.day_month(each.on))  # fmt: skip
+                said = _(
+                    "Noted by mistake: {amount} on {day}",
+                    amount=formats.money(each.amount, sheet.currency),
+                    day=formats.day_month(each.on),
+                )
                 yield said, "trash", partial(self._do, tickets.forget_payment, each.id)
 
     def take(self, sheet: EventSheet, source: Path | str) -> None:

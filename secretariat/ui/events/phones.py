@@ -141,15 +141,22 @@ class PhonesWindow(QWidget, TakesScans):
         told = (
             ("", _("1. Put the telephones on the same Wi-Fi as this computer.")),
             ("", _("2. Point their camera at this code, then touch the link.")),
-            ("small", _(
-                "The page does not open? Allow Secrétariat if the firewall asks. Some public Wi-Fi keep devices apart:"
-                " share the connection of a telephone instead."
-            )),
-            ("small", _(
-                "Whoever has this link sees the list and checks people in: show it to colleagues only. It travels"
-                " unencrypted: avoid a Wi-Fi without a password."
-            )),
-        )  # fmt: skip
+            (
+                "small",
+                _(
+                    "The page does not open? Allow Secrétariat if the firewall asks. Some public "
+                    "Wi-Fi keep devices apart:"
+                    " share the connection of a telephone instead."
+                ),
+            ),
+            (
+                "small",
+                _(
+                    "Whoever has this link sees the list and checks people in: show it to colleagues only. It travels"
+                    " unencrypted: avoid a Wi-Fi without a password."
+                ),
+            ),
+        )
         first, second, *notes = (label(text, role, wrap=True) for role, text in told)
         self._how = boxed(column(first, second, line(), self.phones, self.silent, line(), *notes))
         said = Panel("surface")
@@ -204,10 +211,11 @@ class PhonesWindow(QWidget, TakesScans):
         self._promoted += new
         told, ids = moved_up(self._promoted), tuple(each.registration_id for each in self._promoted if each.email)
         self._context.notify(
-            f"{self._event.title} · {told.text} · {told.detail}", kind="warning",
+            f"{self._event.title} · {told.text} · {told.detail}",
+            kind="warning",
             action=pgettext("mail", "Write") if ids else "",
             on_action=partial(self._context.go_to, WritingToGuests(self._event.id, REGISTRATION.name, ids)),
-        )  # fmt: skip
+        )
 
     def _open(self) -> None:
         """Listen on the network that is chosen, with a new link."""
@@ -245,9 +253,14 @@ class PhonesWindow(QWidget, TakesScans):
         self.trouble.setText(trouble)
         self.shut.setText(_("Close the door") if door else _("Close"))
         shown = (
-            (self.trouble, trouble), (self.code, not trouble), (self._how, not trouble), (self.copy, not trouble),
-            (self.network, count > 1), (self.again, trouble and count), (self.back, door or not trouble),
-        )  # fmt: skip
+            (self.trouble, trouble),
+            (self.code, not trouble),
+            (self._how, not trouble),
+            (self.copy, not trouble),
+            (self.network, count > 1),
+            (self.again, trouble and count),
+            (self.back, door or not trouble),
+        )
         for part, is_shown in shown:
             part.setVisible(bool(is_shown))
         if door is not None:
@@ -275,11 +288,16 @@ class PhonesWindow(QWidget, TakesScans):
         count = len(phones) - len(silent)
         connected = ngettext("{count} telephone connected", "{count} telephones connected", count)
         self.phones.setText(connected if count else _("No telephone is connected"))
-        self.silent.setText(ngettext(
-            "{names} does not answer. Check-ins may wait on it: show its page before you close the door.",
-            "{names} do not answer. Check-ins may wait on them: show their page before you close the door.",
-            len(silent), names=enumeration(silent),
-        ) if silent else "")  # fmt: skip
+        self.silent.setText(
+            ngettext(
+                "{names} does not answer. Check-ins may wait on it: show its page before you close the door.",
+                "{names} do not answer. Check-ins may wait on them: show their page before you close the door.",
+                len(silent),
+                names=enumeration(silent),
+            )
+            if silent
+            else ""
+        )
         self.silent.setVisible(bool(silent))
 
     def _copy(self) -> None:

@@ -48,9 +48,10 @@ class _Registration:
         form.add("organisation_name", _("Organisation"), QLineEdit(), 6)
         if row.person_id is not None:
             why = (
-                (None, _("To choose")), (Renaming.MISSPELT, _("It was misspelt: correct their record too")),
+                (None, _("To choose")),
+                (Renaming.MISSPELT, _("It was misspelt: correct their record too")),
                 (Renaming.REPLACED, _("Somebody else comes in their place")),
-            )  # fmt: skip
+            )
             form.add("renaming", _("Why does the name change?"), ComboField(why)).hide()
         form.add("email", _("E-mail"), QLineEdit(), 6)
         form.add("note", _("Notes"), QLineEdit(), 6)
@@ -123,10 +124,16 @@ def edit_registration(page: Page, sheet: EventSheet, row: RegistrationRow) -> No
     """Correct a name, or change what somebody takes and pays."""
     made = _Registration(sheet, row)
     dialog = FormDialog(
-        page, made.form, title=_("Registration of {name}", name=row.name), subtitle=sheet.row.title, verb=_("Save"),
-        make=made.command, send=page.context.opened.tickets.edit_registration, size=_size(made.form, 2),
+        page,
+        made.form,
+        title=_("Registration of {name}", name=row.name),
+        subtitle=sheet.row.title,
+        verb=_("Save"),
+        make=made.command,
+        send=page.context.opened.tickets.edit_registration,
+        size=_size(made.form, 2),
         draft_name=f"registration:{row.id}",
-    )  # fmt: skip
+    )
     made.begin(dialog)
 
 
@@ -143,10 +150,15 @@ def note_payment(page: Page, sheet: EventSheet, row: RegistrationRow, *, is_refu
     price, paid = (formats.money(each, sheet.currency) for each in (row.price, row.paid))
     stands = _("price {price}, paid {paid}", price=price, paid=paid)
     FormDialog(
-        page, form, title=title, subtitle=f"{sheet.row.title} · {stands}",
+        page,
+        form,
+        title=title,
+        subtitle=f"{sheet.row.title} · {stands}",
         verb=pgettext("place", "Note the refund") if is_refund else _("Note the payment"),
         make=lambda values: NotePayment(registration_id=row.id, is_refund=is_refund, paid=row.paid, **values),
-        send=context.opened.tickets.note_payment, size=QSize(640, 300), draft_name=f"place-paid:{row.id}:{is_refund}",
+        send=context.opened.tickets.note_payment,
+        size=QSize(640, 300),
+        draft_name=f"place-paid:{row.id}:{is_refund}",
     ).begin({"amount": max(ZERO, -row.left if is_refund else row.left) or None, "paid_on": context.today()})
 
 
@@ -169,17 +181,27 @@ def edit_offers(page: Page, sheet: EventSheet, late_pay_as_guests: bool) -> None
     def make(typed: dict[str, Any]) -> SetOffers:
         offers = (Offer(typed[f"name_{at}"], typed[f"price_{at}"] or ZERO, typed[f"is_tariff_{at}"]) for at in lines)
         try:
-            return SetOffers(event_id=sheet.row.id, offers=tuple(offers), late_pay_as_guests=typed["late"],
-                             over=(sheet.offers, late_pay_as_guests))  # fmt: skip
+            return SetOffers(
+                event_id=sheet.row.id,
+                offers=tuple(offers),
+                late_pay_as_guests=typed["late"],
+                over=(sheet.offers, late_pay_as_guests),
+            )
         except Invalid as wrong:
             keys = {f"{part}_{rank}": f"{part}_{at}" for rank, at in enumerate(lines) for part in ("name", "price")}
             raise Invalid({keys[key]: said for key, said in wrong.errors.items()}) from wrong
 
     FormDialog(
-        page, form, title=_("Tariffs and options"), verb=_("Save"), make=make, size=_size(form, 3),
+        page,
+        form,
+        title=_("Tariffs and options"),
+        verb=_("Save"),
+        make=make,
+        size=_size(form, 3),
         subtitle=_("Beside the prices for members and guests. Those who are registered keep their price."),
-        send=page.context.opened.tickets.set_offers, draft_name=f"offers:{sheet.row.id}",
-    ).begin(values)  # fmt: skip
+        send=page.context.opened.tickets.set_offers,
+        draft_name=f"offers:{sheet.row.id}",
+    ).begin(values)
 
 
 def _size(form: Form, abreast: int) -> QSize:

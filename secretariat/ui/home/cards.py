@@ -85,8 +85,9 @@ class Figures(QWidget):
             grid.addWidget(card, at // 2, at % 2)
             grid.setColumnStretch(at % 2, 1)
             grid.setRowMinimumHeight(at // 2, card.sizeHint().height())
-        self.report = button(_("Year’s report"), "link", icon="table", compact=True,
-                             on=lambda: self.opened.emit(YearReport()))  # fmt: skip
+        self.report = button(
+            _("Year’s report"), "link", icon="table", compact=True, on=lambda: self.opened.emit(YearReport())
+        )
         self.links = row(self.report, None)
         grid.addLayout(self.links, 2, 0, 1, 2)
         self.members.clicked.connect(lambda: self.opened.emit(Members()))
@@ -185,7 +186,8 @@ class Figures(QWidget):
         self.assembly.set_figure(left, sentence, tone)
         parts = (
             BarPart(
-                value=figures.present_count, token="info_fill",
+                value=figures.present_count,
+                token="info_fill",
                 text=ngettext("{count} present", "{count} present", figures.present_count),
             ),
             BarPart(
@@ -269,8 +271,13 @@ class ChangesCard(Panel):
             undo.clicked.connect(lambda _checked=False, entry=each.id: self.undo_asked.emit(entry))
             set_shown(undo, each.is_undoable and not each.is_undone and each.kind == "do")
             words = ElidedLabel(each.sentence)
-            inner = row(Picture("undo" if each.kind != "do" or each.is_undone else "edit", "text2", 16), (words, 1),
-                        label(when, "small"), undo, spacing=8)
+            inner = row(
+                Picture("undo" if each.kind != "do" or each.is_undone else "edit", "text2", 16),
+                (words, 1),
+                label(when, "small"),
+                undo,
+                spacing=8,
+            )
             holder = boxed(inner)
             holder.setFixedHeight(26)
             self._rows.addWidget(holder)

@@ -42,8 +42,7 @@ def delete_demonstration(window: Any, context: UiContext) -> bool:
         window.open_target(target)
         context.notify(str(refusal), kind="warning")
 
-    act(context, work, on_done=done, on_refused=refused, title=_("Deleting the example data"),
-        owner=window)
+    act(context, work, on_done=done, on_refused=refused, title=_("Deleting the example data"), owner=window)
     return True
 
 

@@ -151,8 +151,14 @@ def _assembly(app: Application, meetings: tuple[MeetingRow, ...], today: date) -
     if not sitting.movements:
         return figures
     now = moment.quorum
-    return replace(figures, present_count=now.room + now.remote, proxy_count=len(moment.represented),
-                   proxy_weight=now.represented, threshold=now.threshold, counted=now.counted)
+    return replace(
+        figures,
+        present_count=now.room + now.remote,
+        proxy_count=len(moment.represented),
+        proxy_weight=now.represented,
+        threshold=now.threshold,
+        counted=now.counted,
+    )
 
 
 def _day(text: Any) -> date | None:

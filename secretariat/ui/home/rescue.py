@@ -14,8 +14,9 @@ from secretariat.ui.act import act
 
 def say_gone(window: Any, file: Path) -> None:
     """Say that the last file is missing, and lead to its newest backup once that is found."""
-    gone = _("“{name}” is no longer in its place. Put it back, or plug its disk in again, then try again.",
-             name=file.name)  # fmt: skip
+    gone = _(
+        "“{name}” is no longer in its place. Put it back, or plug its disk in again, then try again.", name=file.name
+    )
     window.context.notify(gone, kind="warning")
 
     def work(_progress: Progress) -> Path | None:

@@ -136,9 +136,7 @@ class WelcomePage(Page):
 
     def _recent_button(self, file: str) -> QPushButton:
         name = file.rsplit("/", 1)[-1].split("?")[0] if "://" in file else Path(file).stem
-        made = button(
-            _short(name), "secondary", icon="file", tip=file, on=lambda: self.file_asked.emit(file)
-        )
+        made = button(_short(name), "secondary", icon="file", tip=file, on=lambda: self.file_asked.emit(file))
         made.setAccessibleName(_("Open {name}", name=name))
         made.setAccessibleDescription(file)
         return made
@@ -187,8 +185,19 @@ class ChoiceCard(QAbstractButton):
             said.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
         tile = Tile(icon, tone, 48)
         tile.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
-        self.setLayout(column(tile, 12, words[0], 8, words[1], None, row(self.verb, None, self._cap), spacing=0,
-                              margins=(24, 24, 24, 24)))
+        self.setLayout(
+            column(
+                tile,
+                12,
+                words[0],
+                8,
+                words[1],
+                None,
+                row(self.verb, None, self._cap),
+                spacing=0,
+                margins=(24, 24, 24, 24),
+            )
+        )
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
         self.setMaximumWidth(_CARD.width())
         self._fit()

@@ -40,8 +40,14 @@ class LetterRow(QFrame):
     switched = Signal()
 
     def __init__(
-        self, paragraph: Paragraph, values: Mapping[str, Any], people: Sequence[Mapping[str, Any]],
-        hints: Sequence[str], *, is_boxed: bool, is_small: bool = False,
+        self,
+        paragraph: Paragraph,
+        values: Mapping[str, Any],
+        people: Sequence[Mapping[str, Any]],
+        hints: Sequence[str],
+        *,
+        is_boxed: bool,
+        is_small: bool = False,
     ) -> None:
         """A small one has no room for boxes beside it."""
         super().__init__()

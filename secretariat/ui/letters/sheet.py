@@ -30,9 +30,11 @@ _END = 10**6  # of any paragraph
 _REDO = QKeySequence("Ctrl+Y")  # as in the menus, on every system
 _KEYS = QKeySequence.StandardKey
 _CROSSING = {
-    _KEYS.MoveToStartOfDocument: -_END, _KEYS.MoveToPreviousPage: -3, _KEYS.MoveToNextPage: 3,
+    _KEYS.MoveToStartOfDocument: -_END,
+    _KEYS.MoveToPreviousPage: -3,
+    _KEYS.MoveToNextPage: 3,
     _KEYS.MoveToEndOfDocument: _END,
-}  # fmt: skip
+}
 
 
 class LetterSheet(ScrollColumn):
@@ -156,8 +158,9 @@ class LetterSheet(ScrollColumn):
         for paragraph in paragraphs(text) or (Paragraph(()),):
             if paragraph.place is BOX_END:
                 is_boxed = False
-            held = LetterRow(paragraph, self._values, self._people, self._hints, is_boxed=is_boxed,
-                             is_small=self._is_small)
+            held = LetterRow(
+                paragraph, self._values, self._people, self._hints, is_boxed=is_boxed, is_small=self._is_small
+            )
             is_boxed = is_boxed or paragraph.place is BOX
             self._held.append(held)
             self._rows.addWidget(held)

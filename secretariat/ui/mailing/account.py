@@ -88,8 +88,11 @@ class AccountSheet(SheetDialog):
         self.form = self._made_form(has_password=is_known)
         self.drafts = DraftsFolder(Senders(context.settings))
         drafts = Panel("surface", margins=(0,), spacing=12)
-        drafts.add(label(_("Without a password: Secrétariat writes the messages, your mail program sends them."),
-                         wrap=True), self.drafts, None)
+        drafts.add(
+            label(_("Without a password: Secrétariat writes the messages, your mail program sends them."), wrap=True),
+            self.drafts,
+            None,
+        )
         fields = Panel("surface", margins=(0, 0, 4, 0))
         fields.add(self.form)
         self._ways = stacked(ScrollColumn(fields))
@@ -103,9 +106,13 @@ class AccountSheet(SheetDialog):
         form.add("address", _("E-mail address"), QLineEdit(), missing=missing, check=self._check_address)
         self.password = QLineEdit()
         self.password.setEchoMode(QLineEdit.EchoMode.Password)
-        field = form.add("password", _("Password of this mailbox"), self.password,
-                         missing="" if has_password else missing,
-                         help=_("Leave it empty: it is known.") if has_password else self._kept_by())
+        field = form.add(
+            "password",
+            _("Password of this mailbox"),
+            self.password,
+            missing="" if has_password else missing,
+            help=_("Leave it empty: it is known.") if has_password else self._kept_by(),
+        )
         self.reveal = button(_("Show"), "link", compact=True)
         field.add_link(self.reveal)
         form.add("name", _("Name that readers see"), QLineEdit(), missing=missing)
@@ -113,12 +120,27 @@ class AccountSheet(SheetDialog):
         form.add("port", _("Port"), CountEdit(figures=5), 4, help="465")
         form.add("encryption", _("Encryption"), ComboField([(each, _(each.label)) for each in Encryption]), 6)
         form.add("username", _("User name"), QLineEdit(), 6)
-        form.add_widget(boxed(column(self.refusals, label(_(
-            "Only the reports of e-mails that did not arrive are opened, and the answers of who wants no more letters. "
-            "Of the others, who wrote and about what is looked at. Nothing is deleted, moved or marked as read."),
-            "small", wrap=True), spacing=2)))
-        form.add("incoming", _("Incoming server"), QLineEdit(),
-                 help=_("To read the refusals; empty: it is looked for."))
+        form.add_widget(
+            boxed(
+                column(
+                    self.refusals,
+                    label(
+                        _(
+                            "Only the reports of e-mails that did not arrive are opened, and the "
+                            "answers of who wants no more letters. "
+                            "Of the others, who wrote and about what is looked at. Nothing is "
+                            "deleted, moved or marked as read."
+                        ),
+                        "small",
+                        wrap=True,
+                    ),
+                    spacing=2,
+                )
+            )
+        )
+        form.add(
+            "incoming", _("Incoming server"), QLineEdit(), help=_("To read the refusals; empty: it is looked for.")
+        )
         form.finish()
         return form
 
@@ -195,8 +217,13 @@ class AccountSheet(SheetDialog):
         if address == self._looked_for or not self.form.validate("address") or not address:
             return
         self._looked_for, self._is_looking = address, True
-        act(self._context, lambda _progress: provider_of(address), lane="files", owner=self,
-            on_done=partial(self._found_host, address))
+        act(
+            self._context,
+            lambda _progress: provider_of(address),
+            lane="files",
+            owner=self,
+            on_done=partial(self._found_host, address),
+        )
 
     def _found_host(self, address: str, provider: Provider | None) -> None:
         if address != self._looked_for:
@@ -223,8 +250,9 @@ class AccountSheet(SheetDialog):
 
     def _not_found(self) -> str:
         domain = self._looked_for.partition("@")[2]
-        return _("The server of {domain} was not found: ask your host for the name of the outgoing server.",
-                 domain=domain)  # fmt: skip
+        return _(
+            "The server of {domain} was not found: ask your host for the name of the outgoing server.", domain=domain
+        )
 
     def show_server(self) -> None:
         """Unfold the settings, for those who have them on paper."""
@@ -264,8 +292,14 @@ class AccountSheet(SheetDialog):
         def step(done: Step, detail: str) -> None:
             self.stepped.emit(_(done.label), detail)
 
-        act(self._context, lambda _progress: try_account(account, password, step, reads_refusals=reads_refusals),
-            lane="files", owner=self, on_done=self._accepted, on_refused=self._refused)
+        act(
+            self._context,
+            lambda _progress: try_account(account, password, step, reads_refusals=reads_refusals),
+            lane="files",
+            owner=self,
+            on_done=self._accepted,
+            on_refused=self._refused,
+        )
 
     def _account(self) -> Account:
         values = self.form.values()
@@ -301,8 +335,13 @@ class AccountSheet(SheetDialog):
 
     def _show_buttons(self, *, is_tried: bool = False) -> None:
         is_here = self.way.current() == "here"
-        for each, is_shown in ((self.cancel, not is_tried), (self.nothing, is_tried), (self.use, is_tried),
-                               (self.test, is_here and not is_tried), (self.prefer, not is_here)):
+        for each, is_shown in (
+            (self.cancel, not is_tried),
+            (self.nothing, is_tried),
+            (self.use, is_tried),
+            (self.test, is_here and not is_tried),
+            (self.prefer, not is_here),
+        ):
             set_shown(each, is_shown)
 
     def _choose_way(self, key: str) -> None:

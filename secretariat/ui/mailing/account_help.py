@@ -40,8 +40,14 @@ class Checks(Panel):
 
     def wait(self) -> None:
         """Nothing was tried yet."""
-        self._begin(_("Check"), label(_("The program finds the server, tries the password, then sends a test to the "
-                                        "address itself."), "muted", wrap=True))
+        self._begin(
+            _("Check"),
+            label(
+                _("The program finds the server, tries the password, then sends a test to the address itself."),
+                "muted",
+                wrap=True,
+            ),
+        )
 
     def begin(self) -> None:
         """From now on each step appears when it is done."""
@@ -62,8 +68,10 @@ class Checks(Panel):
         """The test has left: only a person can say that it arrived."""
         self.under_way.hide()
         card = Card(margins=(16, 12, 16, 12), spacing=2)
-        card.add(label(_("Look into your mailbox"), "strong"),
-                 label(_("The message is called “Secrétariat test”. Look among the unwanted ones too."), wrap=True))
+        card.add(
+            label(_("Look into your mailbox"), "strong"),
+            label(_("The message is called “Secrétariat test”. Look among the unwanted ones too."), wrap=True),
+        )
         self._add(card)
 
     def ask_google(self) -> None:
@@ -71,14 +79,17 @@ class Checks(Panel):
         page = button(_("Open"), icon="globe", on=self._open_google, compact=True)
         self._begin(
             _("Ask Google for a password"),
-            label(_("The one of the mailbox is not enough any more. Google gives one of 16 letters to each program."),
-                  wrap=True),
+            label(
+                _("The one of the mailbox is not enough any more. Google gives one of 16 letters to each program."),
+                wrap=True,
+            ),
             _numbered(1, _("Open the page “App passwords”."), page),
             _numbered(2, _("Type “Secrétariat”, then “Create”.")),
             _numbered(3, _("Paste the 16 letters in the place of the password.")),
-            ResultStrip("info", _("The page does not exist?"),
-                        _("Turn on the two-step verification of the account first.")),
-        )  # fmt: skip
+            ResultStrip(
+                "info", _("The page does not exist?"), _("Turn on the two-step verification of the account first.")
+            ),
+        )
 
     def _open_google(self) -> None:
         hand_over(QUrl(GOOGLE_PASSWORDS), lambda: self._add(label(GOOGLE_PASSWORDS, wrap=True)))
@@ -87,14 +98,20 @@ class Checks(Panel):
         """Microsoft wants a sign-in page that this program does not have yet."""
         self._begin(
             _("Microsoft no longer accepts passwords"),
-            label(_("Your organisation may allow them again: ask who looks after its mailboxes for “authenticated "
-                    "SMTP”."), wrap=True),
+            label(
+                _(
+                    "Your organisation may allow them again: ask who looks after its mailboxes for “authenticated "
+                    "SMTP”."
+                ),
+                wrap=True,
+            ),
             label(_("Until then Secrétariat prepares the messages, and Outlook sends them."), wrap=True),
             boxed(row(button(_("Prepare drafts"), icon="file", on=prefer_drafts), None)),
-        )  # fmt: skip
+        )
 
-    def nothing_came(self, *, again: Callable[[], object], settings: Callable[[], object],
-                     drafts: Callable[[], object]) -> None:
+    def nothing_came(
+        self, *, again: Callable[[], object], settings: Callable[[], object], drafts: Callable[[], object]
+    ) -> None:
         """What to do where the test did not arrive, the likeliest first."""
         self._begin(
             _("Nothing received?"),
@@ -102,7 +119,7 @@ class Checks(Panel):
             _numbered(2, _("Have the test sent once more."), button(_("Send again"), on=again, compact=True)),
             _numbered(3, _("Compare with what your host tells."), button(_("Settings"), on=settings, compact=True)),
             _numbered(4, _("Or let your mail program send."), button(_("Drafts"), on=drafts, compact=True)),
-        )  # fmt: skip
+        )
 
     def explain_drafts(self) -> None:
         """How drafts leave."""
@@ -112,7 +129,7 @@ class Checks(Panel):
             _numbered(2, _("A double click opens each of them: read it again, send it.")),
             _numbered(3, _("In Courrier, tick those that have left.")),
             ResultStrip("warn", _("Nothing counts as sent"), _("Until you say that it has left.")),
-        )  # fmt: skip
+        )
 
 
 def _numbered(number: int, text: str, *beside: QPushButton) -> QWidget:

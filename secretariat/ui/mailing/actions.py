@@ -51,8 +51,9 @@ class MailingActions(QObject):
         said = ngettext(
             "{count} letter is not noted as posted: it is given up too. If it is in the letter box, note that first.",
             "{count} letters are not noted as posted: they are given up too. If they are in the letter box, note that"
-            " first.", letters,
-        )  # fmt: skip
+            " first.",
+            letters,
+        )
         title = _("Do not send the rest of “{title}”?", title=mailing.title)
         if not letters or self._context.ask(self._page, title, said, verb=_("Do not send the rest")):
             self._ask(lambda app: app.outbox.give_up(mailing.id))
@@ -69,9 +70,7 @@ class MailingActions(QObject):
         """What has not left stays here."""
         self._ask(lambda app: app.outbox.take_back(mailing_id))
 
-    def record_left(
-        self, mailing_id: int, on: date | None = None, message_ids: Collection[int] | None = None
-    ) -> None:
+    def record_left(self, mailing_id: int, on: date | None = None, message_ids: Collection[int] | None = None) -> None:
         """« C’est posté », « Tout est parti »: all of them today, unless told."""
         self._ask(lambda app: app.outbox.record_left(mailing_id, on=on, message_ids=message_ids))
 
@@ -93,9 +92,15 @@ class MailingActions(QObject):
         if emails:
             text_at = partial(left_text, emails, 0)
             self._context.notices.posted.emit(
-                Notice(text=text_at(HELD_S), is_undoable=True, action=_("Hold back"), seconds=HELD_S, text_at=text_at,
-                       on_action=lambda: self._ask(lambda app: app.undo(entry_id)))
-            )  # fmt: skip
+                Notice(
+                    text=text_at(HELD_S),
+                    is_undoable=True,
+                    action=_("Hold back"),
+                    seconds=HELD_S,
+                    text_at=text_at,
+                    on_action=lambda: self._ask(lambda app: app.undo(entry_id)),
+                )
+            )
 
     def _print_again(self, letter: MessageRow, _made: object) -> None:
         app = self._context.opened

@@ -61,8 +61,9 @@ class LeavingCard(Card):
         self.title = label("", "sub")
         self.pill = Pill()
         self.hold = button("", icon="pause", on=self._hold, compact=True)
-        self.give_up = button(_("Do not send the rest"), "quiet", on=lambda: self.give_up_asked.emit(self._row),
-                              compact=True)
+        self.give_up = button(
+            _("Do not send the rest"), "quiet", on=lambda: self.give_up_asked.emit(self._row), compact=True
+        )
         self.sent = SaidLeft(_("Everything has left"), "secondary")
         self.bar = StackBar(thickness=12)
         self.done = label("", "strong")
@@ -74,8 +75,12 @@ class LeavingCard(Card):
         self.strip = ResultStrip()
         self._mend = button("", "link", on=self._mend_it, compact=True)
         self.strip.add_action(self._mend)
-        self.add(row(self.title, self.pill, None, self.give_up, self.hold, self.sent, spacing=10), self.bar,
-                 row(self.done, self.rest, None, self._letters), self.strip)
+        self.add(
+            row(self.title, self.pill, None, self.give_up, self.hold, self.sent, spacing=10),
+            self.bar,
+            row(self.done, self.rest, None, self._letters),
+            self.strip,
+        )
         for said in (self.posted, self.sent):
             said.all_asked.connect(lambda: self.left_asked.emit(self._id()))
             said.some_asked.connect(lambda: self.some_left_asked.emit(self._id()))
@@ -133,8 +138,9 @@ class LeavingCard(Card):
     def _say_progress(self, leaving: MailingRow, is_mine: bool) -> None:
         total = words.all_of(leaving.emails)
         done = sum(leaving.emails.get(state, 0) for state in REACHED)
-        said = ngettext("{count} e-mail delivered of {total}", "{count} e-mails delivered of {total}", done,
-                        total=total)
+        said = ngettext(
+            "{count} e-mail delivered of {total}", "{count} e-mails delivered of {total}", done, total=total
+        )
         self.bar.set_parts([BarPart(value=done, token="info_fill", text=said)], total=total, sentence=said)
         self.done.setText(said)
         waiting, refused = leaving.count(words.LEAVING), leaving.emails.get(MessageState.REFUSED, 0)
@@ -155,16 +161,25 @@ class LeavingCard(Card):
         halt = post.halt if is_mine and leaving.count(words.LEAVING) else None
         verb = ""
         if halt is Halt.PASSWORD:
-            self.strip.set_result("bad", _("{name} refuses the password", name=post.said),
-                                  _("Nothing is lost: the messages leave once it is corrected."))
+            self.strip.set_result(
+                "bad",
+                _("{name} refuses the password", name=post.said),
+                _("Nothing is lost: the messages leave once it is corrected."),
+            )
             verb = _("Correct")
         elif halt is Halt.UNTYPED:
-            self.strip.set_result("warn", _("Type the password of {address} again", address=post.said),
-                                  _("This computer does not keep it. Nothing is lost: the messages leave then."))
+            self.strip.set_result(
+                "warn",
+                _("Type the password of {address} again", address=post.said),
+                _("This computer does not keep it. Nothing is lost: the messages leave then."),
+            )
             verb = _("Type it")
         elif halt is Halt.ACCOUNT:
-            self.strip.set_result("warn", _("No address to send from on this computer"),
-                                  _("Nothing is lost: the messages leave once there is one."))
+            self.strip.set_result(
+                "warn",
+                _("No address to send from on this computer"),
+                _("Nothing is lost: the messages leave once there is one."),
+            )
             verb = _("Choose it")
         elif halt is Halt.LIMIT and post.until is not None:
             said = _("Goes on {at}: {reason}", at=self._hour(post.until), reason=post.said)
@@ -187,8 +202,12 @@ class LeavingCard(Card):
         if cut is None:
             return _("Gone on {at}, where the program had been closed", at=self._hour(at))
         minutes = max(1, round(cut.total_seconds() / 60))
-        return ngettext("Gone on {at}, after {count} minute without a network",
-                        "Gone on {at}, after {count} minutes without a network", minutes, at=self._hour(at))
+        return ngettext(
+            "Gone on {at}, after {count} minute without a network",
+            "Gone on {at}, after {count} minutes without a network",
+            minutes,
+            at=self._hour(at),
+        )
 
     def _hour(self, at: datetime) -> str:
         local = self._postman.local

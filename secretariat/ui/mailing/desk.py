@@ -225,9 +225,14 @@ class WritingPage(LettersPage):
         if may_add(self.place):
             names = [each.addressee.name for each in self.readers.chosen()]
             whom = names[0] if len(names) == 1 else ngettext("{count} reader", "{count} readers", len(names))
-            kept |= {"members": desk_drafts.named_readers(self.place), "added": list(self.added), "kind": text.kind,
-                     "title": f"{text.known_as} · {whom}", "draft": getattr(self.place, "draft", ""),
-                     "people": {str(each): name for each, name in self.added.items() if name}}
+            kept |= {
+                "members": desk_drafts.named_readers(self.place),
+                "added": list(self.added),
+                "kind": text.kind,
+                "title": f"{text.known_as} · {whom}",
+                "draft": getattr(self.place, "draft", ""),
+                "people": {str(each): name for each, name in self.added.items() if name},
+            }
         desk_drafts.keep(self.context.drafts, self.draft_name(), kept)
 
     def leave_sent(self, mailing_id: int) -> Callable[[], object]:
@@ -341,12 +346,14 @@ class WritingPage(LettersPage):
         for part, is_shown in (
             *((each, not is_writing and not self._is_alone()) for each in (self.list, self._edge)),
             (self.foot, not is_writing and not self.is_of_model),
-            (self.foot.send, not is_read_only), (self.list.add, not is_read_only),
+            (self.foot.send, not is_read_only),
+            (self.list.add, not is_read_only),
             (self.options, has_options),
-            (self.message, has_message), (self.message.options, is_narrow and not is_writing),
+            (self.message, has_message),
+            (self.message.options, is_narrow and not is_writing),
             (self.message.place, not is_writing),
             *((each, not is_writing and not is_read_only) for each in (self.message.mail.edit, self.message.change)),
-        ):  # fmt: skip
+        ):
             part.setVisible(is_shown)
         self._lay_over(is_narrow)
         self.message.setMaximumWidth(PREVIEW_WIDTH if is_writing and not is_narrow else _NO_LIMIT)

@@ -40,8 +40,9 @@ class Aside(Panel):
     def show_left_out(self, left_out: Sequence[LeftOut], total: int) -> None:
         """Say how many of all get nothing, and why."""
         self._left_out = left_out
-        self.title.setText(ngettext("{count} left out of {total}", "{count} left out of {total}", len(left_out),
-                                    total=total))
+        self.title.setText(
+            ngettext("{count} left out of {total}", "{count} left out of {total}", len(left_out), total=total)
+        )
         set_shown(self, bool(left_out))
         self._fill()
 

@@ -65,9 +65,12 @@ class Checking(QObject):
         self.stop()
         self._text = text
         self._job = job = act(
-            self._context, lambda progress: check(text, addressees, progress), on_done=self._end, owner=self,
+            self._context,
+            lambda progress: check(text, addressees, progress),
+            on_done=self._end,
+            owner=self,
             lane="files",
-        )  # fmt: skip
+        )
         job.stay_aside()
         job.ended.connect(lambda: self._forget(job))
 
@@ -117,8 +120,9 @@ class Counting(QObject):
                 pages, letters = count_pages(*asked), len(asked[1])
                 return asked, pages, longer_letters(*asked) if pages % letters and letters <= _MOST_NAMED else ()
 
-            act(self._context, count, on_done=self._end, owner=self, on_refused=lambda _refusal: None,
-                lane="files").stay_aside()
+            act(
+                self._context, count, on_done=self._end, owner=self, on_refused=lambda _refusal: None, lane="files"
+            ).stay_aside()
 
     def _end(self, found: tuple[object, int, tuple[str, ...]]) -> None:
         if found[0] is self._asked and self._context.app is not None:

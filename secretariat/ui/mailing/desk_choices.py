@@ -91,8 +91,11 @@ class Choices(QObject):
         if known is not None:
             desk.list.include(known)
             if may_add(desk.place) and person and known.addressee.person not in ("", person):
-                said = _("One reader for each member: {new} takes the place of {old}.", new=person,
-                         old=known.addressee.person)  # fmt: skip
+                said = _(
+                    "One reader for each member: {new} takes the place of {old}.",
+                    new=person,
+                    old=known.addressee.person,
+                )
                 desk.context.notify(said, kind="warning")
         if may_add(desk.place) and (known is None or person):
             desk.added = {**desk.added, party_id: person}
@@ -126,8 +129,12 @@ class Choices(QObject):
             desk.list.show_all()
             desk.ask()
 
-        act(desk.context, lambda _progress: tuple(row.id for row in app.directory.rows() if row.state is State.ACTIVE),
-            on_done=add, owner=desk)  # fmt: skip
+        act(
+            desk.context,
+            lambda _progress: tuple(row.id for row in app.directory.rows() if row.state is State.ACTIVE),
+            on_done=add,
+            owner=desk,
+        )
 
     def _join(self) -> None:
         """Let a file go with every message."""

@@ -88,15 +88,26 @@ def joined(wanted: Wanted) -> tuple[Joined, ...]:
         if enclosure.key in wanted.keys:
             for file in wanted.text.files(wanted.addressee, (enclosure.key,)):
                 pages = b"" if not _is_pdf(file) else file.content if enclosure.is_own else safe_pdf(file.content)
-                found.append(Joined(label=enclosure.label, is_own=enclosure.is_own, name=file.name, pages=pages,
-                                    page_count=page_count(pages) if pages else 0))
+                found.append(
+                    Joined(
+                        label=enclosure.label,
+                        is_own=enclosure.is_own,
+                        name=file.name,
+                        pages=pages,
+                        page_count=page_count(pages) if pages else 0,
+                    )
+                )
     return tuple(found)
 
 
 def enclosures(text: Correspondence) -> tuple[Enclosure, ...]:
     """All that may go with a text: what its maker offers, then the files joined on the desk."""
-    own = (Enclosure(key=each.name, label=each.name.rpartition(".")[0] or each.name, is_own=False,
-                     is_printed=_is_pdf(each)) for each in text.joined)
+    own = (
+        Enclosure(
+            key=each.name, label=each.name.rpartition(".")[0] or each.name, is_own=False, is_printed=_is_pdf(each)
+        )
+        for each in text.joined
+    )
     return (*text.enclosures, *own)
 
 

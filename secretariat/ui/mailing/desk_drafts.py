@@ -63,8 +63,11 @@ def keep(drafts: Drafts, name: str, draft: Draft) -> None:
 def say_kept(context: UiContext, name: str) -> None:
     """Who leaves a letter with words in it is told where it waits."""
     if has_words(context.drafts, name) and (draft := context.drafts.get(name)) and "members" in draft:
-        context.notify(_("The letter is kept in Mail, among those that are begun."), action=_("Take it up again"),
-                       on_action=partial(context.go_to, _place_of(draft)))  # fmt: skip
+        context.notify(
+            _("The letter is kept in Mail, among those that are begun."),
+            action=_("Take it up again"),
+            on_action=partial(context.go_to, _place_of(draft)),
+        )
 
 
 def _place_of(draft: Draft) -> Place:

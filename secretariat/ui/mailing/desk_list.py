@@ -52,8 +52,16 @@ class ReadersColumn(QFrame):
             boxed(row(icon_button("back", _("Show all readers"), on=self.show_all), (self._reason, 1))),
         )
         self._filters.setFixedHeight(34)
-        self.setLayout(column(self._head, boxed(row(self._filters, margins=(16, 2, 8, 6))), line(), (self.table, 1),
-                              self.aside, spacing=0))
+        self.setLayout(
+            column(
+                self._head,
+                boxed(row(self._filters, margins=(16, 2, 8, 6))),
+                line(),
+                (self.table, 1),
+                self.aside,
+                spacing=0,
+            )
+        )
         self.setFocusProxy(self.table)
         self.chips.chosen.connect(lambda _key: self._filter())
         self.search.serve(self.table)
@@ -92,11 +100,13 @@ class ReadersColumn(QFrame):
     def say_counts(self) -> None:
         """Say how many get the text, which way, and who does not."""
         chosen = self._readers.chosen()
-        self.chips.set_counts({
-            "all": len(chosen),
-            "email": sum(map(self._readers.by_email, chosen)),
-            "paper": sum(map(self._readers.on_paper, chosen)),
-        })
+        self.chips.set_counts(
+            {
+                "all": len(chosen),
+                "email": sum(map(self._readers.by_email, chosen)),
+                "paper": sum(map(self._readers.on_paper, chosen)),
+            }
+        )
         self.aside.show_left_out(self._readers.aside(), len(self._readers.all))
         self.table.viewport().update()
         self.table.horizontalHeader().viewport().update()
@@ -201,4 +211,3 @@ class ReadersColumn(QFrame):
     def _tell(self) -> None:
         self.say_counts()
         self.changed.emit()
-

@@ -80,11 +80,17 @@ class MailView(ScrollColumn):
         self._files = FlowLayout(spacing=8)
         self._files_box = boxed(self._files)
         self.text = LetterText()
-        who = column(row(self._sender, (self._from, 1)), row(label(_("to"), "small"), self._reader, (self._to, 1)),
-                     spacing=1)
+        who = column(
+            row(self._sender, (self._from, 1)), row(label(_("to"), "small"), self._reader, (self._to, 1)), spacing=1
+        )
         self.card = Card(margins=(24, 16, 24, 24), spacing=12)
-        self.card.add(row((self.subject, 1), (self.edit, Qt.AlignmentFlag.AlignTop)),
-                      row(self._avatar, (who, 1), spacing=12), self._files_box, line(), self.text)
+        self.card.add(
+            row((self.subject, 1), (self.edit, Qt.AlignmentFlag.AlignTop)),
+            row(self._avatar, (who, 1), spacing=12),
+            self._files_box,
+            line(),
+            self.text,
+        )
         self.card.setMaximumWidth(_WIDEST)
         self._around = row(None, (self.card, 100), None, spacing=0)
         holder.add(self._around, None)

@@ -73,8 +73,9 @@ class Versions(QWidget):
     def show_versions(self, counts: Mapping[str, int], title: str) -> None:
         """Offer the first reader of each; nothing where everybody reads the same."""
         set_shown(self, len(counts) > 1)
-        self._title.setText(title or ngettext("{count} version of the text", "{count} versions of the text",
-                                              len(counts)))
+        self._title.setText(
+            title or ngettext("{count} version of the text", "{count} versions of the text", len(counts))
+        )
         if counts == self._counts:
             return
         self._counts = dict(counts)
@@ -132,8 +133,9 @@ class MessagePane(QFrame):
         self._below.setProperty("panel", "surface")
         self._below.hide()
         self.versions.changed.connect(self._place_versions)
-        bar = boxed(row(previous, following, 4, self.name, self.place, None, self._beside, self.options,
-                        margins=(12, 0, 16, 0)))
+        bar = boxed(
+            row(previous, following, 4, self.name, self.place, None, self._beside, self.options, margins=(12, 0, 16, 0))
+        )
         bar.setProperty("panel", "surface")
         bar.setFixedHeight(HEAD - 1)
         self.fault = ResultStrip("bad", "")
@@ -144,12 +146,16 @@ class MessagePane(QFrame):
         self.pages = PdfPreview(context.runner, has_bar=False)
         self._attached, self._page = ElidedLabel("", "strong"), label("", "small")
         self._back = button(_("Back to the message"), "link", icon="back", on=self.leave_file)
-        self._bar = boxed(row(
-            self._back, (self._attached, 1), self._page,
-            icon_button("left", _("Previous page"), on=lambda: self.pages.turn(-1), compact=True, steps=True),
-            icon_button("right", _("Next page"), on=lambda: self.pages.turn(1), compact=True, steps=True),
-            margins=(12, 4, 12, 4),
-        ))  # fmt: skip
+        self._bar = boxed(
+            row(
+                self._back,
+                (self._attached, 1),
+                self._page,
+                icon_button("left", _("Previous page"), on=lambda: self.pages.turn(-1), compact=True, steps=True),
+                icon_button("right", _("Next page"), on=lambda: self.pages.turn(1), compact=True, steps=True),
+                margins=(12, 4, 12, 4),
+            )
+        )
         self.nobody = EmptyState("people", "")
         self._stack = stacked(centred(self.nobody, "sunken"), self.mail, self.pages)
         self.setLayout(column(bar, self._below, line(), self.fault, self._bar, (self._stack, 1), spacing=0))
@@ -221,8 +227,9 @@ class MessagePane(QFrame):
     def _compose(self) -> None:
         wanted = self._wanted
         if wanted is not None:
-            act(self._context, lambda _p: compose(wanted), on_done=self._composed, owner=self,
-                lane="files").stay_aside()
+            act(
+                self._context, lambda _p: compose(wanted), on_done=self._composed, owner=self, lane="files"
+            ).stay_aside()
 
     def _composed(self, made: Composed) -> None:
         if made.wanted is not self._wanted:
@@ -231,8 +238,13 @@ class MessagePane(QFrame):
         if made.letter is not None:
             self.mail.show_letter(made.letter, made.wanted.addressee)
             self._turn_to(_MAIL)
-            act(self._context, lambda _p: joined(made.wanted), on_done=partial(self._joined, made.wanted), owner=self,
-                lane="files").stay_aside()
+            act(
+                self._context,
+                lambda _p: joined(made.wanted),
+                on_done=partial(self._joined, made.wanted),
+                owner=self,
+                lane="files",
+            ).stay_aside()
         elif made.pages:
             reader, before = made.wanted.addressee.party_id, self._paged
             self._show_pages(made.pages, self.pages.page if reader == before else made.wanted.text.page)

@@ -30,8 +30,9 @@ class Assurance(QWidget):
         super().__init__()
         self._sign = Picture("clock", "warn_fill", 16)
         self.text, self._detail = label("", "medium", wrap=True), label("", "small", wrap=True)
-        self.setLayout(row((self._sign, Qt.AlignmentFlag.AlignTop), (column(self.text, self._detail, spacing=0), 1),
-                           spacing=10))
+        self.setLayout(
+            row((self._sign, Qt.AlignmentFlag.AlignTop), (column(self.text, self._detail, spacing=0), 1), spacing=10)
+        )
 
     def say(self, tone: str, text: str, detail: str) -> None:
         """``tone`` is ok, wait or warn."""
@@ -76,8 +77,16 @@ class DeskOptions(QFrame):
         if proof.link is not None:
             proof.link.setToolTip(_("All letters on paper, to read over; nothing is recorded as sent"))
         body = Panel("surface", margins=(16, 12, 16, 12), spacing=10)
-        body.add(self.text, FieldRow(_("Model"), self.kinds), FieldRow(_("Sender"), self.senders), self._signers,
-                 self._ways, line(), self.files, self._enclosures)
+        body.add(
+            self.text,
+            FieldRow(_("Model"), self.kinds),
+            FieldRow(_("Sender"), self.senders),
+            self._signers,
+            self._ways,
+            line(),
+            self.files,
+            self._enclosures,
+        )
         body.add(line(), proof, self.refused, self.longer, self.alone, self.full, self.tried, None)
         self.say_letters((), 0, 0, ())
         self.setLayout(row(line(vertical=True), (ScrollColumn(body), 1), spacing=0))

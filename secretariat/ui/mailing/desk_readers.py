@@ -17,11 +17,13 @@ BOTH: Ways = (Channel.EMAIL, Channel.PAPER)
 WAYS: tuple[Ways, ...] = ((Channel.EMAIL,), (Channel.PAPER,), BOTH, (Channel.REGISTERED,), (Channel.HAND,))
 _OPEN = {
     (has_email, has_address): [
-        ways for ways in WAYS
+        ways
+        for ways in WAYS
         if (has_email or Channel.EMAIL not in ways) and (has_address or not any(way.is_posted for way in ways))
     ]
-    for has_email in (False, True) for has_address in (False, True)
-}  # fmt: skip
+    for has_email in (False, True)
+    for has_address in (False, True)
+}
 _BY_HAND: Reason = (N_("Taken out by you"), {})
 _NOT_MEANT: Reason = (N_("Not among those that you chose"), {})
 _NO_WAY: Reason = (N_("Neither e-mail nor postal address"), {})

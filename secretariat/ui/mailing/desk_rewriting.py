@@ -122,9 +122,12 @@ class Rewriting(QObject):
         if text is not None and not self.is_open:
             people = [(each.addressee, desk.readers.by_email(each)) for each in desk.readers.chosen()]
             act(
-                self._context, lambda _progress: [{**text.values(each), "by_email": way} for each, way in people],
-                lane="files", owner=desk, on_done=partial(self._open, text),
-            )  # fmt: skip
+                self._context,
+                lambda _progress: [{**text.values(each), "by_email": way} for each, way in people],
+                lane="files",
+                owner=desk,
+                on_done=partial(self._open, text),
+            )
 
     def _open(self, text: Correspondence, people: Sequence[Mapping[str, Any]]) -> None:
         desk, reader = self._desk, self._desk.reader()
@@ -135,9 +138,12 @@ class Rewriting(QObject):
         is_printed = desk.options.ticks().get(text.own) or reader is None or desk.readers.on_paper(reader)
         self.is_of_emails = not (is_printed or text.remark)
         self.editor.open_text(
-            text.wording, str(draft.get("subject", text.subject)), str(draft.get("text", text.body)),
-            {**text.values(reader.addressee), "by_email": self.is_of_emails} if reader is not None else {}, people,
-        )  # fmt: skip
+            text.wording,
+            str(draft.get("subject", text.subject)),
+            str(draft.get("text", text.body)),
+            {**text.values(reader.addressee), "by_email": self.is_of_emails} if reader is not None else {},
+            people,
+        )
         self.editor.offer_next(is_model=text.kind == LETTER.name, is_asked=not desk.is_of_model)
         self.editor.set_read_only(self._context.opened.store.is_read_only)
         self._offer_original()
@@ -219,10 +225,12 @@ class Rewriting(QObject):
 
         app = self._context.opened
         act(
-            self._context, lambda _progress: app.association.set_wording(command),
+            self._context,
+            lambda _progress: app.association.set_wording(command),
             on_done=lambda _none: self.close() if is_model else self._kept_for_next(),
-            on_refused=refused, owner=self.editor,
-        )  # fmt: skip
+            on_refused=refused,
+            owner=self.editor,
+        )
 
     def _kept_for_next(self) -> None:
         self._own.clear()

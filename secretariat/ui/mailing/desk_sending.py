@@ -58,10 +58,13 @@ class Sending(QObject):
         chosen = [desk.readers.as_sent(each) for each in desk.proofs()]
         if text is not None and chosen:
             preview_print(
-                self._context, desk, lambda target, progress: text.write_pages(target, chosen, keys, progress),
+                self._context,
+                desk,
+                lambda target, progress: text.write_pages(target, chosen, keys, progress),
                 title=ngettext("Proof of {count} letter", "Proof of {count} letters", len(chosen)),
-                file_name=_("Proof") + f" {text.known_as}.pdf", waiting=_("Writing the messages"),
-            )  # fmt: skip
+                file_name=_("Proof") + f" {text.known_as}.pdf",
+                waiting=_("Writing the messages"),
+            )
 
     def send(self) -> None:
         """Give everything to the outbox; letters open in the print preview."""
@@ -121,9 +124,7 @@ class Sending(QObject):
     def _ended(self) -> None:
         self._job = None
 
-    def _taken(
-        self, title: str, emails: int, letters: int, drafts: list[Path], mailing_id: int, pages: bytes
-    ) -> None:
+    def _taken(self, title: str, emails: int, letters: int, drafts: list[Path], mailing_id: int, pages: bytes) -> None:
         """The notice holds everything for a moment."""
         context, come_back = self._context, self._desk.leave_sent(mailing_id)
         preview = show_pdf(context, self._desk.window(), title, f"{title}.pdf", pages) if pages else None
@@ -132,10 +133,16 @@ class Sending(QObject):
             return left_text(emails, letters, 0 if drafts else seconds)
 
         context.notices.posted.emit(
-            Notice(text=text_at(HELD_S), is_undoable=True, action=_("Hold back"), seconds=HELD_S, text_at=text_at,
-                   written=drafts[0].with_name(safe_file_name(title)) if drafts else None,
-                   on_action=lambda: self._hold_back(mailing_id, drafts, come_back, preview))
-        )  # fmt: skip
+            Notice(
+                text=text_at(HELD_S),
+                is_undoable=True,
+                action=_("Hold back"),
+                seconds=HELD_S,
+                text_at=text_at,
+                written=drafts[0].with_name(safe_file_name(title)) if drafts else None,
+                on_action=lambda: self._hold_back(mailing_id, drafts, come_back, preview),
+            )
+        )
 
     def _hold_back(
         self, mailing_id: int, drafts: list[Path], come_back: Callable[[], object], preview: PrintPreview | None

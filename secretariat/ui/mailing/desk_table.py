@@ -32,15 +32,29 @@ def _brief(ways: Ways) -> str:
 def columns(readers: Readers, detail_title: str) -> tuple[Column, ...]:
     """Box, reader, what he owes where it is told, channel."""
     name = Column(
-        key="name", title=lambda: pgettext("mail", "Reader"), text=lambda row: row.addressee.name, kind="two_lines",
-        width=150, stretch=1, second=lambda row: row.addressee.person, sort=lambda row: row.addressee.sort_key,
+        key="name",
+        title=lambda: pgettext("mail", "Reader"),
+        text=lambda row: row.addressee.name,
+        kind="two_lines",
+        width=150,
+        stretch=1,
+        second=lambda row: row.addressee.person,
+        sort=lambda row: row.addressee.sort_key,
     )
     detail = Column(
-        key="detail", title=lambda: detail_title, text=lambda row: row.addressee.detail, kind="amount", width=92,
+        key="detail",
+        title=lambda: detail_title,
+        text=lambda row: row.addressee.detail,
+        kind="amount",
+        width=92,
         is_sortable=False,
     )
     way = Column(
-        key="ways", title=lambda: _("Channel"), text=lambda row: _brief(readers.ways(row)), kind="icon_text", width=98,
+        key="ways",
+        title=lambda: _("Channel"),
+        text=lambda row: _brief(readers.ways(row)),
+        kind="icon_text",
+        width=98,
         sign=lambda row: next((CHANNEL_PICTURES[each] for each in readers.ways(row)), ""),
     )
     return (tick_column(readers.is_chosen), name, *((detail,) if detail_title else ()), way)

@@ -129,11 +129,13 @@ class TextEditor(QFrame):
         self.one_way.hide()
         self._head.setVisible(kind is not PROXY)  # it goes with another letter
         self.fields.offer(kind)
-        self.fields.tell({
-            name: ngettext("{count} without", "{count} without", count)
-            for name, field in kind.fields.items()
-            if field.is_personal and not field.sign and (count := sum(each.get(name) == "" for each in people))
-        })
+        self.fields.tell(
+            {
+                name: ngettext("{count} without", "{count} without", count)
+                for name, field in kind.fields.items()
+                if field.is_personal and not field.sign and (count := sum(each.get(name) == "" for each in people))
+            }
+        )
         self.sheet.set_kind(kind)
         self.sheet.set_readers(values, people)
         self.sheet.set_template(body)

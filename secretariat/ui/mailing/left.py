@@ -67,8 +67,13 @@ class LeftDialog(SheetDialog):
             self.day.setFocus()
             return
         app, chosen = self._context.opened, [each.id for each in self.table.selected_rows()]
-        act(self._context, lambda _progress: app.outbox.record_left(self._mailing_id, on=day, message_ids=chosen),
-            on_done=lambda _none: self.accept(), on_refused=self._refused, owner=self)
+        act(
+            self._context,
+            lambda _progress: app.outbox.record_left(self._mailing_id, on=day, message_ids=chosen),
+            on_done=lambda _none: self.accept(),
+            on_refused=self._refused,
+            owner=self,
+        )
 
     def _refused(self, refusal: Refusal) -> None:
         self._when.set_state("error", str(refusal))

@@ -44,9 +44,11 @@ class LettersPage(Page):
         self.foot.trial_asked.connect(self.try_out)
         self.foot.send_asked.connect(self.send)
         for keys, call in (
-            ("Alt+Left", partial(self.step, -1)), ("Alt+Right", partial(self.step, 1)),
-            ("Ctrl+T", self.try_out), ("Ctrl+Return", self.go_on),
-        ):  # fmt: skip
+            ("Alt+Left", partial(self.step, -1)),
+            ("Alt+Right", partial(self.step, 1)),
+            ("Ctrl+T", self.try_out),
+            ("Ctrl+Return", self.go_on),
+        ):
             key = QShortcut(QKeySequence(keys), self, context=Qt.ShortcutContext.WidgetWithChildrenShortcut)
             key.setAutoRepeat(keys.startswith("Alt"))
             key.activated.connect(call)
@@ -177,8 +179,13 @@ class LettersPage(Page):
 
     def wanted(self, text: Correspondence, reader: Reader) -> Wanted:
         """What is shown of a reader."""
-        return Wanted(text=text, addressee=self.readers.as_sent(reader), by_email=self.readers.by_email(reader),
-                      on_paper=self.readers.on_paper(reader), keys=self.keys())  # fmt: skip
+        return Wanted(
+            text=text,
+            addressee=self.readers.as_sent(reader),
+            by_email=self.readers.by_email(reader),
+            on_paper=self.readers.on_paper(reader),
+            keys=self.keys(),
+        )
 
     def _show_version(self, name: str) -> None:
         assert self.checked is not None

@@ -119,15 +119,23 @@ class MessageDialog(SheetDialog):
     def _send_copy(self, message_id: int) -> None:
         app = self._context.opened
         sender = app.accounts()[0].address
-        act(self._context, lambda _progress: app.outbox.send_copy(message_id, sender),
-            on_done=lambda _mailing_id: self.accept(), owner=self)  # fmt: skip
+        act(
+            self._context,
+            lambda _progress: app.outbox.send_copy(message_id, sender),
+            on_done=lambda _mailing_id: self.accept(),
+            owner=self,
+        )
 
     def _keep(self, message: MessageRow) -> None:
         context, title = self._context, _("Do not post the letter to {name}?", name=message.name)
         if context.ask(self, title, _("It is noted as never sent. Another can be written."), verb=_("Do not post it")):
             app = context.opened
-            act(context, lambda _progress: app.outbox.keep_letters([message.id]), on_done=lambda _none: self.accept(),
-                owner=self)  # fmt: skip
+            act(
+                context,
+                lambda _progress: app.outbox.keep_letters([message.id]),
+                on_done=lambda _none: self.accept(),
+                owner=self,
+            )
 
     def _save(self) -> None:
         if self._paper is not None:

@@ -69,8 +69,11 @@ class MessagesDialog(SheetDialog):
 def open_readers(parent: QWidget, context: UiContext, mailing: MailingRow) -> MessagesDialog:
     """Who got a mailing, and what became of it."""
     columns = reader_columns(context.local, context.today)
-    return _open(MessagesDialog(parent, context, _("Recipients"), mailing.title, columns,
-                                lambda app: app.outbox.messages(mailing.id)))  # fmt: skip
+    return _open(
+        MessagesDialog(
+            parent, context, _("Recipients"), mailing.title, columns, lambda app: app.outbox.messages(mailing.id)
+        )
+    )
 
 
 def open_written(parent: QWidget, context: UiContext, party_id: int, name: str) -> MessagesDialog:

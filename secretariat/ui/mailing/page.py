@@ -69,8 +69,12 @@ class MailPage(Page):
         self._is_first = True
         self.actions_of = MailingActions(context, self)
         self.account = AccountButton(context)
-        tabs = [("outbox", _("Mailings")), ("letter", _("The letter")), ("wordings", _("Models")),
-                ("press", _("Press and partners"))]
+        tabs = [
+            ("outbox", _("Mailings")),
+            ("letter", _("The letter")),
+            ("wordings", _("Models")),
+            ("press", _("Press and partners")),
+        ]
         self.tabs = SubTabs(tabs, self.account)
         self._build_bar()
         self._build_list()
@@ -87,8 +91,12 @@ class MailPage(Page):
     def _build_bar(self) -> None:
         self.search = SearchField(_("Person, subject…"), key="Ctrl+F", delay=_PAUSE_MS, widths=(248, 248))
         self.chips = ChipBar()
-        for key, text in (("all", pgettext("mailings", "All")), ("redo", _("To redo")), ("send", _("To send")),
-                          ("post", _("To post"))):
+        for key, text in (
+            ("all", pgettext("mailings", "All")),
+            ("redo", _("To redo")),
+            ("send", _("To send")),
+            ("post", _("To post")),
+        ):
             self.chips.add_state(key, text)
         self.write = button(_("Write…"), "primary", icon="edit", on=self.new_record)
         self.bar = Toolbar()
@@ -98,8 +106,11 @@ class MailPage(Page):
 
     def _build_list(self) -> None:
         self.card = LeavingCard(self.context.postman, self.context.opened.store.seat)
-        self.model = RowsModel(mailing_columns(self.context.local, self.context.today), search=lambda _row: "",
-                               group=lambda row: words.heading(self._day(row), self.context.today()))
+        self.model = RowsModel(
+            mailing_columns(self.context.local, self.context.today),
+            search=lambda _row: "",
+            group=lambda row: words.heading(self._day(row), self.context.today()),
+        )
         self.table = RowsView(self.model, row_height=46, name=_("Mailings"))
         self.table.setSelectionMode(RowsView.SelectionMode.SingleSelection)
         self.empty = EmptyState("send", "")

@@ -87,8 +87,11 @@ class MailingPanel(SidePanel):
         self.delivered, self.posted, self.waiting, self.failed = Figure("ok"), Figure(), Figure(), Figure("bad")
         self.bar = StackBar(thickness=8)
         part = Panel("surface", margins=(16, 4, 16, 12), spacing=10)
-        part.add(column(self.title, self.detail, spacing=1),
-                 row((self.delivered, 1), (self.posted, 1), (self.waiting, 1), (self.failed, 1)), self.bar)
+        part.add(
+            column(self.title, self.detail, spacing=1),
+            row((self.delivered, 1), (self.posted, 1), (self.waiting, 1), (self.failed, 1)),
+            self.bar,
+        )
         self.add_section(part, rule=False)
 
     def _build_letters(self) -> None:
@@ -99,8 +102,10 @@ class MailingPanel(SidePanel):
         self.untrue = label("", "small", tone="warn", wrap=True)
         self.keep = button("", "link", compact=True, on=lambda: self._actions.keep_letters(self._untrue))
         parts = []
-        for said, more, left, state in ((self._printed, (self.print_all,), self.posted_all, MessageState.PRINTED),
-                                        (self._drafted, (), self.sent_all, MessageState.DRAFTED)):
+        for said, more, left, state in (
+            (self._printed, (self.print_all,), self.posted_all, MessageState.PRINTED),
+            (self._drafted, (), self.sent_all, MessageState.DRAFTED),
+        ):
             left.all_asked.connect(partial(self._record_left, state))
             left.some_asked.connect(self._choose_left)
             section = Section()
@@ -204,8 +209,9 @@ class MailingPanel(SidePanel):
         tone = "bad" if message.state in TO_REDO else "text2"
         sent_on = self._context.local(self._row.created_at).date() if self._row is not None else self._context.today()
         said = words.what_became(message, self._context.local, sent_on)  # its day stands above
-        return Entry(title=message.name, detail=said, icon=words.icon(message), icon_tone=tone,
-                     tip=_("See what was sent"))
+        return Entry(
+            title=message.name, detail=said, icon=words.icon(message), icon_tone=tone, tip=_("See what was sent")
+        )
 
     # Asking
 

@@ -89,8 +89,12 @@ class Postman(QObject):
         if self._left is not None:
             mailing, count = self._left
             self.resumed = self.now(), None
-            said = ngettext("“{title}” goes on leaving: {count} e-mail left",
-                            "“{title}” goes on leaving: {count} e-mails left", count, title=mailing.title)
+            said = ngettext(
+                "“{title}” goes on leaving: {count} e-mail left",
+                "“{title}” goes on leaving: {count} e-mails left",
+                count,
+                title=mailing.title,
+            )
             see = partial(self._context.go_to, OneMailing(mailing.id))
             self._context.notify(said, action=_("See"), on_action=see)
         elif self._cut_at is not None:
@@ -130,8 +134,12 @@ class Postman(QObject):
             self._go_on()
             self.refusals.look_soon()
         if made.halt is not None and made.halt.value == "untyped" and self.halt is not made.halt:
-            self._context.notify(_("Type the password of {address} again", address=made.said), kind="warning",
-                                 action=_("Type it"), on_action=partial(self._context.go_to, SendingAccount()))
+            self._context.notify(
+                _("Type the password of {address} again", address=made.said),
+                kind="warning",
+                action=_("Type it"),
+                on_action=partial(self._context.go_to, SendingAccount()),
+            )
         self.halt, self.said, self.until = made.halt, made.said, made.until
         if made.halt is not None and made.halt.value == "network":
             self._cut_at = self._cut_at or self.now()

@@ -60,8 +60,9 @@ class RedoLine(QWidget):
         verbs = {MessageState.UNCERTAIN: _("Decide"), MessageState.LATER: _("Stop trying")}
         self.mend.setText(verbs.get(message.state, _("Correct")))
         sign = Picture(words.icon(message), "warn" if is_put_off else "bad")
-        self.by_post = button(_("Send it by post"), "link", icon="printer", compact=True,
-                              on=lambda: actions.send_by_post(message))  # fmt: skip
+        self.by_post = button(
+            _("Send it by post"), "link", icon="printer", compact=True, on=lambda: actions.send_by_post(message)
+        )
         self.by_post.setAccessibleDescription(message.name)
         is_refused = message.state is MessageState.REFUSED and message.party_id > 0 and message.reply != TOO_HEAVY
         set_shown(self.by_post, is_refused and not words.mended(message))
@@ -107,8 +108,13 @@ class RedoLine(QWidget):
             draft.forget()
             self._close()
 
-        verbs = row(button(_("Save"), "primary", on=lambda: self._record(form, detail), compact=True),
-                    button(_("Cancel"), "quiet", on=give_up, compact=True), None, draft, spacing=4)
+        verbs = row(
+            button(_("Save"), "primary", on=lambda: self._record(form, detail), compact=True),
+            button(_("Cancel"), "quiet", on=give_up, compact=True),
+            None,
+            draft,
+            spacing=4,
+        )
         self._whole.addWidget(boxed(column(form, verbs, margins=(26, 0, 0, 6))))
         self.mend.hide()
         form.focus("email" if self.message.channel is Channel.EMAIL else "street")
@@ -127,8 +133,15 @@ class RedoLine(QWidget):
             correct(app, given)
 
         drafts, name = self._context.drafts, f"address:{self.message.id}"
-        send(self._context, form, command, perform, on_done=lambda _none: drafts.forget(name), on_refused=refused,
-             owner=self)
+        send(
+            self._context,
+            form,
+            command,
+            perform,
+            on_done=lambda _none: drafts.forget(name),
+            on_refused=refused,
+            owner=self,
+        )
 
     def _close(self) -> None:
         item = self._whole.takeAt(1)

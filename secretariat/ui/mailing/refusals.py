@@ -52,8 +52,9 @@ class RefusalsWatch(QObject):
             return
         self._clock.start(_OFTEN_MS)
         if self._job is None:
-            self._job = self._runner.submit(app.mail_reader.read, lane="files", on_done=partial(self._say, app),
-                                            on_failed=self._fail)  # fmt: skip
+            self._job = self._runner.submit(
+                app.mail_reader.read, lane="files", on_done=partial(self._say, app), on_failed=self._fail
+            )
             self._job.ended.connect(self._end)
 
     def stop(self) -> None:
@@ -68,8 +69,12 @@ class RefusalsWatch(QObject):
             self._context.notify(_(ENDED[ended.purpose], name=enumeration(ended.names)))
         if found.messages:
             first, *others = found.messages
-            said = ngettext("The e-mail to {name} came back", "{count} e-mails came back, the first from {name}",
-                            1 + len(others), name=first.name)  # fmt: skip
+            said = ngettext(
+                "The e-mail to {name} came back",
+                "{count} e-mails came back, the first from {name}",
+                1 + len(others),
+                name=first.name,
+            )
             see = partial(self._context.go_to, OneMailing(first.mailing_id))
             self._context.notify(said, kind="warning", action=_("See"), on_action=see)
         if found.troubles != self.troubles:

@@ -23,8 +23,12 @@ def take_report(context: UiContext, file: Path) -> None:
 
     def read(_progress: Progress) -> MessageRow | EndedConsent | None:
         if file.suffix.casefold() != ".eml":
-            raise Refusal(N_("Outlook kept this message in a form of its own: forward it to yourself as an attachment, "
-                             "then drop the attachment here."))
+            raise Refusal(
+                N_(
+                    "Outlook kept this message in a form of its own: forward it to yourself as an attachment, "
+                    "then drop the attachment here."
+                )
+            )
         try:
             content = read_chosen(file, _LARGEST)
         except OSError as error:

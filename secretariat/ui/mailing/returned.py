@@ -63,9 +63,15 @@ class ReturnedDialog(SheetDialog, TakesScans):
     def _columns(self) -> tuple[Column, ...]:
         context = self._context
         return (
-            Column(key="name", title=lambda: _("Recipient"), kind="two_lines", width=240, stretch=1,
-                   second=lambda row: f"{row.title} · {words.what_became(row, context.local, context.today())}"),
-        )  # fmt: skip
+            Column(
+                key="name",
+                title=lambda: _("Recipient"),
+                kind="two_lines",
+                width=240,
+                stretch=1,
+                second=lambda row: f"{row.title} · {words.what_became(row, context.local, context.today())}",
+            ),
+        )
 
     def _read(self, app: Application) -> tuple[MessageRow, ...] | Refusal:
         try:
@@ -94,8 +100,13 @@ class ReturnedDialog(SheetDialog, TakesScans):
             self.search.clear()
             self.search.setFocus()
 
-        act(self._context, lambda _progress: app.outbox.record_return(letter.id, reason), on_done=done,
-            on_refused=lambda refusal: self._field.set_state("error", str(refusal)), owner=self)
+        act(
+            self._context,
+            lambda _progress: app.outbox.record_return(letter.id, reason),
+            on_done=done,
+            on_refused=lambda refusal: self._field.set_state("error", str(refusal)),
+            owner=self,
+        )
 
 
 def open_returned(parent: QWidget, context: UiContext) -> ReturnedDialog:

@@ -91,8 +91,9 @@ class WordingList(Panel):
             self._context.drafts.forget(typed_name(model_name(name)))
             self.table.clearSelection()  # a key struck twice takes no second one
             self.table.setCurrentIndex(QModelIndex())
-            act(self._context, lambda _progress: app.association.set_wording(SetWording(name=name, body="")),
-                owner=self)  # fmt: skip
+            act(
+                self._context, lambda _progress: app.association.set_wording(SetWording(name=name, body="")), owner=self
+            )
 
     def _read(self, app: Application) -> tuple[WordingRow, ...]:
         last = {row.kind: self._context.local(row.created_at).date() for row in reversed(app.outbox.mailings())}
@@ -116,8 +117,19 @@ def _columns() -> tuple[Column, ...]:
     return (
         Column(key="label", title=lambda: _("Model"), width=300, stretch=1),
         Column(key="used_for", title=lambda: _("Used for"), width=160, kind="muted"),
-        Column(key="last_on", title=lambda: _("Last sent"), width=120, kind="muted", value=lambda row: row.last_on,
-               text=lambda row: short_date(row.last_on) if row.last_on else ""),
-        Column(key="is_changed", title=lambda: _("Text"), width=160, kind="muted",
-               text=lambda row: _("Your own text") if row.is_changed else _("As delivered")),
-    )  # fmt: skip
+        Column(
+            key="last_on",
+            title=lambda: _("Last sent"),
+            width=120,
+            kind="muted",
+            value=lambda row: row.last_on,
+            text=lambda row: short_date(row.last_on) if row.last_on else "",
+        ),
+        Column(
+            key="is_changed",
+            title=lambda: _("Text"),
+            width=160,
+            kind="muted",
+            text=lambda row: _("Your own text") if row.is_changed else _("As delivered"),
+        ),
+    )

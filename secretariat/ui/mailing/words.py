@@ -18,8 +18,11 @@ from secretariat.ui.draw import PillSpec
 Local = Callable[[datetime], datetime]
 
 CHANNEL_PICTURES = {
-    Channel.EMAIL: "mail", Channel.PAPER: "printer", Channel.REGISTERED: "sign", Channel.HAND: "usercheck",
-}  # fmt: skip
+    Channel.EMAIL: "mail",
+    Channel.PAPER: "printer",
+    Channel.REGISTERED: "sign",
+    Channel.HAND: "usercheck",
+}
 LEAVING = frozenset({MessageState.WAITING, MessageState.SENDING})
 _LEFT_OUT = frozenset({MessageState.WITHDRAWN})
 
@@ -45,8 +48,9 @@ def standing(row: MailingRow) -> PillSpec:
         later = row.count(ON_THE_WAY)
         return PillSpec(text=ngettext("{count} to retry", "{count} to retry", later), tone="info", sign="wait")
     if (left := row.count(REACHED)) and (kept := row.count(_LEFT_OUT)):
-        return PillSpec(text=ngettext("{count} sent of {total}", "{count} sent of {total}", left, total=left + kept),
-                        sign="part")
+        return PillSpec(
+            text=ngettext("{count} sent of {total}", "{count} sent of {total}", left, total=left + kept), sign="part"
+        )
     if row.count(REACHED):
         return PillSpec(text=_("Delivered") if all_of(row.emails) else _("Posted"), tone="ok", sign="done")
     return PillSpec(text=_("Taken back"), sign="none")

@@ -66,21 +66,33 @@ def _word(line: _Line) -> str:
 def _columns() -> tuple[Column, ...]:
     return (
         Column(
-            key="number", title=lambda: pgettext("column", "No."), text=lambda line: line.row.number, width=76,
+            key="number",
+            title=lambda: pgettext("column", "No."),
+            text=lambda line: line.row.number,
+            width=76,
             kind="muted",
         ),
         Column(
-            key="name", title=lambda: _("Person"), text=lambda line: line.row.name, kind="two_lines", width=260,
-            stretch=2, second=lambda line: line.row.organisation or line.row.title,
+            key="name",
+            title=lambda: _("Person"),
+            text=lambda line: line.row.name,
+            kind="two_lines",
+            width=260,
+            stretch=2,
+            second=lambda line: line.row.organisation or line.row.title,
             sort=lambda line: line.row.sort_key,
         ),
         Column(key="votes", title=lambda: _("Votes"), text=lambda line: str(line.row.votes), kind="number", width=72),
         Column(
-            key="presence", title=lambda: _("Presence"), text=_word, kind="pill", width=280,
+            key="presence",
+            title=lambda: _("Presence"),
+            text=_word,
+            kind="pill",
+            width=280,
             tone=lambda line: _TONES[line.row.presence][0] if line.row.presence else "neutral",
             sign=lambda line: _TONES[line.row.presence][1] if line.row.presence else "wait",
         ),
-    )  # fmt: skip
+    )
 
 
 class AttendanceView(MeetingPart, TakesScans):
@@ -158,10 +170,13 @@ class AttendanceView(MeetingPart, TakesScans):
             for guest in guests:
                 service.record_presence(
                     RecordPresence(
-                        meeting_id=meeting_id, presence=presence, name=guest.name, attendance_id=guest.attendance_id,
+                        meeting_id=meeting_id,
+                        presence=presence,
+                        name=guest.name,
+                        attendance_id=guest.attendance_id,
                         represented_by=by,
                     )
-                )  # fmt: skip
+                )
 
         act(self._context, work, owner=self)
         self.table.step(1)

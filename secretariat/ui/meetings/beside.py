@@ -61,9 +61,18 @@ class BesidePage(Page):
         return self.editor is not None and self.right.currentWidget() is self.editor
 
     def edit(
-        self, form: Form, values: Mapping[str, Any], make: Callable[[dict[str, Any]], Any], call: Callable[[Any], Any],
-        *, title: str, subtitle: str = "", draft: str, then: Callable[[Any], Any] | None = None, verb: str = "",
-    ) -> None:  # fmt: skip
+        self,
+        form: Form,
+        values: Mapping[str, Any],
+        make: Callable[[dict[str, Any]], Any],
+        call: Callable[[Any], Any],
+        *,
+        title: str,
+        subtitle: str = "",
+        draft: str,
+        then: Callable[[Any], Any] | None = None,
+        verb: str = "",
+    ) -> None:
         """Open a form: ``make`` gives its request, ``call`` records it, ``then`` is given what that answers."""
         if self.editor is not None:
             self.leave_editor()

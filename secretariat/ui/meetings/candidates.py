@@ -64,9 +64,13 @@ class CandidatesDialog(SheetDialog):
     """Everything that is recorded here is recorded at once; the election itself with its first candidate."""
 
     def __init__(
-        self, context: UiContext, parent: QWidget, sheet: MeetingSheet, item: AgendaRow,
+        self,
+        context: UiContext,
+        parent: QWidget,
+        sheet: MeetingSheet,
+        item: AgendaRow,
         kind: ElectionKind | None = None,
-    ) -> None:  # fmt: skip
+    ) -> None:
         """``kind`` is that of a new election, else what the statutes say."""
         super().__init__(parent, _("Election and candidates"), item.title, size=_SIZE)
         self._context, self._app, self._sheet, self._item = context, context.opened, sheet, item
@@ -98,8 +102,14 @@ class CandidatesDialog(SheetDialog):
             each.currentIndexChanged.connect(lambda _at: self._follow())
         self.add = button(_("Add"), icon="plus", on=self.add_candidate)
         self.person.returnPressed.connect(self.add_candidate)
-        fill(self.body, self.form, self.count, (ScrollColumn(holder), 1),
-             row(self.list_name, self.person, self.received, self.add), self.fault)
+        fill(
+            self.body,
+            self.form,
+            self.count,
+            (ScrollColumn(holder), 1),
+            row(self.list_name, self.person, self.received, self.add),
+            self.fault,
+        )
         self.record = self.add_button(_("Record"), "primary", icon="check", on=self.save)
         self.form.submitted.connect(self.save)
         seats.textEdited.connect(self._hear_seats)
@@ -143,8 +153,12 @@ class CandidatesDialog(SheetDialog):
             elections = app.voting.elections(meeting_id)
             found = next((each for each in elections if each.agenda_item_id == item_id), None)
             boards = app.bodies.board(assembly_on=held_on)
-            return _Read(election=found, bodies=app.bodies.bodies(), people=app.bodies.person_choices(),
-                         open_seats={each.body.id: each.to_fill_count for each in boards})  # fmt: skip
+            return _Read(
+                election=found,
+                bodies=app.bodies.bodies(),
+                people=app.bodies.person_choices(),
+                open_seats={each.body.id: each.to_fill_count for each in boards},
+            )
 
         act(self._context, read, on_done=self._show, owner=self)
 
@@ -170,8 +184,16 @@ class CandidatesDialog(SheetDialog):
             self._are_seats_said = bool(found.open_seats.get(board or 0))
             seats = str(max(1, found.open_seats.get(board or 0, 1)))
             is_secret = self._sheet.statutes.elections_are_secret or self._item.ballot is Ballot.SECRET
-            self.form.set_values({"body_id": board or BodyKind.BOARD, "seats": seats, "rounds": 2, "kind": self._kind,
-                                  "is_secret": is_secret, "term_months": 0})  # fmt: skip
+            self.form.set_values(
+                {
+                    "body_id": board or BodyKind.BOARD,
+                    "seats": seats,
+                    "rounds": 2,
+                    "kind": self._kind,
+                    "is_secret": is_secret,
+                    "term_months": 0,
+                }
+            )
         self._follow()
         if is_first:
             self.keep_typed(self._context.drafts, f"election:{self._item.id}", self.form)
@@ -270,9 +292,12 @@ class CandidatesDialog(SheetDialog):
     def _withdraw(self, candidate_id: int) -> None:
         voting = self._app.voting
         act(
-            self._context, lambda _progress: voting.withdraw_candidate(candidate_id),
-            on_done=lambda _done: self._read(), on_refused=self._refused, owner=self,
-        )  # fmt: skip
+            self._context,
+            lambda _progress: voting.withdraw_candidate(candidate_id),
+            on_done=lambda _done: self._read(),
+            on_refused=self._refused,
+            owner=self,
+        )
 
     def _command(self) -> SaveElection | None:
         made: SaveElection | None = recorded_command(self.form, self._election_of, on_refused=self._refused)
@@ -301,8 +326,16 @@ class CandidatesDialog(SheetDialog):
         self, command: Any, call: Callable[[Any], Any], on_done: Callable[[Any], Any], *, is_quiet: bool = False
     ) -> None:
         self.fault.hide()
-        send(self._context, self.form, command, call, on_done=on_done, on_refused=self._refused, owner=self,
-             is_quiet=is_quiet)  # fmt: skip
+        send(
+            self._context,
+            self.form,
+            command,
+            call,
+            on_done=on_done,
+            on_refused=self._refused,
+            owner=self,
+            is_quiet=is_quiet,
+        )
 
     def _refused(self, refusal: Refusal) -> None:
         self.fault.set_result("bad", str(refusal))

@@ -172,12 +172,22 @@ def _judgements(sheet: MeetingSheet, plan: MeetingPlan | None) -> list[tuple[str
         is_late = (sheet.last_sent_on or sheet.convened_on) > sending.last_on and not sending.is_advised
         title = _("Convened after the last day") if is_late else _("Convened in time")
         found.append(
-            ("alert" if is_late else "checkcircle", "warn" if is_late else "ok", title,
-             sending_sentence(replace(sending, days_left=0), sheet.held_on) if not is_late else "")  # they left in time
-        )  # fmt: skip
+            (
+                "alert" if is_late else "checkcircle",
+                "warn" if is_late else "ok",
+                title,
+                sending_sentence(replace(sending, days_left=0), sheet.held_on) if not is_late else "",
+            )  # they left in time
+        )
     elif sheet.state is not MeetingState.CANCELLED:
-        found.append(("alert", "bad", _("No convocation was sent"),
-                      sending_sentence(replace(sending, days_left=0), sheet.held_on)))
+        found.append(
+            (
+                "alert",
+                "bad",
+                _("No convocation was sent"),
+                sending_sentence(replace(sending, days_left=0), sheet.held_on),
+            )
+        )
     if sheet.unconvened:
         found.append(("alert", "warn", to_convene_text(len(sheet.unconvened)), some_names(sheet.unconvened)))
     lacks = _lacks(plan) if plan is not None else []
@@ -258,10 +268,13 @@ class PlanningCard(Card):
         super().__init__(margins=(16, 10, 16, 12), spacing=6, parent=parent)
         self.add(
             SectionTitle(
-                _("Backwards planning"), link=_("To my calendar"), on_link=self.calendar_asked.emit, icon="calendar",
+                _("Backwards planning"),
+                link=_("To my calendar"),
+                on_link=self.calendar_asked.emit,
+                icon="calendar",
                 role="sub",
             )
-        )  # fmt: skip
+        )
         self._holder = QWidget()
         self._grid = QGridLayout(self._holder)
         spaced(self._grid, spacing=6)

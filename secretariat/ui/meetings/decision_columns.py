@@ -57,9 +57,12 @@ def carrying_menu(
     menu = PlainMenu(parent)
     for meeting, count in _followed_up(loaded, body_id):
         text = ngettext(
-            "{date} · {title}: {count} decision", "{date} · {title}: {count} decisions", count,
-            date=short_date(meeting.held_on), title=meeting.title,
-        )  # fmt: skip
+            "{date} · {title}: {count} decision",
+            "{date} · {title}: {count} decisions",
+            count,
+            date=short_date(meeting.held_on),
+            title=meeting.title,
+        )
         menu.addAction(text, partial(on_chosen, meeting.id))
     return None if menu.isEmpty() else menu
 
@@ -101,21 +104,51 @@ _TEXT = (Column(key="text", title=lambda: _("Decision")),)
 def decision_columns() -> tuple[Column, ...]:
     return (
         Column(key="reference", title=lambda: _("Reference"), width=148, kind="muted"),
-        Column(key="text", title=lambda: _("Decision"), text=_first_line, kind="two_lines", width=260, stretch=3,
-               written=_TEXT,
-               second=_second_line, tip=lambda row: row.text),
+        Column(
+            key="text",
+            title=lambda: _("Decision"),
+            text=_first_line,
+            kind="two_lines",
+            width=260,
+            stretch=3,
+            written=_TEXT,
+            second=_second_line,
+            tip=lambda row: row.text,
+        ),
         Column(key="body", title=lambda: _("Body"), width=150, stretch=1),
-        Column(key="responsible", title=lambda: _("In charge"), text=lambda row: row.responsible or "—",
-               width=140, stretch=1),
-        Column(key="due", title=lambda: pgettext("decision", "Due"), text=_due, width=108,
-               value=lambda row: row.due_on,
-               tone=lambda row: "bad" if row.is_late else "text"),
-        Column(key="horizon", title=lambda: pgettext("decision", "Horizon"),
-               text=lambda row: _(HORIZON_LABELS[row.horizon]), width=116, kind="muted",
-               sort=lambda row: list(HORIZON_LABELS).index(row.horizon)),
-        Column(key="state", title=lambda: _("State"), text=lambda row: state_look(row)[0], kind="pill", width=118,
-               tone=lambda row: state_look(row)[1], sign=lambda row: state_look(row)[2]),
-    )  # fmt: skip
+        Column(
+            key="responsible",
+            title=lambda: _("In charge"),
+            text=lambda row: row.responsible or "—",
+            width=140,
+            stretch=1,
+        ),
+        Column(
+            key="due",
+            title=lambda: pgettext("decision", "Due"),
+            text=_due,
+            width=108,
+            value=lambda row: row.due_on,
+            tone=lambda row: "bad" if row.is_late else "text",
+        ),
+        Column(
+            key="horizon",
+            title=lambda: pgettext("decision", "Horizon"),
+            text=lambda row: _(HORIZON_LABELS[row.horizon]),
+            width=116,
+            kind="muted",
+            sort=lambda row: list(HORIZON_LABELS).index(row.horizon),
+        ),
+        Column(
+            key="state",
+            title=lambda: _("State"),
+            text=lambda row: state_look(row)[0],
+            kind="pill",
+            width=118,
+            tone=lambda row: state_look(row)[1],
+            sign=lambda row: state_look(row)[2],
+        ),
+    )
 
 
 def _first_line(row: DecisionRow) -> str:

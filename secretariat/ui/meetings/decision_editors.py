@@ -79,9 +79,7 @@ class DecisionEditor(Editor):
         self._decision, self._people, self._today = decision, people, today
         self.meeting.set_options([(each.id, f"{short_date(each.held_on)} · {each.title}") for each in meetings])
         self.meeting.setEnabled(decision is None)
-        self.body.set_options(
-            [(None, _("The body of the meeting")), *((body.id, body.name) for body in bodies)]
-        )
+        self.body.set_options([(None, _("The body of the meeting")), *((body.id, body.name) for body in bodies)])
         self.responsible.set_choices(people)
         meeting_id = meeting_id or (meetings[0].id if meetings else None)
         values = dict.fromkeys(self.form.fields) | {"meeting_id": meeting_id, "horizon": Horizon.SHORT}
@@ -167,9 +165,11 @@ class OutcomeEditor(Editor):
         self._decision, self._is_done, self._today = decision, is_done, today
         self.words.title.setText(_("What came of it") if is_done else _("Why it is dropped"))
         self.begin(
-            {"on": today, "outcome": ""}, title=_("Decision done") if is_done else _("Decision dropped"),
-            subtitle=decision.reference, draft_name=f"decision-end:{decision.id}",
-        )  # fmt: skip
+            {"on": today, "outcome": ""},
+            title=_("Decision done") if is_done else _("Decision dropped"),
+            subtitle=decision.reference,
+            draft_name=f"decision-end:{decision.id}",
+        )
         self.outcome.setFocus()
 
     def _command(self, values: dict[str, Any]) -> EndDecision:

@@ -240,16 +240,21 @@ class DecisionsView(MeetingPart):
         held = next((each.id for each in loaded.meetings if each.held_on <= loaded.today), None)
         self._open_side(self.editor)
         self.editor.open_decision(
-            decision, meetings=loaded.meetings, bodies=loaded.bodies, people=loaded.people,
+            decision,
+            meetings=loaded.meetings,
+            bodies=loaded.bodies,
+            people=loaded.people,
             meeting_id=self._meeting[0] if self._meeting is not None else held,
             today=loaded.today,
-        )  # fmt: skip
+        )
 
     def _read_resolutions(self, meeting_id: int) -> None:
         act(
-            self._context, lambda _p: self._app.voting.resolutions(meeting_id),
-            on_done=lambda rows: self._offer(meeting_id, rows), owner=self,
-        )  # fmt: skip
+            self._context,
+            lambda _p: self._app.voting.resolutions(meeting_id),
+            on_done=lambda rows: self._offer(meeting_id, rows),
+            owner=self,
+        )
 
     def _offer(self, meeting_id: int, rows: Any) -> None:
         if self.editor.meeting.value() == meeting_id:

@@ -66,10 +66,15 @@ class MeetingForm(Form):
             self.add("proxies_due_on", _("Proxies returned by"), DateEdit(Tense.COMING, today=self._today), 4),
             self.add("proxies_due_at", _("Hour"), TimeEdit(), 3),
             self.add("roll_on", _("Roll drawn up on"), DateEdit(Tense.COMING, today=self._today), 5),
-            self.add("candidacies_due_on", _("Candidacies close on"), DateEdit(Tense.COMING, today=self._today), 5,
-                     help=_("Empty: as the statutes say")),
+            self.add(
+                "candidacies_due_on",
+                _("Candidacies close on"),
+                DateEdit(Tense.COMING, today=self._today),
+                5,
+                help=_("Empty: as the statutes say"),
+            ),
             self.add("candidacy_text", _("Call for candidates"), candidacy),
-        )  # fmt: skip
+        )
         self.add_widget(self.typical)
         self.kind.currentIndexChanged.connect(lambda _at: self._follow_kind())
 
@@ -102,9 +107,14 @@ class MeetingEditor(Editor):
         self._sheet: MeetingSheet | None = None
         self._form = MeetingForm()
         super().__init__(
-            self._form, self._command, title=_("New meeting"), verb=_("Create the meeting"), drafts=drafts,
-            draft_name="meeting:new", parent=parent,
-        )  # fmt: skip
+            self._form,
+            self._command,
+            title=_("New meeting"),
+            verb=_("Create the meeting"),
+            drafts=drafts,
+            draft_name="meeting:new",
+            parent=parent,
+        )
 
     @property
     def is_new(self) -> bool:
@@ -160,8 +170,12 @@ class ItemEditor(Editor):
         form.add("title", _("Title"), title, required=True)
         form.add("subject", _("What it is about"), self._subject, help=_("Deadlines and rules follow it."))
         form.add("presenter", _("Presented by"), QLineEdit())
-        form.add("ballot", _("Decision"), self._ballot,
-                 help=_("The majority is that of the statutes, unless its resolution says another."))  # fmt: skip
+        form.add(
+            "ballot",
+            _("Decision"),
+            self._ballot,
+            help=_("The majority is that of the statutes, unless its resolution says another."),
+        )
         form.add_widget(self._offer)
         form.add("details", _("Text of the resolution or details"), self._text)
         super().__init__(form, self._command, title=_("Agenda item"), verb=_("Record"), drafts=drafts, parent=parent)

@@ -166,9 +166,16 @@ class MeetingActions:
         sheet = self._sheet
         if sheet is not None:
             command = SaveAgendaItem(
-                meeting_id=sheet.id, item_id=item.id, version=item.version, title=item.title, details=item.details,
-                presenter=item.presenter, ballot=item.ballot, majority=item.majority, part=part,
-            )  # fmt: skip
+                meeting_id=sheet.id,
+                item_id=item.id,
+                version=item.version,
+                title=item.title,
+                details=item.details,
+                presenter=item.presenter,
+                ballot=item.ballot,
+                majority=item.majority,
+                part=part,
+            )
             self._do(lambda: self._app.meetings.save_agenda_item(command))
 
     def edit_resolution(self, item: AgendaRow) -> None:
@@ -332,14 +339,16 @@ class MeetingActions:
         if sheet is None:
             return
         name = _("Planning") + f" {sheet.reference}.ics"
-        target = self._context.ask_save(
-            self._page, _("Planning to my calendar"), name, ((_("Calendar"), "*.ics"),)
-        )
+        target = self._context.ask_save(self._page, _("Planning to my calendar"), name, ((_("Calendar"), "*.ics"),))
         if target is not None:
             write_file(
-                self._context, target, lambda _progress: self._app.preparing.export_calendar(target, [sheet.id]),
-                title=_("Planning"), said=lambda _count: _("“{name}” saved", name=target.name), owner=self._page,
-            )  # fmt: skip
+                self._context,
+                target,
+                lambda _progress: self._app.preparing.export_calendar(target, [sheet.id]),
+                title=_("Planning"),
+                said=lambda _count: _("“{name}” saved", name=target.name),
+                owner=self._page,
+            )
 
     # Papers
 
@@ -355,9 +364,13 @@ class MeetingActions:
 
         name = _("Attendance sheet {reference}", reference=sheet.reference)
         preview_print(
-            self._context, self._page, work, title=name, file_name=f"{sheet.today.isoformat()} {name}.pdf",
+            self._context,
+            self._page,
+            work,
+            title=name,
+            file_name=f"{sheet.today.isoformat()} {name}.pdf",
             waiting=_("Attendance sheet"),
-        )  # fmt: skip
+        )
 
     def print_minutes(self) -> None:
         """Save the minutes, and open them."""

@@ -207,12 +207,17 @@ class MeetingList(QFrame):
         self.seals = button(pgettext("short", "Register of minutes"), "link", on=self.seals_asked.emit)
         self.seals.setAccessibleName(_("Register of minutes"))
         self.seals.setToolTip(_("Register of minutes"))
-        self.projects = button(_("Projects"), "link", on=lambda: self.place_asked.emit(Projects()),
-                               tip=_("Labelled projects"))
-        self.objectives = button(_("Objectives"), "link", on=lambda: self.place_asked.emit(Objectives()),
-                                 tip=_("Objectives and actions"))
-        foot.add(row(self.bodies, None), row(self.decisions, 12, self.seals, None),
-                 row(self.projects, 12, self.objectives, None))
+        self.projects = button(
+            _("Projects"), "link", on=lambda: self.place_asked.emit(Projects()), tip=_("Labelled projects")
+        )
+        self.objectives = button(
+            _("Objectives"), "link", on=lambda: self.place_asked.emit(Objectives()), tip=_("Objectives and actions")
+        )
+        foot.add(
+            row(self.bodies, None),
+            row(self.decisions, 12, self.seals, None),
+            row(self.projects, 12, self.objectives, None),
+        )
         whole = Panel("surface", margins=(0,), spacing=0)
         whole.add(top, line(), filters)
         holder = Panel("surface", margins=(0,))
@@ -338,10 +343,16 @@ def list_columns() -> tuple[Column, ...]:
     return (
         Column(key="reference", title=lambda: _("Reference"), width=110),
         Column(key="title", title=lambda: _("Title"), width=240),
-        Column(key="day", title=lambda: _("Day"), text=lambda row: short_date(row.held_on),
-               value=lambda row: row.held_on, width=80),
+        Column(
+            key="day",
+            title=lambda: _("Day"),
+            text=lambda row: short_date(row.held_on),
+            value=lambda row: row.held_on,
+            width=80,
+        ),
         Column(key="hour", title=lambda: _("Hour"), text=lambda row: time_text(row.starts), width=70),
         Column(key="place", title=lambda: _("Place"), width=200),
-        Column(key="minutes", title=lambda: _("Minutes"), text=lambda row: words.minutes_line(row.minutes_state),
-               width=130),
-    )  # fmt: skip
+        Column(
+            key="minutes", title=lambda: _("Minutes"), text=lambda row: words.minutes_line(row.minutes_state), width=130
+        ),
+    )

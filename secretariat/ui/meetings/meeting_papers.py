@@ -46,17 +46,19 @@ class MeetingPapers:
         """The list of decisions of the meeting."""
         app = self._app
         self._preview(
-            sheet, _("List of decisions"),
+            sheet,
+            _("List of decisions"),
             lambda target, progress: app.writing.print_decisions(sheet.id, target, progress),
-        )  # fmt: skip
+        )
 
     def print_voting_papers(self, sheet: MeetingSheet) -> None:
         """One paper a voter for each resolution that is still to be voted on."""
         app = self._app
         self._preview(
-            sheet, _("Voting papers"),
+            sheet,
+            _("Voting papers"),
             lambda target, progress: app.writing.print_voting_papers(sheet.id, target, progress=progress),
-        )  # fmt: skip
+        )
 
     def ask_extract(self, sheet: MeetingSheet) -> None:
         """Ask which resolutions are extracted and who certifies."""
@@ -72,9 +74,11 @@ class MeetingPapers:
         """Print the ballots of the election, or ask of which."""
         app = self._app
         act(
-            self._context, lambda _p: app.voting.elections(sheet.id), on_done=partial(self._open_elections, sheet),
+            self._context,
+            lambda _p: app.voting.elections(sheet.id),
+            on_done=partial(self._open_elections, sheet),
             owner=self._owner,
-        )  # fmt: skip
+        )
 
     def _open_extract(self, sheet: MeetingSheet, found: Any) -> None:
         resolutions, signatories, elections = found
@@ -90,11 +94,12 @@ class MeetingPapers:
     ) -> None:
         app = self._app
         self._preview(
-            sheet, _("Certified extract"),
+            sheet,
+            _("Certified extract"),
             lambda target, progress: app.register.print_extract(
                 sheet.id, numbers, target, with_elections=with_elections, name=name, quality=quality, progress=progress
             ),
-        )  # fmt: skip
+        )
 
     def _open_elections(self, sheet: MeetingSheet, elections: Sequence[ElectionRow]) -> None:
         if not elections:
@@ -119,9 +124,13 @@ class MeetingPapers:
     def _preview(self, sheet: MeetingSheet, title: str, work: Writer) -> None:
         name = f"{title} {sheet.reference}"
         preview_print(
-            self._context, self._owner, work, title=name, file_name=f"{sheet.today.isoformat()} {name}.pdf",
+            self._context,
+            self._owner,
+            work,
+            title=name,
+            file_name=f"{sheet.today.isoformat()} {name}.pdf",
             waiting=title,
-        )  # fmt: skip
+        )
 
 
 class ExtractDialog(SheetDialog):
@@ -130,9 +139,13 @@ class ExtractDialog(SheetDialog):
     chosen = Signal(tuple, bool, str, str)
 
     def __init__(
-        self, parent: QWidget, sheet: MeetingSheet, resolutions: Sequence[ResolutionRow],
-        signatories: Sequence[SignatoryRow], elections: Sequence[str] = (),
-    ) -> None:  # fmt: skip
+        self,
+        parent: QWidget,
+        sheet: MeetingSheet,
+        resolutions: Sequence[ResolutionRow],
+        signatories: Sequence[SignatoryRow],
+        elections: Sequence[str] = (),
+    ) -> None:
         super().__init__(parent, _("Certified extract"), sheet.title, size=_SIZE)
         self._qualities = {each.name: each.title for each in signatories}
         kept_by = sheet.minutes.secretary
@@ -162,8 +175,12 @@ class ExtractDialog(SheetDialog):
         form.add("name", _("Certified by"), self.name, 6, required=True)
         form.add("quality", _("Quality"), self.quality, 6, help=_("As printed under the name"))
         self.form = form
-        fill(self.body, row(label(_("Resolutions"), "field"), self.count, None, self.all, self.none),
-             (ScrollColumn(holder), 1), form)
+        fill(
+            self.body,
+            row(label(_("Resolutions"), "field"), self.count, None, self.all, self.none),
+            (ScrollColumn(holder), 1),
+            form,
+        )
         self.cancel = self.add_button(_("Cancel"), on=self.reject)
         self.verb = self.add_button(_("Show the extract"), "primary", icon="file", on=self.submit, is_default=True)
         form.submitted.connect(self.submit)

@@ -36,9 +36,12 @@ _SENTENCES = (
     N_("This item is put off to the next meeting."),
 )
 _FIELDS = {
-    "who chaired": "chaired_by", "who kept the minutes": "secretary", "the tellers of the election": "tellers",
-    "the place of the meeting": "room", "the hour of the closing": "closed_at",
-}  # fmt: skip
+    "who chaired": "chaired_by",
+    "who kept the minutes": "secretary",
+    "the tellers of the election": "tellers",
+    "the place of the meeting": "room",
+    "the hour of the closing": "closed_at",
+}
 
 
 class MinutesActions(QObject):
@@ -88,9 +91,13 @@ class MinutesActions(QObject):
         begun = datetime.combine(meeting.held_on, meeting.starts, ZoneInfo(meeting.time_zone))
         last = next((each for each in self._text.facts_before() if each.told is not Told.ANNEX), None)
         return facts.Here(
-            context=self._context, parent=self._text, page=page, at=self._hour() or self._last_vote() or begun,
-            item_id=last.item_id if last else None, spot=spot_at(place.paragraphs[: place.rank + 1]),
-        )  # fmt: skip
+            context=self._context,
+            parent=self._text,
+            page=page,
+            at=self._hour() or self._last_vote() or begun,
+            item_id=last.item_id if last else None,
+            spot=spot_at(place.paragraphs[: place.rank + 1]),
+        )
 
     def _last_vote(self) -> datetime | None:
         before = self._text.facts_before()
@@ -121,11 +128,12 @@ class MinutesActions(QObject):
 
     def _add_change(self, here: facts.Here) -> None:
         found = self._resolutions(here) or [each for item in here.page.facts.all_items for each in item.resolutions]
-        self._choose([
-            Offer(
-                votes.called(each), partial(votes.ask_text, here, each, is_changed=True), icon="edit"
-            ) for each in found
-        ])  # fmt: skip
+        self._choose(
+            [
+                Offer(votes.called(each), partial(votes.ask_text, here, each, is_changed=True), icon="edit")
+                for each in found
+            ]
+        )
 
     def _add_vote(self, here: facts.Here) -> None:
         left = [each for each in self._resolutions(here) if each.tally is None and is_for_or_against(each)]
@@ -153,9 +161,7 @@ class MinutesActions(QObject):
         entry, page = self._text.fact(), self.page
         if entry is None or page is None or self._text.isReadOnly():
             return []
-        return [
-            Offer(text, partial(self._add, call), icon="edit") for text, call in self._ways_to_correct(entry, page)
-        ]
+        return [Offer(text, partial(self._add, call), icon="edit") for text, call in self._ways_to_correct(entry, page)]
 
     def _ways_to_correct(self, entry: Entry, page: MinutesPage) -> list[tuple[str, Callable[[facts.Here], object]]]:
         fact, is_open = entry.fact, page.sitting.meeting.state is MeetingState.OPEN

@@ -65,9 +65,8 @@ def _lines(blocks: Iterable[str], look: Look) -> Lines:
     parts = [part for block in blocks for paragraph in paragraphs(block) for part in read(paragraph)]
     is_item = [isinstance(part, Line) and part.number is not None for part in parts]
     return [
-        (
-            part, look._replace(bottom=0) if is_item[at : at + 2] == [True, True] else look
-        ) for at, part in enumerate(parts)
+        (part, look._replace(bottom=0) if is_item[at : at + 2] == [True, True] else look)
+        for at, part in enumerate(parts)
     ]
 
 

@@ -81,11 +81,13 @@ def ask_round(here: Here, election: ElectionFact, fact: RoundFact) -> FactDialog
 
     def make(typed: dict[str, Any]) -> RecordRound:
         return RecordRound(
-            round_id=fact.id, ballot_count=typed["ballot_count"] or 0, blank_count=typed["blank_count"] or 0,
+            round_id=fact.id,
+            ballot_count=typed["ballot_count"] or 0,
+            blank_count=typed["blank_count"] or 0,
             null_count=typed["null_count"] or 0,
             votes={each.id: typed[f"yes_{each.id}"] or 0 for each in fact.candidates},
             against={each.id: no for each in fact.candidates if (no := typed.get(f"no_{each.id}"))},
-        )  # fmt: skip
+        )
 
     call = here.context.opened.writing.correct_round
     return dialog.ask(here.name("round", fact.id), values, make, call, "ballot_count")

@@ -37,17 +37,22 @@ class MinutesCourse(QObject):
         view.keep()
         if state is MinutesState.SIGNED:
             act(
-                self._context, lambda _p: (app.writing.checks(sheet.id), app.writing.facts(sheet.id)),
-                on_done=partial(self._ask_signature, sheet), owner=view,
-            )  # fmt: skip
+                self._context,
+                lambda _p: (app.writing.checks(sheet.id), app.writing.facts(sheet.id)),
+                on_done=partial(self._ask_signature, sheet),
+                owner=view,
+            )
         elif state is MinutesState.APPROVED:
             ask = partial(self._ask_approval, sheet)
             act(self._context, lambda _p: app.meetings.meetings(), on_done=ask, owner=view)
         elif self._may_seal(sheet):
             act(
-                self._context, lambda _p: app.register.seal(sheet.id, is_held=True), on_done=self._sealed, owner=view,
+                self._context,
+                lambda _p: app.register.seal(sheet.id, is_held=True),
+                on_done=self._sealed,
+                owner=view,
                 title=_("Sealing the minutes"),
-            )  # fmt: skip
+            )
 
     def add_erratum(self) -> None:
         """Correct signed minutes by another paper."""
@@ -64,9 +69,13 @@ class MinutesCourse(QObject):
 
         def show(_kept: object) -> None:
             preview_print(
-                self._context, self._view, lambda target, progress: register.print_minutes(sheet.id, target, progress),
-                title=name, file_name=f"{name}.pdf", waiting=_("Minutes"),
-            )  # fmt: skip
+                self._context,
+                self._view,
+                lambda target, progress: register.print_minutes(sheet.id, target, progress),
+                title=name,
+                file_name=f"{name}.pdf",
+                waiting=_("Minutes"),
+            )
 
         act(self._context, lambda _p: None, on_done=show, owner=self._view)  # behind the saving of what was typed
 
@@ -74,9 +83,11 @@ class MinutesCourse(QObject):
         """Show archived minutes or an erratum, to print and to sign."""
         window, name = window_over(self._view), f"{_(paper.kind.label)} {paper.reference}"
         act(
-            self._context, lambda _p: self._app.register.paper_pdf(paper), owner=self._view,
+            self._context,
+            lambda _p: self._app.register.paper_pdf(paper),
+            owner=self._view,
             on_done=lambda content: show_pdf(self._context, window, name, f"{name}.pdf", content),
-        )  # fmt: skip
+        )
 
     def _ask_signature(self, sheet: MeetingSheet, found: Any) -> None:
         checks, facts = found

@@ -50,9 +50,13 @@ class FactDialog(SheetDialog):
         self.footer.insertWidget(0, self.other)
 
     def ask(
-        self, name: str, values: dict[str, Any], make: Callable[[dict[str, Any]], Any], call: Callable[[Any], object],
+        self,
+        name: str,
+        values: dict[str, Any],
+        make: Callable[[dict[str, Any]], Any],
+        call: Callable[[Any], object],
         first: str = "",
-    ) -> FactDialog:  # fmt: skip
+    ) -> FactDialog:
         """Open on these values: ``make`` builds the command from what is typed, ``call`` has it carried out.
 
         What is typed and not recorded is kept under ``name``.

@@ -43,10 +43,16 @@ class _StepDialog(SheetDialog):
     """
 
     def __init__(
-        self, context: UiContext, parent: QWidget, title: str, sheet: MeetingSheet, verb: str,
-        perform: Callable[[Application, dict[str, Any]], Any], on_done: Callable[[Any], Any],
+        self,
+        context: UiContext,
+        parent: QWidget,
+        title: str,
+        sheet: MeetingSheet,
+        verb: str,
+        perform: Callable[[Application, dict[str, Any]], Any],
+        on_done: Callable[[Any], Any],
         size: QSize = _SIZE,
-    ) -> None:  # fmt: skip
+    ) -> None:
         super().__init__(parent, title, sheet.title, size=size)
         self._context, self._app, self._sheet = context, context.opened, sheet
         self._perform, self._on_done = perform, on_done
@@ -71,9 +77,14 @@ class _StepDialog(SheetDialog):
             return
         app, perform, values = self._app, self._perform, self.form.values()
         send(
-            self._context, self.form, values, lambda given: perform(app, given), on_done=self._done,
-            on_refused=self._refused, owner=self,
-        )  # fmt: skip
+            self._context,
+            self.form,
+            values,
+            lambda given: perform(app, given),
+            on_done=self._done,
+            on_refused=self._refused,
+            owner=self,
+        )
 
     def _refused(self, refusal: Refusal) -> None:
         self.fault.set_result("bad", str(refusal))
@@ -100,13 +111,22 @@ class ApproveDialog(_StepDialog):
     """Which later meeting approved the minutes, and on which day; the next one of the body is proposed once held."""
 
     def __init__(
-        self, context: UiContext, parent: QWidget, sheet: MeetingSheet, meetings: Sequence[MeetingRow],
+        self,
+        context: UiContext,
+        parent: QWidget,
+        sheet: MeetingSheet,
+        meetings: Sequence[MeetingRow],
         on_done: Callable[[Any], Any],
-    ) -> None:  # fmt: skip
+    ) -> None:
         super().__init__(
-            context, parent, _("Minutes approved"), sheet, _("Record as approved"),
-            lambda app, values: app.register.approve(sheet.id, values["in_meeting_id"], values["on"]), on_done,
-        )  # fmt: skip
+            context,
+            parent,
+            _("Minutes approved"),
+            sheet,
+            _("Record as approved"),
+            lambda app, values: app.register.approve(sheet.id, values["in_meeting_id"], values["on"]),
+            on_done,
+        )
         later = later_meetings(sheet, meetings)
         self._days = {each.id: each.held_on for each in later}
         self.meeting = ComboField(
@@ -136,17 +156,27 @@ class SignDialog(_StepDialog):
     missing_asked = Signal()
 
     def __init__(
-        self, context: UiContext, parent: QWidget, sheet: MeetingSheet, names: Sequence[str], missing: Sequence[Check],
+        self,
+        context: UiContext,
+        parent: QWidget,
+        sheet: MeetingSheet,
+        names: Sequence[str],
+        missing: Sequence[Check],
         on_done: Callable[[Any], Any],
-    ) -> None:  # fmt: skip
+    ) -> None:
         self._is_barred, count = any(each.is_required for each in missing), len(missing)
         is_asked = sheet.state in (MeetingState.DRAFT, MeetingState.CONVENED) and sheet.held_on <= sheet.today
         lines = min(count, _LISTED) + (-2 if self._is_barred else 2 * is_asked)
         super().__init__(
-            context, parent, _("Have the minutes signed"), sheet, _("Sign all the same") if missing else _("Sign"),
+            context,
+            parent,
+            _("Have the minutes signed"),
+            sheet,
+            _("Sign all the same") if missing else _("Sign"),
             lambda app, values: app.register.sign(sheet.id, values["on"], is_held=values.get("is_held", False)),
-            on_done, QSize(560, _SIZE.height() + _LINE * lines),
-        )  # fmt: skip
+            on_done,
+            QSize(560, _SIZE.height() + _LINE * lines),
+        )
         self.held = QCheckBox(_("Yes, it took place on {date}", date=date_text(sheet.held_on)))
         if is_asked:
             self.form.add("is_held", _("Did this meeting take place?"), self.held)
@@ -196,14 +226,17 @@ class SignDialog(_StepDialog):
 class ErratumDialog(_StepDialog):
     """What signed minutes got wrong, and what is to be read instead."""
 
-    def __init__(
-        self, context: UiContext, parent: QWidget, sheet: MeetingSheet, on_done: Callable[[Any], Any]
-    ) -> None:
+    def __init__(self, context: UiContext, parent: QWidget, sheet: MeetingSheet, on_done: Callable[[Any], Any]) -> None:
         is_sealed = sheet.minutes_state is MinutesState.SEALED
         super().__init__(
-            context, parent, _("Add an erratum"), sheet, _("Seal the erratum") if is_sealed else _("Add the erratum"),
-            lambda app, values: app.register.erratum(sheet.id, values["text"]), on_done,
-        )  # fmt: skip
+            context,
+            parent,
+            _("Add an erratum"),
+            sheet,
+            _("Seal the erratum") if is_sealed else _("Add the erratum"),
+            lambda app, values: app.register.erratum(sheet.id, values["text"]),
+            on_done,
+        )
         self.text = QPlainTextEdit()
         self.text.setPlaceholderText(_("In the third resolution, read “12 votes for” instead of “21 votes for”."))
         self.form.add("text", _("What is corrected"), self.text, required=True)

@@ -65,9 +65,9 @@ class Here:
 
     def hour(self, at: datetime | None) -> time | None:
         """An instant on the clock of the meeting."""
-        return at.astimezone(
-            ZoneInfo(self.page.facts.time_zone)
-        ).time().replace(second=0, microsecond=0) if at else None
+        return (
+            at.astimezone(ZoneInfo(self.page.facts.time_zone)).time().replace(second=0, microsecond=0) if at else None
+        )
 
     def instant(self, hour: time, near: datetime | None = None) -> datetime:
         """When the clock showed an hour, around this place or another instant."""
@@ -123,15 +123,22 @@ def ask_movement(here: Here, movement_id: int | None = None) -> FactDialog:
 
     def make(values: dict[str, Any]) -> CorrectMovement:
         if len(ids := found(values["who"])) != 1:
-            said = N_(
-                "Several people are called so: choose in the list."
-            ) if ids else N_("Nobody on the roll is called so.")
+            said = (
+                N_("Several people are called so: choose in the list.")
+                if ids
+                else N_("Nobody on the roll is called so.")
+            )
             raise Invalid({"who": Refusal(said)})
         kind, mode, _text = _STEPS[values["step"]]
         return CorrectMovement(
-            meeting_id=here.meeting_id, party_id=ids[0], kind=kind, mode=mode, movement_id=movement_id,
-            at=here.instant(values["at"], known.at if known else None), spot=None if known else here.spot,
-        )  # fmt: skip
+            meeting_id=here.meeting_id,
+            party_id=ids[0],
+            kind=kind,
+            mode=mode,
+            movement_id=movement_id,
+            at=here.instant(values["at"], known.at if known else None),
+            spot=None if known else here.spot,
+        )
 
     values: dict[str, Any] = {"at": here.hour(known.at if known else here.at), "step": "room"}
     if known is not None:
@@ -162,9 +169,12 @@ def ask_pause(here: Here, pause_id: int | None = None) -> FactDialog:
 
     def make(values: dict[str, Any]) -> CorrectPause:
         return CorrectPause(
-            meeting_id=here.meeting_id, pause_id=pause_id, spot=None if known else here.spot,
-            from_at=here.instant(values["from_at"], start), to_at=here.instant(values["to_at"], end or start),
-        )  # fmt: skip
+            meeting_id=here.meeting_id,
+            pause_id=pause_id,
+            spot=None if known else here.spot,
+            from_at=here.instant(values["from_at"], start),
+            to_at=here.instant(values["to_at"], end or start),
+        )
 
     values = {"from_at": here.hour(start), "to_at": here.hour(end)}
     return dialog.ask(here.name("pause", pause_id), values, make, writing.correct_pause)
@@ -201,12 +211,16 @@ def ask_opening(here: Here, first: str = "") -> FactDialog:
 
     def make(values: dict[str, Any]) -> CorrectOpening:
         return CorrectOpening(
-            meeting_id=here.meeting_id, tellers=values.get("tellers", ""), room=values["room"],
+            meeting_id=here.meeting_id,
+            tellers=values.get("tellers", ""),
+            room=values["room"],
             chaired_by=here.whole_name("chaired_by", values["chaired_by"]),
-            secretary=here.whole_name("secretary", values["secretary"]), ends=values.get("closed_at"),
+            secretary=here.whole_name("secretary", values["secretary"]),
+            ends=values.get("closed_at"),
             opened_at=here.instant(values["opened_at"], sheet.opened_at) if is_closed else None,
-            closed_at=here.instant(values["closed_at"], sheet.closed_at) if is_closed else None, over=shown,
-        )  # fmt: skip
+            closed_at=here.instant(values["closed_at"], sheet.closed_at) if is_closed else None,
+            over=shown,
+        )
 
     call = here.context.opened.writing.correct_opening
     return dialog.ask(here.name("opening"), shown, make, call, first if first in form.fields else "")
@@ -263,10 +277,13 @@ def ask_annex(here: Here) -> FactDialog | None:
         each = documents[document_id]
         app.writing.add_annex(
             AddAnnex(
-                meeting_id=here.meeting_id, title=each.title, file_name=each.file_name, spot=here.spot,
+                meeting_id=here.meeting_id,
+                title=each.title,
+                file_name=each.file_name,
+                spot=here.spot,
                 content=app.meetings.document_content(each.digest or ""),
             )
-        )  # fmt: skip
+        )
 
     dialog.footer.insertWidget(0, dialog.add_button(_("Another file…"), "quiet", icon="folder", on=other))
     return dialog.ask(here.name("annex"), {}, lambda values: values["document"], add)

@@ -76,8 +76,9 @@ class _OfferLine(QStyledItemDelegate):
             words.setRight(key.left() - 8)
         shift = look.px(8) if offer.detail else 0
         for text, step, colour, down in (
-            (offer.text, "body" if offer.icon else "bodym", "text", -shift), (offer.detail, "small", "text2", shift)
-        ):  # fmt: skip
+            (offer.text, "body" if offer.icon else "bodym", "text", -shift),
+            (offer.detail, "small", "text2", shift),
+        ):
             painter.setFont(look.font(step))
             painter.setPen(look.color(colour))
             cut = painter.fontMetrics().elidedText(text, Qt.TextElideMode.ElideRight, int(words.width()))
@@ -145,9 +146,11 @@ class TextOffers(QObject):
         self.correct = button("", "quiet", icon="edit", compact=True, on=correct)
         self._key = KeyCap("F2")
         self.fact_bar = self._bar(
-            self.correct, self._key,
-            button(_("Write below"), "quiet", icon="plus", compact=True, on=text.make_room), KeyCap("Enter"),
-        )  # fmt: skip
+            self.correct,
+            self._key,
+            button(_("Write below"), "quiet", icon="plus", compact=True, on=text.make_room),
+            KeyCap("Enter"),
+        )
         self.marks = self._bar(
             button(_("Bold"), "quiet", compact=True, on=text.toggle_bold, tip=_("Bold (Ctrl+B)")),
             button(_("Italic"), "quiet", compact=True, on=text.toggle_italic, tip=_("Italic (Ctrl+I)")),

@@ -25,9 +25,12 @@ def ask_pack(context: UiContext, owner: QWidget, sheet: MeetingSheet) -> None:
     """Make the papers, then show them by their names."""
     register = context.opened.register
     act(
-        context, lambda _p: register.pack(sheet.id), owner=owner, title=_("Folder for the prefecture and the bank"),
+        context,
+        lambda _p: register.pack(sheet.id),
+        owner=owner,
+        title=_("Folder for the prefecture and the bank"),
         on_done=lambda pack: PackDialog(context, owner, sheet, pack).open(),
-    )  # fmt: skip
+    )
 
 
 class PackDialog(SheetDialog):

@@ -97,9 +97,15 @@ def _in_sight(text: QTextEdit, area: QRectF) -> Iterator[tuple[str, QTextBlock, 
 
 
 def _card(
-    painter: QPainter, text: QTextEdit, shown: Shown, head: QRectF, first: QTextBlock, last: QTextBlock, *,
+    painter: QPainter,
+    text: QTextEdit,
+    shown: Shown,
+    head: QRectF,
+    first: QTextBlock,
+    last: QTextBlock,
+    *,
     is_lacking: bool,
-) -> None:  # fmt: skip
+) -> None:
     look, below = theme.current(), box_of(text, last)
     foot = QRectF(head.left(), below.top(), head.width(), head.height())
     card = QRectF(head.left(), round(head.top()) - look.px(10), head.width(), 0)

@@ -57,8 +57,9 @@ class _PlanLine(QStyledItemDelegate):
 
     def paint(self, painter: QPainter, option: Any, index: QModelIndex | QPersistentModelIndex) -> None:
         look, section = theme.current(), self._plan.sections[index.row()]
-        box, is_current = QRectF(option.rect).adjusted(1, 1, -1, -1), bool(
-            option.state & QStyle.StateFlag.State_Selected
+        box, is_current = (
+            QRectF(option.rect).adjusted(1, 1, -1, -1),
+            bool(option.state & QStyle.StateFlag.State_Selected),
         )
         painter.save()
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
@@ -293,6 +294,6 @@ class MissingList(Panel):
 
 def missing_text(count: int) -> str:
     """« Il manque 3 choses »."""
-    return ngettext(
-        "{count} thing is missing", "{count} things are missing", count
-    ) if count else _("Nothing is missing")
+    return (
+        ngettext("{count} thing is missing", "{count} things are missing", count) if count else _("Nothing is missing")
+    )

@@ -193,8 +193,9 @@ class SignedPanel(Panel):
                 detail = _("offered to the agenda of {meeting}", meeting=name)
             else:
                 detail = _("will stand first on the agenda of {meeting}", meeting=name)
-            note = self._button("approve", _("Record as approved…"), partial(self.course.go, MinutesState.APPROVED),
-                                kind="link")  # fmt: skip
+            note = self._button(
+                "approve", _("Record as approved…"), partial(self.course.go, MinutesState.APPROVED), kind="link"
+            )
             note.setEnabled(self._may_record)
             self._task("checkcircle", "ok", _("Approval"), detail, note)
 

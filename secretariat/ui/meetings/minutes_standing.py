@@ -60,9 +60,11 @@ def steps_of(sheet: MeetingSheet, approval: ApprovalRow) -> tuple[Step, ...]:
         steps.append(step(MinutesState.APPROVED, pgettext("minutes", "Approved"), approved, True))
     elif approval.asks_approval and not approval.seals:
         later = approval.approving
-        when = _("at {meeting}", meeting=later_name(sheet, later)) if sheet.kind in ASSEMBLIES else (
-            _("on {date}", date=day_month(later.held_on, today)) if later else _("afterwards")
-        )  # fmt: skip
+        when = (
+            _("at {meeting}", meeting=later_name(sheet, later))
+            if sheet.kind in ASSEMBLIES
+            else (_("on {date}", date=day_month(later.held_on, today)) if later else _("afterwards"))
+        )
         steps.append(step(MinutesState.APPROVED, pgettext("minutes", "Approve"), when, False))
     if approval.seals:
         number = _("no. {number}", number=approval.seals[0].number)

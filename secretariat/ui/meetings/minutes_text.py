@@ -203,9 +203,12 @@ class MinutesText(RichText):
         cursor = self.textCursor()
         move = next((move for key, move in _REMOVING if event.matches(key)), None)
         if move is None and event.key() == Qt.Key.Key_Backspace and not event.matches(_KEY.Undo):
-            if cursor.atBlockStart() and cursor.currentList() and not key_of(
-                cursor.block()
-            ) and not cursor.hasSelection():
+            if (
+                cursor.atBlockStart()
+                and cursor.currentList()
+                and not key_of(cursor.block())
+                and not cursor.hasSelection()
+            ):
                 self.toggle_list()
                 return True
             move = _MOVE.PreviousCharacter

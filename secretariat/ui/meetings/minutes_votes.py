@@ -42,8 +42,9 @@ def ask_text(here: Here, fact: ResolutionFact, *, is_changed: bool = False) -> F
     def make(values: dict[str, Any]) -> WriteResolution:
         name = here.whole_name("amended_by", values.pop("amended_by", ""))
         calls = next((each.calls for each in here.page.speakers.all if each.name == name), name)
-        return WriteResolution(resolution_id=fact.id, amended_by=calls, **values,
-                               over=(fact.text, fact.presented_text, fact.amended_by))  # fmt: skip
+        return WriteResolution(
+            resolution_id=fact.id, amended_by=calls, **values, over=(fact.text, fact.presented_text, fact.amended_by)
+        )
 
     values = {"presented_text": fact.presented_text or fact.text, "text": fact.text, "amended_by": fact.amended_by}
     name = here.name("amendment" if has_both else "text", fact.id)
@@ -69,8 +70,10 @@ def ask_vote(here: Here, fact: ResolutionFact | None = None) -> FactDialog:
         form.add("title", _("Title"), QLineEdit(), required=True)
     if has_text:
         form.add("text", _("Text voted"), QPlainTextEdit())
-    if fact is None and item is not None and not any(
-        each.resolutions for each in here.page.facts.items if each.id == item.id
+    if (
+        fact is None
+        and item is not None
+        and not any(each.resolutions for each in here.page.facts.items if each.id == item.id)
     ):
         values |= {"title": item.title, "text": standard_text(item.subject, sheet.meeting.kind)}
     kept = {"": fact.in_room} if fact is not None else {}
@@ -99,10 +102,16 @@ def ask_vote(here: Here, fact: ResolutionFact | None = None) -> FactDialog:
 
         counts = tuple(Counted(college=college, tally=tally(rank)) for rank, college in enumerate(colleges))
         return CorrectVote(
-            meeting_id=here.meeting_id, resolution_id=fact.id if fact else None, agenda_item_id=here.item_id,
-            title=typed.get("title", ""), text=typed.get("text", ""), at=here.instant(typed["at"], near), counts=counts,
-            casting=Choice(typed["casting"]) if typed.get("casting") else None, spot=None if fact else here.spot,
-        )  # fmt: skip
+            meeting_id=here.meeting_id,
+            resolution_id=fact.id if fact else None,
+            agenda_item_id=here.item_id,
+            title=typed.get("title", ""),
+            text=typed.get("text", ""),
+            at=here.instant(typed["at"], near),
+            counts=counts,
+            casting=Choice(typed["casting"]) if typed.get("casting") else None,
+            spot=None if fact else here.spot,
+        )
 
     first = "for_0" if is_voted else ""
     return dialog.ask(here.name("vote", fact.id if fact else None), values, make, writing.correct_vote, first)

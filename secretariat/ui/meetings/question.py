@@ -22,8 +22,12 @@ def add_question(form: Form) -> None:
     """The fields of a question; each shows in the ways that need it."""
     way = ComboField([(each, _(each.label)) for each in (Way.FOR_AGAINST, *FEWEST)])
     form.add("way", _("Way of voting"), way)
-    form.add("proposals", _("The texts, one on each line"), QPlainTextEdit(),
-             help=_("They bear the letters A, B, C… in this order."))  # fmt: skip
+    form.add(
+        "proposals",
+        _("The texts, one on each line"),
+        QPlainTextEdit(),
+        help=_("They bear the letters A, B, C… in this order."),
+    )
     form.add("has_final_vote", _("Final vote"), QCheckBox(_("Vote also on the one retained, for or against")))
     form.add("mentions", _("The five mentions, from the best"), QLineEdit())
     missing = [(False, _("counts as the worst")), (True, _("makes the ballot null"))]

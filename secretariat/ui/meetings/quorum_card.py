@@ -81,9 +81,13 @@ class QuorumCard(Card):
         )
         sentence = quorum_sentence(quorum)
         self.gauge.set_gauge(
-            said, total=max(quorum.base, 1), threshold=needed, figure=figure, caption=caption,
+            said,
+            total=max(quorum.base, 1),
+            threshold=needed,
+            figure=figure,
+            caption=caption,
             sentence=_("Quorum: {figure} {caption}. {sentence}", figure=figure, caption=caption, sentence=sentence),
-        )  # fmt: skip
+        )
         self.gauge.setVisible(quorum.threshold is not None)
         self.sentence.setText(sentence if quorum.member_count else capitalised(votes_text(0)))
         self.steps.setText("\n".join(f"{at}. {step}" for at, step in enumerate(quorum_steps(quorum), start=1)))

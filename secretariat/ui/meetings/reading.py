@@ -34,7 +34,9 @@ def read_meeting(app: Application, meeting_id: int) -> Shown:
         # The attendance list adds those who came after others had left.
         quorum = sitting.moment(sitting.opened_at).quorum
         there = {
-            Presence.PRESENT: quorum.room, Presence.REMOTE: quorum.remote, Presence.REPRESENTED: quorum.represented
-        }  # fmt: skip
+            Presence.PRESENT: quorum.room,
+            Presence.REMOTE: quorum.remote,
+            Presence.REPRESENTED: quorum.represented,
+        }
         sheet = replace(sheet, presences={**sheet.presences, **there})
     return Shown(sheet=sheet, roll=roll, plan=app.preparing.plan(meeting_id), offers=app.preparing.offers(meeting_id))

@@ -78,19 +78,39 @@ def _columns(zone: Callable[[], ZoneInfo]) -> tuple[Column, ...]:
         Column(key="number", title=lambda: pgettext("column", "No."), width=76, kind="muted"),
         Column(key="name", title=lambda: _("Recipient"), kind="two_lines", width=240, stretch=2, second=_detail),
         Column(
-            key="channel", title=lambda: _("Channel"), width=136, kind="icon_text",
+            key="channel",
+            title=lambda: _("Channel"),
+            width=136,
+            kind="icon_text",
             text=lambda row: words.channel_text(row.channel),
-            sign=lambda row: CHANNEL_PICTURES[row.channel], tone=lambda row: "neutral",
+            sign=lambda row: CHANNEL_PICTURES[row.channel],
+            tone=lambda row: "neutral",
         ),
-        Column(key="when", title=lambda: _("Issued on"), text=lambda row: _when(row, zone()), width=150,
-               sort=lambda row: row.issued_at),
         Column(
-            key="digest", title=lambda: _("Document"), text=lambda row: row.digest[:12], width=116, kind="muted",
+            key="when",
+            title=lambda: _("Issued on"),
+            text=lambda row: _when(row, zone()),
+            width=150,
+            sort=lambda row: row.issued_at,
+        ),
+        Column(
+            key="digest",
+            title=lambda: _("Document"),
+            text=lambda row: row.digest[:12],
+            width=116,
+            kind="muted",
             tip=lambda row: _("SHA-256 fingerprint of the document sent: {digest}", digest=row.digest),
         ),
-        Column(key="state", title=lambda: _("State"), text=lambda row: _state(row)[0], kind="pill", width=178,
-               tone=lambda row: _state(row)[1], sign=lambda row: _state(row)[2]),
-    )  # fmt: skip
+        Column(
+            key="state",
+            title=lambda: _("State"),
+            text=lambda row: _state(row)[0],
+            kind="pill",
+            width=178,
+            tone=lambda row: _state(row)[1],
+            sign=lambda row: _state(row)[2],
+        ),
+    )
 
 
 class RegisterView(MeetingPart):
@@ -113,14 +133,23 @@ class RegisterView(MeetingPart):
         self.reason = named_line(_("Reason of the return"), most=280)
         self.mark = button(_("Record as returned"), icon="back", on=self._mark_returned)
         self.correct = button(_("Send a corrected one…"), icon="send", on=self.send_corrected)
-        paper = icon_button("printer", _("Print the list"), key="Ctrl+P", kind="secondary",
-                            on=lambda: print_shown(context, self, list_of(self.table)))
+        paper = icon_button(
+            "printer",
+            _("Print the list"),
+            key="Ctrl+P",
+            kind="secondary",
+            on=lambda: print_shown(context, self, list_of(self.table)),
+        )
         self.waiting = label("", "medium")
         self.sent_on = named(DateEdit(Tense.PAST, today=self._today), _("Sent on"), width=140)
         self.sent = button("", "primary", icon="send", on=lambda: self._note_sent(self._to_note()))
         self._sending = boxed(row(self.waiting, self.sent_on, self.sent))
-        fill(self.body, row(self.search, None, self._sending), (card, 1),
-             row(self.reason, self.mark, None, paper, self.correct))
+        fill(
+            self.body,
+            row(self.search, None, self._sending),
+            (card, 1),
+            row(self.reason, self.mark, None, paper, self.correct),
+        )
         self.search.serve(self.table)
         self.search.searched.connect(lambda _text: self._say_waiting())
         self.table.selection_count.connect(lambda _count: self._say_waiting())

@@ -40,9 +40,11 @@ class ResolutionEditor(Editor):
         form.add("method", _("How it is voted"), ComboField([(each, _(METHOD_LABELS[each])) for each in VoteMethod]), 6)
         form.add("fraction", _("Majority"), ComboField(majorities()), 6)
         form.add(
-            "base", _("Base of the majority"),
-            ComboField([(each, _(MAJORITY_BASE_LABELS[each])) for each in MajorityBase]), 12,
-        )  # fmt: skip
+            "base",
+            _("Base of the majority"),
+            ComboField([(each, _(MAJORITY_BASE_LABELS[each])) for each in MajorityBase]),
+            12,
+        )
         form.add("article", _("Article of the statutes"), QLineEdit(), 6)
         form.add("explanation", _("Why it is put to the vote though not on the convocation"), QLineEdit())
         super().__init__(form, self._command, title=_("Resolution"), verb=_("Record"), drafts=drafts, parent=parent)

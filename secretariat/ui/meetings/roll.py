@@ -49,29 +49,54 @@ _VOTE = (
 def _columns() -> tuple[Column, ...]:
     return (
         Column(
-            key="number", title=lambda: pgettext("column", "No."), text=lambda line: line.entry.number, width=64,
+            key="number",
+            title=lambda: pgettext("column", "No."),
+            text=lambda line: line.entry.number,
+            width=64,
             kind="muted",
         ),
         Column(
-            key="name", title=lambda: _("Member"), text=lambda line: line.entry.name, width=220, min_width=120,
-            stretch=2, kind="strong", sort=lambda line: line.entry.sort_key,
+            key="name",
+            title=lambda: _("Member"),
+            text=lambda line: line.entry.name,
+            width=220,
+            min_width=120,
+            stretch=2,
+            kind="strong",
+            sort=lambda line: line.entry.sort_key,
         ),
         Column(
-            key="representative", title=lambda: _("Representative"), text=lambda line: line.entry.representative,
-            width=160, min_width=92, stretch=1,
-        ),
-        Column(
-            key="college", title=lambda: _("College"), text=lambda line: line.entry.college, width=120, max_width=160,
+            key="representative",
+            title=lambda: _("Representative"),
+            text=lambda line: line.entry.representative,
+            width=160,
+            min_width=92,
             stretch=1,
         ),
         Column(
-            key="vote", title=lambda: _("Right to vote"), text=lambda line: words.vote_pill(line.entry).text, width=300,
-            min_width=236, max_width=300, stretch=1, kind="pill", tone=lambda line: words.vote_pill(line.entry).tone,
+            key="college",
+            title=lambda: _("College"),
+            text=lambda line: line.entry.college,
+            width=120,
+            max_width=160,
+            stretch=1,
+        ),
+        Column(
+            key="vote",
+            title=lambda: _("Right to vote"),
+            text=lambda line: words.vote_pill(line.entry).text,
+            width=300,
+            min_width=236,
+            max_width=300,
+            stretch=1,
+            kind="pill",
+            tone=lambda line: words.vote_pill(line.entry).tone,
             sign=lambda line: words.vote_pill(line.entry).sign,
-            sort=lambda line: (line.entry.may_vote, line.entry.votes), written=_VOTE,
+            sort=lambda line: (line.entry.may_vote, line.entry.votes),
+            written=_VOTE,
             tip=lambda line: "" if line.entry.may_vote else no_vote_text(line.entry.reasons),
         ),
-    )  # fmt: skip
+    )
 
 
 class RollView(MeetingPart):
@@ -82,8 +107,9 @@ class RollView(MeetingPart):
         self._sheet: MeetingSheet | None = None
         self._is_narrow = False
         self.freeze = button(_("Freeze the roll"), "primary", icon="lock", on=self._freeze)
-        self.newcomers = button(_("New members"), icon="plus", on=self._add_newcomers,
-                                tip=_("Add who joined since the roll was frozen"))  # fmt: skip
+        self.newcomers = button(
+            _("New members"), icon="plus", on=self._add_newcomers, tip=_("Add who joined since the roll was frozen")
+        )
         self.export_button = button(_("Export"), icon="download", on=self.export)
         super().__init__(_("Electoral roll"), self.export_button, self.newcomers, self.freeze, parent=parent)
         self.pill = Pill()

@@ -39,18 +39,49 @@ _ROOMY = 780
 
 def _columns(zone: Callable[[], ZoneInfo]) -> tuple[Column, ...]:
     return (
-        Column(key="number", title=lambda: pgettext("column", "No."), text=lambda row: f"{row.number}", width=60,
-               sort=lambda row: row.number, kind="number"),
-        Column(key="sealed", title=lambda: _("Sealed on"), width=100, sort=lambda row: row.sealed_at,
-               text=lambda row: short_date(row.sealed_at.astimezone(zone()).date())),
-        Column(key="meeting", title=lambda: _("Meeting"), text=lambda row: row.title, kind="two_lines", width=240,
-               stretch=2, second=_held),
-        Column(key="kind", title=lambda: pgettext("register", "Kind"), text=lambda row: _(KIND_LABELS[row.kind]),
-               kind="pill", width=128, tone=lambda row: "warn" if row.kind is SealKind.ERRATUM else "info"),
-        Column(key="fingerprint", title=lambda: _("Fingerprint"), text=lambda row: grouped(row.printed[:SHORTEST]),
-               second=lambda row: _("seal: {fingerprint}", fingerprint=grouped(row.fingerprint[:SHORTEST])),
-               width=196, kind="two_lines", tip=lambda row: grouped(row.printed), is_sortable=False),
-    )  # fmt: skip
+        Column(
+            key="number",
+            title=lambda: pgettext("column", "No."),
+            text=lambda row: f"{row.number}",
+            width=60,
+            sort=lambda row: row.number,
+            kind="number",
+        ),
+        Column(
+            key="sealed",
+            title=lambda: _("Sealed on"),
+            width=100,
+            sort=lambda row: row.sealed_at,
+            text=lambda row: short_date(row.sealed_at.astimezone(zone()).date()),
+        ),
+        Column(
+            key="meeting",
+            title=lambda: _("Meeting"),
+            text=lambda row: row.title,
+            kind="two_lines",
+            width=240,
+            stretch=2,
+            second=_held,
+        ),
+        Column(
+            key="kind",
+            title=lambda: pgettext("register", "Kind"),
+            text=lambda row: _(KIND_LABELS[row.kind]),
+            kind="pill",
+            width=128,
+            tone=lambda row: "warn" if row.kind is SealKind.ERRATUM else "info",
+        ),
+        Column(
+            key="fingerprint",
+            title=lambda: _("Fingerprint"),
+            text=lambda row: grouped(row.printed[:SHORTEST]),
+            second=lambda row: _("seal: {fingerprint}", fingerprint=grouped(row.fingerprint[:SHORTEST])),
+            width=196,
+            kind="two_lines",
+            tip=lambda row: grouped(row.printed),
+            is_sortable=False,
+        ),
+    )
 
 
 def _held(row: SealRow) -> str:
@@ -62,9 +93,11 @@ def open_archived(context: UiContext, owner: QWidget, seal: SealRow) -> None:
     app, window = context.opened, window_over(owner)
     name = _("Register no. {number}", number=seal.number)
     act(
-        context, lambda _p: app.register.archived_pdf(seal.id), owner=owner,
+        context,
+        lambda _p: app.register.archived_pdf(seal.id),
+        owner=owner,
         on_done=lambda content: show_pdf(context, window, name, f"{seal.reference}-{seal.number:04d}.pdf", content),
-    )  # fmt: skip
+    )
 
 
 class SealsView(MeetingPart):
@@ -103,9 +136,13 @@ class SealsView(MeetingPart):
     def verify(self, *papers: Path | str) -> None:
         """Compare the file with itself, with what this computer saw of it, and with ``papers``."""
         act(
-            self._context, lambda progress: self._app.register.compare(papers, progress), on_done=self._verified,
-            on_refused=self._refused, owner=self, title=_("Verifying the register"),
-        )  # fmt: skip
+            self._context,
+            lambda progress: self._app.register.compare(papers, progress),
+            on_done=self._verified,
+            on_refused=self._refused,
+            owner=self,
+            title=_("Verifying the register"),
+        )
 
     def choose_paper(self) -> None:
         """Ask for a paper that left, and compare with it."""
@@ -121,10 +158,13 @@ class SealsView(MeetingPart):
             app.register.print_register(target)
 
         preview_print(
-            self._context, self, work, title=_("Register of minutes"),
+            self._context,
+            self,
+            work,
+            title=_("Register of minutes"),
             file_name=f"{self._context.today().isoformat()} " + _("Register of minutes") + ".pdf",
             waiting=_("Writing the list"),
-        )  # fmt: skip
+        )
 
     def open_pdf(self) -> None:
         """Show the archived paper of the current line."""

@@ -44,19 +44,29 @@ class SecondCallDialog(SheetDialog):
         self.fault = ResultStrip("bad", "")
         self.fault.hide()
         self.form = Form()
-        self.form.add("held_on", _("Day"), DateEdit(Tense.COMING, today=lambda: sheet.today), 6, required=True,
-                      check=lambda day: check_coming(day, sheet.today))  # fmt: skip
+        self.form.add(
+            "held_on",
+            _("Day"),
+            DateEdit(Tense.COMING, today=lambda: sheet.today),
+            6,
+            required=True,
+            check=lambda day: check_coming(day, sheet.today),
+        )
         self.form.add("starts", _("Start hour"), TimeEdit(), 6)
         self.form.set_values({"held_on": max(call.earliest_on, sheet.today), "starts": sheet.starts})
         self.keep_typed(context.drafts, f"second:{sheet.id}", self.form)
         self.body.addWidget(label(second_text(call), wrap=True))
         self.body.addWidget(
-            label(_("The agenda, the documents, the resolutions and the candidates are those of the first."), "small",
-                  wrap=True)
-        )  # fmt: skip
+            label(
+                _("The agenda, the documents, the resolutions and the candidates are those of the first."),
+                "small",
+                wrap=True,
+            )
+        )
         fill(self.body, self.form, self.fault, None)
-        self.call = self.add_button(_("Prepare the second meeting"), "primary", icon="calendar", on=self._call,
-                                    is_default=True)
+        self.call = self.add_button(
+            _("Prepare the second meeting"), "primary", icon="calendar", on=self._call, is_default=True
+        )
         self.form.submitted.connect(self._call)
         held_on = self.form.fields["held_on"].control
         assert isinstance(held_on, QLineEdit)
@@ -68,9 +78,14 @@ class SecondCallDialog(SheetDialog):
         )
         if command is not None:
             send(
-                self._context, self.form, command, self._app.preparing.call_second, on_done=self._called,
-                on_refused=self._refused, owner=self,
-            )  # fmt: skip
+                self._context,
+                self.form,
+                command,
+                self._app.preparing.call_second,
+                on_done=self._called,
+                on_refused=self._refused,
+                owner=self,
+            )
 
     def _refused(self, refusal: Refusal) -> None:
         self.fault.set_result("bad", str(refusal))

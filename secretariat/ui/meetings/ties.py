@@ -57,9 +57,13 @@ class TiesDialog(SheetDialog):
     def print_page(self) -> None:
         service, meeting_id, title = self._page.context.opened.guard, self._meeting_id, phrases.title()
         preview_print(
-            self._page.context, self._page, lambda target, _progress: service.print_findings(target, meeting_id),
-            title=title, file_name=_("Confidential - {title}.pdf", title=title), waiting=title,
-        )  # fmt: skip
+            self._page.context,
+            self._page,
+            lambda target, _progress: service.print_findings(target, meeting_id),
+            title=title,
+            file_name=_("Confidential - {title}.pdf", title=title),
+            waiting=title,
+        )
         self.accept()
 
     def ask_limits(self) -> None:
@@ -75,11 +79,16 @@ class TiesDialog(SheetDialog):
         ):
             form.add(key, text, CountEdit(), 6, required=True)
         FormDialog(
-            self._page, form, title=_("From where on a fact is marked"), verb=_("Record"), over=self,
+            self._page,
+            form,
+            title=_("From where on a fact is marked"),
+            verb=_("Record"),
+            over=self,
             subtitle=_("The same for every member and every assembly."),
             make=lambda values: SetLimits(**values, over=limits),
-            send=self._page.context.opened.guard.set_limits, draft_name="guard limits",
-        ).begin(asdict(limits))  # fmt: skip
+            send=self._page.context.opened.guard.set_limits,
+            draft_name="guard limits",
+        ).begin(asdict(limits))
 
 
 def _card(chapter: Chapter) -> QWidget:

@@ -103,9 +103,13 @@ def leaving_text(leaving: Leaving) -> str:
     said = []
     if leaving.emails:
         said.append(
-            ngettext("{count} e-mail of {total} delivered", "{count} e-mails of {total} delivered",
-                     leaving.emails_left, total=leaving.emails)
-        )  # fmt: skip
+            ngettext(
+                "{count} e-mail of {total} delivered",
+                "{count} e-mails of {total} delivered",
+                leaving.emails_left,
+                total=leaving.emails,
+            )
+        )
     if leaving.letters_here:
         said.append(ngettext("{count} letter to post", "{count} letters to post", leaving.letters_here))
     return ", ".join(said)
@@ -159,15 +163,27 @@ def steps_of(sheet: MeetingSheet) -> tuple[Step, ...]:
     written = _(MINUTES_LABELS[sheet.minutes_state]) if is_held else _("afterwards")
     steps = [
         (MeetingStep.PREPARE, _("Prepare"), items, is_ready),
-        (MeetingStep.CONVENE, _("Convene"), _("not convened") if is_jumped else _convening(sheet, is_convened),
-         None if is_jumped else is_convened),
+        (
+            MeetingStep.CONVENE,
+            _("Convene"),
+            _("not convened") if is_jumped else _convening(sheet, is_convened),
+            None if is_jumped else is_convened,
+        ),
         (MeetingStep.PROXIES, _("Proxies"), due_on, None if is_jumped else is_begun),
-        (MeetingStep.ATTEND, _("Sign in"), _("on {date}", date=day_month(sheet.held_on)),
-         is_held and any(sheet.presences.values())),
-        (MeetingStep.VOTE, pgettext("step", "Vote"), ngettext("{count} resolution", "{count} resolutions", voted),
-         is_held),
+        (
+            MeetingStep.ATTEND,
+            _("Sign in"),
+            _("on {date}", date=day_month(sheet.held_on)),
+            is_held and any(sheet.presences.values()),
+        ),
+        (
+            MeetingStep.VOTE,
+            pgettext("step", "Vote"),
+            ngettext("{count} resolution", "{count} resolutions", voted),
+            is_held,
+        ),
         (MeetingStep.MINUTES, pgettext("step", "Minutes"), written, is_written),
-    ]  # fmt: skip
+    ]
     left_out = set() if sheet.statutes.proxies_allowed else {MeetingStep.PROXIES}
     if sheet.kind not in ASSEMBLIES and not voted:
         left_out.add(MeetingStep.VOTE)

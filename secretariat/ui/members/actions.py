@@ -105,8 +105,9 @@ class MemberActions(QObject):
         if not self.page.context.opened.store.is_read_only:
             offer(_("Record a payment"), "euro", self.record_payment)
             if not self.page.filtering.is_archived:
-                offer(_("Add a file…"), "upload", self.page.noting.choose_file,
-                      _("attach attachment document scan keep"))
+                offer(
+                    _("Add a file…"), "upload", self.page.noting.choose_file, _("attach attachment document scan keep")
+                )
         menu.addSeparator()
         if row.kind is PartyKind.ORGANISATION:
             offer(_("Add a contact…"), "user", self.add_contact)
@@ -121,8 +122,11 @@ class MemberActions(QObject):
             words = _("resignation resigns dissolution liquidation strike off exclusion suspension")
             died = _("death deceased died") if is_person else ""  # at a firm it is a contact who dies
             offer(_("Change state…"), "usercheck", self.change_state, f"{words} {died}")
-        offer(_("It is an organisation") if is_person else _("It is a person"), "building" if is_person else "user",
-              lambda: self.turn(row))
+        offer(
+            _("It is an organisation") if is_person else _("It is a person"),
+            "building" if is_person else "user",
+            lambda: self.turn(row),
+        )
         if not self.page.app.store.is_read_only:
             if is_person:
                 offer(_("Becomes the contact of an organisation…"), "building", lambda: self.attach(row))
@@ -297,12 +301,15 @@ class MemberActions(QObject):
         target = context.ask_save(self.page, _("Export whole records"), name, kinds)
         if target is not None:
             write_file(
-                context, target, lambda progress: directory.export_members(target, only=ids, progress=progress),
-                title=_("Exporting the records"), owner=self.page,
+                context,
+                target,
+                lambda progress: directory.export_members(target, only=ids, progress=progress),
+                title=_("Exporting the records"),
+                owner=self.page,
                 said=lambda done: "\n".join(
                     (ngettext("{count} record exported", "{count} records exported", done.count), *done.notes)
                 ),
-            )  # fmt: skip
+            )
 
     def print_list(self, rows: Sequence[MemberRow]) -> None:
         """Show rows on paper with the columns of the screen, to print or to keep."""

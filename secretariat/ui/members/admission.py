@@ -47,9 +47,7 @@ class AdmissionDialog(ManyDialog):
         self.meeting = ComboField([(None, "—")])
         form, members = Form(), page.app.members
         form.add("meeting", _("Meeting that decided"), self.meeting)
-        form.add(
-            "admitted_by", _("Admitted by"), QLineEdit(), 8, required=True, help=_("Board of 12 March, assembly…")
-        )
+        form.add("admitted_by", _("Admitted by"), QLineEdit(), 8, required=True, help=_("Board of 12 March, assembly…"))
         day = DateEdit(Tense.ORIGIN, today=lambda: page.setting.today)
         form.add("admitted_on", _("Admitted on"), day, 4, required=True)
         self.serve(form, _("Admit"), members.describe_admission, members.admit_members)
@@ -88,9 +86,7 @@ class AdmissionDialog(ManyDialog):
 
     def command(self) -> AdmitMembers:
         values = self.form.values()
-        return AdmitMembers(
-            party_ids=self.ids, admitted_on=values["admitted_on"], admitted_by=values["admitted_by"]
-        )
+        return AdmitMembers(party_ids=self.ids, admitted_on=values["admitted_on"], admitted_by=values["admitted_by"])
 
     def described(self, found: AdmissionSummary) -> None:
         if found.refused:

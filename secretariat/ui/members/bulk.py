@@ -43,9 +43,7 @@ class ManyDialog(SheetDialog):
         self.summary = ResultStrip("neutral", "")
         self._command: Any = None
 
-    def serve(
-        self, form: Form, verb: str, foresee: Callable[[Any], Any], carry_out: Callable[[Any], Any]
-    ) -> None:
+    def serve(self, form: Form, verb: str, foresee: Callable[[Any], Any], carry_out: Callable[[Any], Any]) -> None:
         """Offer what the form says: ``foresee`` tells what a command would do, ``carry_out`` does it."""
         self.form, self._foresee, self._carry_out = form, foresee, carry_out
         self.cancel = self.add_button(_("Cancel"), on=self.reject)
@@ -75,16 +73,28 @@ class ManyDialog(SheetDialog):
         except Invalid as invalid:
             self.say_incomplete(invalid)
             return
-        act(self.page.context, lambda _progress: self._foresee(command), on_done=self.described,
-            on_refused=self.show_refusal, owner=self)
+        act(
+            self.page.context,
+            lambda _progress: self._foresee(command),
+            on_done=self.described,
+            on_refused=self.show_refusal,
+            owner=self,
+        )
 
     def submit(self) -> None:
         """Do what is described."""
         if self._wait.isActive() or not self.record.isEnabled() or self._command is None:
             self.describe()
             return
-        send(self.page.context, self.form, self._command, self._carry_out, on_done=lambda _count: self.accept(),
-             on_refused=self.show_refusal, owner=self)
+        send(
+            self.page.context,
+            self.form,
+            self._command,
+            self._carry_out,
+            on_done=lambda _count: self.accept(),
+            on_refused=self.show_refusal,
+            owner=self,
+        )
 
     def say_incomplete(self, invalid: Invalid) -> None:
         """Say what is still to be chosen."""
@@ -101,8 +111,13 @@ class BulkDialog(ManyDialog):
 
     def __init__(self, page: MembersPage, rows: Sequence[MemberRow], field: str) -> None:
         count = ngettext("{count} member", "{count} members", len(rows))
-        super().__init__(page, rows, _("Change {members}", members=count),
-                         _("Only what you choose here changes; the rest stays."), QSize(680, 560))
+        super().__init__(
+            page,
+            rows,
+            _("Change {members}", members=count),
+            _("Only what you choose here changes; the rest stays."),
+            QSize(680, 560),
+        )
         members = page.app.members
         self.serve(self._build_form(), _("Change"), members.describe_bulk, members.bulk_change)
         holder = Panel("surface", margins=(0, 0, 8, 0))
@@ -119,8 +134,9 @@ class BulkDialog(ManyDialog):
         form.add("category_id", _("Category"), _combo(categories), 6)
         colleges = [kept, *((each.id, each.name) for each in setting.colleges), (_NONE, _("None"))]
         form.add("college_id", _("College"), _combo(colleges), 6)
-        form.add("channel", _("Written to by"),
-                 _combo([kept, *((each, _(CHANNEL_LABELS[each])) for each in Channel)]), 6)
+        form.add(
+            "channel", _("Written to by"), _combo([kept, *((each, _(CHANNEL_LABELS[each])) for each in Channel)]), 6
+        )
         known = [each.name for each in setting.domains]
         form.add("add_domains", _("Domains to add"), TagsEdit(known=known, name=_("Domains to add")), 12)
         form.add("remove_domains", _("Domains to remove"), TagsEdit(known=known, name=_("Domains to remove")), 12)
@@ -163,12 +179,20 @@ class BulkDialog(ManyDialog):
 
     def described(self, summary: BulkSummary) -> None:
         lines = [
-            _("{label}: “{value}” – {count}, already so for {same}", label=line.label, value=line.value,
-              count=ngettext("{count} member changes", "{count} members change", line.changed_count),
-              same=line.same_count)
-            if line.same_count else
-            _("{label}: “{value}” – {count}", label=line.label, value=line.value,
-              count=ngettext("{count} member changes", "{count} members change", line.changed_count))
+            _(
+                "{label}: “{value}” – {count}, already so for {same}",
+                label=line.label,
+                value=line.value,
+                count=ngettext("{count} member changes", "{count} members change", line.changed_count),
+                same=line.same_count,
+            )
+            if line.same_count
+            else _(
+                "{label}: “{value}” – {count}",
+                label=line.label,
+                value=line.value,
+                count=ngettext("{count} member changes", "{count} members change", line.changed_count),
+            )
             for line in summary.lines
         ]
         if summary.refused:

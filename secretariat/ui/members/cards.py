@@ -87,16 +87,23 @@ class CardsDialog(SheetsDialog):
         count = len(draft.cards)
         given = {card.party_id for card in draft.cards} | late
         left = 0 if self._party_ids is None else len(set(self._party_ids) - given)
-        left_out = ngettext(
-            "{count} of the chosen members gets no card: only active members do.",
-            "{count} of the chosen members get no card: only active members do.", left,
-        ) if self.form.value("year") is None or ahead is None or ahead[1] is None else ngettext(
-            "{count} of the chosen members gets no card yet: the dues of {year} are not paid.",
-            "{count} of the chosen members get no card yet: the dues of {year} are not paid.", left,
-            year=draft.year_label,
+        left_out = (
+            ngettext(
+                "{count} of the chosen members gets no card: only active members do.",
+                "{count} of the chosen members get no card: only active members do.",
+                left,
+            )
+            if self.form.value("year") is None or ahead is None or ahead[1] is None
+            else ngettext(
+                "{count} of the chosen members gets no card yet: the dues of {year} are not paid.",
+                "{count} of the chosen members get no card yet: the dues of {year} are not paid.",
+                left,
+                year=draft.year_label,
+            )
         )
-        said = ngettext("{count} card, valid for {year}", "{count} cards, valid for {year}", count,
-                        year=draft.year_label)
+        said = ngettext(
+            "{count} card, valid for {year}", "{count} cards, valid for {year}", count, year=draft.year_label
+        )
         if draft.cards and (until := draft.cards[0].valid_until) - self.context.today() < _SOON:
             said += ". " + _("They expire on {date}: no door takes them after that day.", date=date_text(until))
         self.ready(count, today=draft.year_label, said=said, left_out=left_out, missing=("",) * left)
@@ -123,6 +130,12 @@ class CardsDialog(SheetsDialog):
         assert draft is not None
         rows = draft.cards[:PREVIEWED] if is_preview else draft.cards
         return write_cards(
-            target, card_issuer(draft), [card_document(draft, row) for row in rows], sheet=placing.sheet,
-            start_cell=placing.start_cell, offset_mm=placing.offset_mm, outlines=placing.outlines, progress=progress,
+            target,
+            card_issuer(draft),
+            [card_document(draft, row) for row in rows],
+            sheet=placing.sheet,
+            start_cell=placing.start_cell,
+            offset_mm=placing.offset_mm,
+            outlines=placing.outlines,
+            progress=progress,
         )

@@ -29,16 +29,24 @@ class ConflictDialog(SheetDialog):
 
     def __init__(self, page: MembersPage, editor: MemberEditor, fresh: EditorData) -> None:
         super().__init__(
-            page, _("This record was changed elsewhere"),
-            _("Choose what to keep. What only one of you changed is kept as it is."), size=QSize(760, 480),
+            page,
+            _("This record was changed elsewhere"),
+            _("Choose what to keep. What only one of you changed is kept as it is."),
+            size=QSize(760, 480),
         )
         self._page = page
         self._mine = editor.form.values()
         before, self._theirs = values_of(editor.data), values_of(fresh)
         self._before = before
         titles = {key: field.title.text() for key, field in editor.form.fields.items()}
-        self.keys = [key for key in self._mine if key in self._theirs and self._mine[key] != before.get(key)
-                     and self._theirs[key] != before.get(key) and self._theirs[key] != self._mine[key]]
+        self.keys = [
+            key
+            for key in self._mine
+            if key in self._theirs
+            and self._mine[key] != before.get(key)
+            and self._theirs[key] != before.get(key)
+            and self._theirs[key] != self._mine[key]
+        ]
         self._choices: dict[str, QButtonGroup] = {}
         sheet = QWidget()
         grid = QGridLayout(sheet)
@@ -58,8 +66,12 @@ class ConflictDialog(SheetDialog):
             self.set_subtitle(_("You did not change the same fields: both changes can be kept."))
         self.add_button(_("Go back to the form"), on=self.reject)
         count = len(self.keys)
-        self.add_button(ngettext("Save with this choice", "Save with these choices", max(count, 1)), "primary",
-                        icon="check", on=self.settle)
+        self.add_button(
+            ngettext("Save with this choice", "Save with these choices", max(count, 1)),
+            "primary",
+            icon="check",
+            on=self.settle,
+        )
 
     def _add_line(self, grid: QGridLayout, line: int, key: str, title: str) -> None:
         grid.addWidget(label(title, "medium"), line, 0)

@@ -66,15 +66,26 @@ def open_consent(
     form = Form()
     form.add("given_on", _("Day"), DateEdit(Tense.PAST, today=context.today), 5, required=True)
     if not is_refused:
-        form.add("wording", _("In these words"), QPlainTextEdit(), required=True,
-                 help=_("The sentence that was ticked, signed or read out: it is the proof."))  # fmt: skip
+        form.add(
+            "wording",
+            _("In these words"),
+            QPlainTextEdit(),
+            required=True,
+            help=_("The sentence that was ticked, signed or read out: it is the proof."),
+        )
     verb = _("Note the refusal") if is_refused else _("Note the agreement")
     dialog = FormDialog(
-        page, form, title=_(PURPOSES.get(purpose, purpose)), subtitle=name, verb=verb, then=then,
-        size=QSize(520, 250 if is_refused else 390), send=context.opened.members.add_consent,
+        page,
+        form,
+        title=_(PURPOSES.get(purpose, purpose)),
+        subtitle=name,
+        verb=verb,
+        then=then,
+        size=QSize(520, 250 if is_refused else 390),
+        send=context.opened.members.add_consent,
         make=lambda values: AddConsent(party_id=party_id, purpose=purpose, is_refused=is_refused, **values),
         draft_name=f"consent:{party_id}:{purpose}:{is_refused}",
-    )  # fmt: skip
+    )
     words = _(AGREEMENTS[Purpose(purpose)]) if purpose in PURPOSES else ""
     dialog.begin({"given_on": context.today(), "wording": words})
     return dialog

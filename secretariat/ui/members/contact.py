@@ -59,8 +59,14 @@ class RolesEdit(QWidget):
             box.setChecked(role in (roles or ()))
 
 
-def open_contact(page: MembersPage, organisation_id: int, organisation: str, contact: ContactRow | None, *,
-                 then: Callable[[], Any] | None = None) -> FormDialog:
+def open_contact(
+    page: MembersPage,
+    organisation_id: int,
+    organisation: str,
+    contact: ContactRow | None,
+    *,
+    then: Callable[[], Any] | None = None,
+) -> FormDialog:
     """Add a contact to an organisation, or change ``contact``."""
     app, territory = page.app, page.setting.territory
 
@@ -94,18 +100,28 @@ def open_contact(page: MembersPage, organisation_id: int, organisation: str, con
             raise Invalid({key.removeprefix("contact."): error for key, error in invalid.errors.items()}) from None
 
     dialog = FormDialog(
-        page, form, subtitle=organisation, size=QSize(720 if contact is None else 850, 600),
+        page,
+        form,
+        subtitle=organisation,
+        size=QSize(720 if contact is None else 850, 600),
         title=_("New contact") if contact is None else contact.name,
         verb=_("Add the contact") if contact is None else _("Save"),
-        make=make, send=app.members.add_contact if contact is None else app.members.edit_contact, then=then,
+        make=make,
+        send=app.members.add_contact if contact is None else app.members.edit_contact,
+        then=then,
         draft_name=f"contact:new:{organisation_id}" if contact is None else f"contact:{contact.id}",
     )
     if contact is not None:
         contact_id = contact.id
 
         def remove() -> None:
-            act(page.context, lambda _progress: app.members.remove_contact(contact_id),
-                on_done=dialog.finish, on_refused=dialog.show_refusal, owner=dialog)
+            act(
+                page.context,
+                lambda _progress: app.members.remove_contact(contact_id),
+                on_done=dialog.finish,
+                on_refused=dialog.show_refusal,
+                owner=dialog,
+            )
 
         def record_death() -> None:
             from secretariat.ui.members.firms import open_death
@@ -129,8 +145,9 @@ def open_contact(page: MembersPage, organisation_id: int, organisation: str, con
     return dialog
 
 
-def _change(page: MembersPage, dialog: FormDialog, contact_id: int, given: dict[str, Any],
-            then: Callable[[], Any] | None) -> None:
+def _change(
+    page: MembersPage, dialog: FormDialog, contact_id: int, given: dict[str, Any], then: Callable[[], Any] | None
+) -> None:
     """Leave the form of a contact for its change of firm; what was typed for a new one is not kept beside it."""
     from secretariat.ui.members.firms import open_change
 

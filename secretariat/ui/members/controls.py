@@ -31,8 +31,9 @@ class CodeEdit(QLineEdit):
     ``value()`` is the one spelling, or what was typed when it cannot be read.
     """
 
-    def __init__(self, read: Reader, show: Callable[[Any], str] = str, *, hint: str = "",
-                 parent: QWidget | None = None) -> None:
+    def __init__(
+        self, read: Reader, show: Callable[[Any], str] = str, *, hint: str = "", parent: QWidget | None = None
+    ) -> None:
         super().__init__(parent)
         self._read, self._show = read, show
         self.setPlaceholderText(hint)
@@ -91,8 +92,9 @@ class MemberField(QLineEdit):
 
     value_changed = Signal(object)
 
-    def __init__(self, names: Mapping[int, str], *, hint: str = "", unknown: str = _UNKNOWN,
-                 parent: QWidget | None = None) -> None:
+    def __init__(
+        self, names: Mapping[int, str], *, hint: str = "", unknown: str = _UNKNOWN, parent: QWidget | None = None
+    ) -> None:
         """``unknown`` is the ``N_`` message that refuses a name which nobody has."""
         super().__init__(parent)
         self._names, self._unknown = dict(names), unknown

@@ -82,8 +82,11 @@ class Editing(QObject):
             self._remove_editor()
         else:
             self._reduce_columns()
-        names = {row.id: row.name for row in page.model.rows
-                 if row.kind is PartyKind.ORGANISATION and (data.detail is None or row.id != data.detail.id)}
+        names = {
+            row.id: row.name
+            for row in page.model.rows
+            if row.kind is PartyKind.ORGANISATION and (data.detail is None or row.id != data.detail.id)
+        }
         data = replace(data, is_prospect=data.is_new and (self._typed or {}).get("state") == State.PROSPECT)
         editor = MemberEditor(page.context, data, names, extras=self._extras(data))
         self.editor = editor
@@ -99,8 +102,11 @@ class Editing(QObject):
 
     def _extras(self, data: EditorData) -> dict[str, QWidget]:
         if data.detail is not None:
-            return {"contacts": ContactsBox(self.page, data.detail), "states": StatesBox(self.page, data.detail),
-                    "consents": ConsentsBox(self.page, data.detail)}
+            return {
+                "contacts": ContactsBox(self.page, data.detail),
+                "states": StatesBox(self.page, data.detail),
+                "consents": ConsentsBox(self.page, data.detail),
+            }
         organisation, person = pgettext("kind", "Organisation"), _("Person")
         kinds = ((PartyKind.ORGANISATION.value, organisation), (PartyKind.PERSON.value, person))
         segment = Segment(kinds, name=_("Kind of member"))
@@ -170,8 +176,15 @@ class Editing(QObject):
             app.members.edit_member(command, headcount, tasks)
             return command.party_id
 
-        send(self.page.context, editor.form, command, work, on_done=self._recorded, on_refused=self._refused,
-             owner=editor)
+        send(
+            self.page.context,
+            editor.form,
+            command,
+            work,
+            on_done=self._recorded,
+            on_refused=self._refused,
+            owner=editor,
+        )
 
     def _recorded(self, party_id: int) -> None:
         editor = self.editor

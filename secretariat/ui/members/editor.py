@@ -36,14 +36,25 @@ class MemberEditor(Editor):
     twin_asked = Signal(int)
     merge_asked = Signal(int)
 
-    def __init__(self, context: UiContext, data: EditorData, names: Mapping[int, str], *,
-                 extras: Mapping[str, QWidget] | None = None, parent: QWidget | None = None) -> None:
+    def __init__(
+        self,
+        context: UiContext,
+        data: EditorData,
+        names: Mapping[int, str],
+        *,
+        extras: Mapping[str, QWidget] | None = None,
+        parent: QWidget | None = None,
+    ) -> None:
         self.data = data
         self.member_form = MemberForm(data, names, extras=extras)
         super().__init__(
-            self.member_form, self._command, title=self._title(),
+            self.member_form,
+            self._command,
+            title=self._title(),
             verb=_("Create the member") if data.is_new else _("Save"),
-            drafts=context.drafts, draft_name=data.draft_name, parent=parent,
+            drafts=context.drafts,
+            draft_name=data.draft_name,
+            parent=parent,
         )
         self._context = context
         self._twin: SimilarRow | None = None
@@ -58,8 +69,9 @@ class MemberEditor(Editor):
         self._open_twin.hide()
         self._name_field.add_action(self._open_twin)
         self.member_form.set_check(self._name_key, self._twin_check)
-        self.promises = Promises(self.form, lambda: self.data.detail.notes if self.data.detail else "", self._name,
-                                 data.setting.today)  # fmt: skip
+        self.promises = Promises(
+            self.form, lambda: self.data.detail.notes if self.data.detail else "", self._name, data.setting.today
+        )
         self.form.changed.connect(self._typed)
 
     def start(self, name: str = "", typed: Mapping[str, Any] | None = None) -> None:
@@ -170,8 +182,12 @@ class MemberEditor(Editor):
         if len(name) < 3 and not siret:
             self._twins(())
             return
-        act(self._context, lambda _progress: app.members.similar(name, postcode, siret, email, except_id),
-            on_done=self._twins, owner=self)
+        act(
+            self._context,
+            lambda _progress: app.members.similar(name, postcode, siret, email, except_id),
+            on_done=self._twins,
+            owner=self,
+        )
 
     def _twins(self, found: tuple[SimilarRow, ...]) -> None:
         self._twin = found[0] if found else None
@@ -182,8 +198,9 @@ class MemberEditor(Editor):
     def _twin_check(self, _value: Any) -> tuple[str, str] | None:
         if self._twin is None:
             return None
-        return "warning", _("A similar record exists: {name}, no. {number}.", name=self._twin.name,
-                            number=self._twin.number)
+        return "warning", _(
+            "A similar record exists: {name}, no. {number}.", name=self._twin.name, number=self._twin.number
+        )
 
     def _ask_twin(self) -> None:
         if self._twin is not None:

@@ -53,8 +53,14 @@ CIVILITIES = ("Mme", "M.")
 class MemberForm(Form):
     """Fields keyed by the command's names; ``postal_…``, ``billing_…``, ``rep_…`` and ``alt_…`` for the parts."""
 
-    def __init__(self, data: EditorData, names: Mapping[int, str], *, extras: Mapping[str, QWidget] | None = None,
-                 parent: QWidget | None = None) -> None:
+    def __init__(
+        self,
+        data: EditorData,
+        names: Mapping[int, str],
+        *,
+        extras: Mapping[str, QWidget] | None = None,
+        parent: QWidget | None = None,
+    ) -> None:
         """``names`` are the members by id; ``extras`` widgets to put after the section of their key."""
         super().__init__(parent)
         self.data = data
@@ -158,8 +164,14 @@ class MemberForm(Form):
     def _membership(self) -> None:
         data = self.data
         self.section(_("Membership period"))
-        self.add("number", _("Number"), QLineEdit(), 3, required=not data.is_new,
-                 help=_("Left empty: {number}", number=data.next_number) if data.is_new else "")
+        self.add(
+            "number",
+            _("Number"),
+            QLineEdit(),
+            3,
+            required=not data.is_new,
+            help=_("Left empty: {number}", number=data.next_number) if data.is_new else "",
+        )
         categories = [(each.id, each.name) for each in data.setting.categories]
         where = "" if categories else _("There is none yet: add one in the settings, under Categories and colleges.")
         self.add("category_id", _("Category"), ComboField(categories), 5, required=True, help=where)
@@ -201,8 +213,10 @@ class MemberForm(Form):
         self._declared(REACH)
 
     def _other_addresses(self) -> None:
-        for kind, title in ((AddressKind.POSTAL, _("Postal address, when it is another one")),
-                            (AddressKind.BILLING, _("Billing address, when it is another one"))):
+        for kind, title in (
+            (AddressKind.POSTAL, _("Postal address, when it is another one")),
+            (AddressKind.BILLING, _("Billing address, when it is another one")),
+        ):
             self.section(title)
             prefix = f"{kind.value}_"
             self.add(f"{prefix}name", _("Addressee"), QLineEdit(), 6)

@@ -40,13 +40,20 @@ class ContactsBox(_Box):
         self.box.addWidget(title)
         self._contacts = [each for each in detail.contacts if each.is_present(page.setting.today)]
         entries = EntryList()
-        entries.set_entries([
-            Entry(
-                title=each.name, detail=each.function or each.email, avatar=True, tip=_("Open the contact"),
-                pills=tuple(PillSpec(text=_(ROLE_LABELS[role]), tone=words.ROLE_TONES[role]) for role in each.roles),
-            )
-            for each in self._contacts
-        ])
+        entries.set_entries(
+            [
+                Entry(
+                    title=each.name,
+                    detail=each.function or each.email,
+                    avatar=True,
+                    tip=_("Open the contact"),
+                    pills=tuple(
+                        PillSpec(text=_(ROLE_LABELS[role]), tone=words.ROLE_TONES[role]) for role in each.roles
+                    ),
+                )
+                for each in self._contacts
+            ]
+        )
         for line, contact in zip(entries.lines(), self._contacts, strict=True):
             line.clicked.connect(lambda _checked=False, contact=contact: self._open(contact))
         self.box.addWidget(entries)

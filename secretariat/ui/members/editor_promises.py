@@ -29,8 +29,10 @@ class Promises:
 
     def tasks(self) -> tuple[SaidTask, ...]:
         """Those that are shown."""
-        typed, before = (tasks_in(text[:READ_FOR_TASKS], self._today, self._who())
-                         for text in (str(self._form.value(_KEY)), self._before()))  # fmt: skip
+        typed, before = (
+            tasks_in(text[:READ_FOR_TASKS], self._today, self._who())
+            for text in (str(self._form.value(_KEY)), self._before())
+        )
         return tuple(each for each in typed if self._is_wanted and each not in before)[:MOST_TASKS]
 
     def say(self) -> None:

@@ -25,9 +25,7 @@ def values_of(data: EditorData) -> dict[str, Any]:
     detail = data.detail
     assert detail is not None
     membership = detail.membership
-    values: dict[str, Any] = {
-        name: getattr(detail, name) for name in _PLAIN if hasattr(detail, name)
-    }
+    values: dict[str, Any] = {name: getattr(detail, name) for name in _PLAIN if hasattr(detail, name)}
     if membership is not None:
         values |= {name: getattr(membership, name) for name in MEMBERSHIP_FACTS}
     values["country"] = "" if detail.country in ("", "FR") else detail.country
@@ -52,8 +50,12 @@ def first_values(data: EditorData, name: str = "") -> dict[str, Any]:
     first, _space, last = name.rpartition(" ")
     categories = data.setting.categories
     return {
-        "name": name, "first_name": first, "last_name": last, "headcount_on": data.setting.today,
-        "joined_on": data.setting.today, "category_id": categories[0].id if categories else None,
+        "name": name,
+        "first_name": first,
+        "last_name": last,
+        "headcount_on": data.setting.today,
+        "joined_on": data.setting.today,
+        "category_id": categories[0].id if categories else None,
     }
 
 
@@ -67,17 +69,30 @@ def add_command(data: EditorData, values: Mapping[str, Any]) -> AddMember:
             keys.append(prefix)
     addresses = tuple(address for address in _addresses(values) if address.street or address.city or address.name)
     today = data.setting.today
-    consents = tuple(NewConsent(purpose=purpose, given_on=today, wording=_(words))
-                     for purpose, words in AGREEMENTS.items() if values.get(purpose))
+    consents = tuple(
+        NewConsent(purpose=purpose, given_on=today, wording=_(words))
+        for purpose, words in AGREEMENTS.items()
+        if values.get(purpose)
+    )
     given = {name: values[name] for name in _PLAIN if name in values}
     given["country"] = given.get("country") or "FR"
-    counted = {"headcount": values["headcount"], "headcount_on": values["headcount_on"] or today} \
-        if values.get("headcount") is not None else {}
+    counted = (
+        {"headcount": values["headcount"], "headcount_on": values["headcount_on"] or today}
+        if values.get("headcount") is not None
+        else {}
+    )
     try:
         return AddMember(
-            kind=data.kind, territory=data.setting.territory, departement=values.get("departement", ""),
-            state=values["state"], contacts=tuple(contacts), addresses=addresses, consents=consents,
-            extra=_extra({}, values), **given, **counted,
+            kind=data.kind,
+            territory=data.setting.territory,
+            departement=values.get("departement", ""),
+            state=values["state"],
+            contacts=tuple(contacts),
+            addresses=addresses,
+            consents=consents,
+            extra=_extra({}, values),
+            **given,
+            **counted,
         )
     except Invalid as invalid:
         raise _renamed(invalid, keys, [address.kind for address in addresses]) from None
@@ -88,9 +103,7 @@ def edit_command(data: EditorData, values: Mapping[str, Any]) -> EditMember:
     detail = data.detail
     assert detail is not None
     before = values_of(data)
-    changed = {
-        name: values[name] for name in _PLAIN if name in values and values[name] != before.get(name)
-    }
+    changed = {name: values[name] for name in _PLAIN if name in values and values[name] != before.get(name)}
     if "country" in changed:
         changed["country"] = changed["country"] or "FR"
     if values.get("departement", "") != before["departement"]:
@@ -104,8 +117,13 @@ def edit_command(data: EditorData, values: Mapping[str, Any]) -> EditMember:
     membership = detail.membership
     version = membership.version if membership is not None and set(changed) & {*MEMBERSHIP_FACTS} else None
     try:
-        return EditMember(party_id=detail.id, version=detail.version, membership_version=version,
-                          territory=data.setting.territory, **changed)
+        return EditMember(
+            party_id=detail.id,
+            version=detail.version,
+            membership_version=version,
+            territory=data.setting.territory,
+            **changed,
+        )
     except Invalid as invalid:
         raise _renamed(invalid, [], list(_ADDRESSES)) from None
 

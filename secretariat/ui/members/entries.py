@@ -25,9 +25,11 @@ from secretariat.ui.widgets.lines import Entry
 
 _LATEST = 4
 _DUE_LOOKS = {
-    Standing.UP_TO_DATE: ("checkcircle", "ok_fill"), Standing.EXEMPT: ("checkcircle", "text2"),
-    Standing.LATE: ("alert", "bad"), Standing.PARTLY: ("clock", "warn"),
-}  # fmt: skip
+    Standing.UP_TO_DATE: ("checkcircle", "ok_fill"),
+    Standing.EXEMPT: ("checkcircle", "text2"),
+    Standing.LATE: ("alert", "bad"),
+    Standing.PARTLY: ("clock", "warn"),
+}
 
 
 def contact_entry(contact: ContactRow, today: date) -> Entry:
@@ -49,14 +51,21 @@ def due_entry(due: DueRow, setting: Setting) -> Entry:
     elif due.balance <= 0:
         detail = _("paid on {date}", date=formats.short_date(due.last_paid_on)) if due.last_paid_on else ""
     else:
-        detail = _("{paid} paid of {called}", paid=formats.money(due.paid, money),
-                   called=formats.money(due.called, money))
+        detail = _(
+            "{paid} paid of {called}", paid=formats.money(due.paid, money), called=formats.money(due.called, money)
+        )
     amount = due.called if due.balance <= 0 or due.is_cancelled else due.balance
     right = formats.money(amount, money)
     if due.balance > 0 and not due.is_cancelled:
         right = _("{amount} left", amount=right)
-    return Entry(title=f"{due.year} · {due.reference}", detail=detail, right=right, icon=icon, icon_tone=tone,
-                 tip=_("See the dues"))
+    return Entry(
+        title=f"{due.year} · {due.reference}",
+        detail=detail,
+        right=right,
+        icon=icon,
+        icon_tone=tone,
+        tip=_("See the dues"),
+    )
 
 
 def attended_entry(each: AttendedRow, member: str, today: date) -> Entry:
@@ -68,14 +77,25 @@ def attended_entry(each: AttendedRow, member: str, today: date) -> Entry:
 def written_entry(message: MessageRow, setting: Setting) -> Entry:
     """What did not arrive tells so by its colour."""
     day = message.state_at.astimezone(ZoneInfo(setting.time_zone)).date()
-    return Entry(title=message.title, detail=_became(message, setting), icon=mailing_words.icon(message),
-                 right=mailing_words.day_short(day, setting.today),
-                 icon_tone="bad" if message.state in TO_REDO else "text2", tip=_("See what was sent"))
+    return Entry(
+        title=message.title,
+        detail=_became(message, setting),
+        icon=mailing_words.icon(message),
+        right=mailing_words.day_short(day, setting.today),
+        icon_tone="bad" if message.state in TO_REDO else "text2",
+        tip=_("See what was sent"),
+    )
 
 
 def journal_entry(line: JournalLine, today: date) -> Entry:
-    return Entry(title=line.title, detail=line.detail, right=when_text(line, today), icon=line.icon,
-                 icon_tone=tone_text(line.tone), tip=_("Open"))
+    return Entry(
+        title=line.title,
+        detail=line.detail,
+        right=when_text(line, today),
+        icon=line.icon,
+        icon_tone=tone_text(line.tone),
+        tip=_("Open"),
+    )
 
 
 def latest(record: WholeRecord) -> list[JournalLine]:

@@ -122,22 +122,39 @@ def field_filters(rows: Iterable[MemberRow], setting: Setting) -> dict[str, Fiel
         among("departement", lambda: ((code, departement_label(code)) for code in sorted(used("departement") - {""}))),
         among("college", lambda: groups("college", setting.colleges)),
         among("category", lambda: groups("category", setting.categories)),
-        among("status", lambda: (
-            (status, _(label)) for status, label in STATUS_LABELS.items()
-            if any(row.status is status and not row.has_left for row in known)
-        )),
+        among(
+            "status",
+            lambda: (
+                (status, _(label))
+                for status, label in STATUS_LABELS.items()
+                if any(row.status is status and not row.has_left for row in known)
+            ),
+        ),
         among("channel", lambda: ((channel, _(label)) for channel, label in CHANNEL_LABELS.items())),
-        among("domain", lambda: (
-            (each, each) for each in sorted({domain for row in known for domain in row.domains}, key=str.casefold)
-        )),
-        FieldFilter(key=_HEADCOUNT, title=_("Headcount"), find=lambda: (
-            *(_between(low, high) for low, high in _HEADCOUNTS),
-            Choice(value="none", text=_("Not known"), criteria=(Criterion(_HEADCOUNT, Relation.EMPTY),)),
-        )),
-        among("missing", lambda: (
-            ("email", _("Without e-mail")), ("address", _("Without address")), ("phone", _("Without phone")),
-            ("representative", _("Without representative")), ("founded_on", _("Without founding day")),
-        )),
+        among(
+            "domain",
+            lambda: (
+                (each, each) for each in sorted({domain for row in known for domain in row.domains}, key=str.casefold)
+            ),
+        ),
+        FieldFilter(
+            key=_HEADCOUNT,
+            title=_("Headcount"),
+            find=lambda: (
+                *(_between(low, high) for low, high in _HEADCOUNTS),
+                Choice(value="none", text=_("Not known"), criteria=(Criterion(_HEADCOUNT, Relation.EMPTY),)),
+            ),
+        ),
+        among(
+            "missing",
+            lambda: (
+                ("email", _("Without e-mail")),
+                ("address", _("Without address")),
+                ("phone", _("Without phone")),
+                ("representative", _("Without representative")),
+                ("founded_on", _("Without founding day")),
+            ),
+        ),
         *(_of_values(each, asked[each.key], known) for each in other_columns(setting.extra_fields)),
     )
     return {each.key: each for each in filters}
@@ -227,10 +244,11 @@ class Filtering(QObject):
         toolbar = self.page.toolbar
         state, typed = toolbar.chips.current(), toolbar.search.text().strip()
         return (
-            *([Criterion(GROUP, Relation.IS, state)] if state != ALL else []), *self.criteria,
+            *([Criterion(GROUP, Relation.IS, state)] if state != ALL else []),
+            *self.criteria,
             *(criterion for choice in self._chosen() for criterion in choice.criteria),
             *([Criterion(SEARCH, Relation.CONTAINS, typed)] if typed else []),
-        )  # fmt: skip
+        )
 
     def count_of(self, saved: SavedListRow) -> int:
         """How many answer a saved list today."""
@@ -279,9 +297,12 @@ class Filtering(QObject):
         toolbar = self.page.toolbar
         state = toolbar.chips.current()
         words = (
-            toolbar.listed, "" if state == ALL else state_word(state), *(each.text for each in self._chosen()),
-            _("Archived records") if self.is_archived else "", *typed,
-        )  # fmt: skip
+            toolbar.listed,
+            "" if state == ALL else state_word(state),
+            *(each.text for each in self._chosen()),
+            _("Archived records") if self.is_archived else "",
+            *typed,
+        )
         found = ", ".join(filter(None, words))
         return _("Filters in force: {filters}.", filters=found) if found else ""
 
@@ -306,6 +327,7 @@ class Filtering(QObject):
 
     def offer_lists(self, menu: QMenu) -> None:
         """At the head of « Filtres »: the saved lists with their numbers, and how to make one."""
+
         def open_list(saved: SavedListRow | None) -> None:
             from secretariat.ui.members import lists
 

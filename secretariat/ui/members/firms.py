@@ -43,15 +43,23 @@ def open_change(
 ) -> None:
     """Let the person of a contact change firm; ``given`` are values of the form that are known already."""
     lives = page.app.lives
-    act(page.context, lambda _progress: lives.departure(contact_id), owner=page,
-        on_done=lambda had: _change(page, had, given or {}, then))  # fmt: skip
+    act(
+        page.context,
+        lambda _progress: lives.departure(contact_id),
+        owner=page,
+        on_done=lambda had: _change(page, had, given or {}, then),
+    )
 
 
 def _change(page: MembersPage, had: Departure, given: Mapping[str, Any], then: Callable[[], Any] | None) -> None:
     form, belongings, leaves = Form(), Belongings(), had.leaves
     left = Panel("soft", margins=(14, 8, 14, 8))
-    words = column(label(pgettext("firm", "Leaves"), "small"), ElidedLabel(leaves.name, "strong"),
-                   ElidedLabel(leaves.detail, "small"), spacing=0)  # fmt: skip
+    words = column(
+        label(pgettext("firm", "Leaves"), "small"),
+        ElidedLabel(leaves.name, "strong"),
+        ElidedLabel(leaves.detail, "small"),
+        spacing=0,
+    )
     left.add(row(Avatar(leaves.name, 36, square=True), (column(None, words, None, spacing=0), 1), spacing=12))
     _add_arrival(page, form, pgettext("firm", "Joins"), (left, 1), Picture("right"), but_id=leaves.id)
     form.add(_SETTLED, _("To settle at {name}", name=leaves.name), belongings)
@@ -62,14 +70,21 @@ def _change(page: MembersPage, had: Departure, given: Mapping[str, Any], then: C
         return ChangeFirm(contact_id=had.contact_id, version=shown.version, **values, **settled)
 
     dialog = FormDialog(
-        page, form, title=_("{name} changes organisation", name=had.name), verb=_("Change organisation"),
+        page,
+        form,
+        title=_("{name} changes organisation", name=had.name),
+        verb=_("Change organisation"),
         subtitle=_("The past stays whole: attendances until then still count for {name}.", name=leaves.name),
-        size=_size(880, 364, belongings), make=make, send=page.app.lives.change_firm, then=then,
+        size=_size(880, 364, belongings),
+        make=make,
+        send=page.app.lives.change_firm,
+        then=then,
         draft_name=f"firm:{had.contact_id}",
-    )  # fmt: skip
+    )
     values = {"since": page.setting.today, **given}
-    _begin(page, dialog, belongings, values, partial(page.app.lives.departure, had.contact_id), "since",
-           "organisation_id")  # fmt: skip
+    _begin(
+        page, dialog, belongings, values, partial(page.app.lives.departure, had.contact_id), "since", "organisation_id"
+    )
     if form.value("organisation_id"):
         form.validate("organisation_id")
 
@@ -77,8 +92,12 @@ def _change(page: MembersPage, had: Departure, given: Mapping[str, Any], then: C
 def open_death(page: MembersPage, contact_id: int, then: Callable[[], Any] | None = None) -> None:
     """Record that the person of a contact has died, with what is to be settled."""
     lives = page.app.lives
-    act(page.context, lambda _progress: lives.bereavement(contact_id), owner=page,
-        on_done=lambda had: _death(page, had, then))  # fmt: skip
+    act(
+        page.context,
+        lambda _progress: lives.bereavement(contact_id),
+        owner=page,
+        on_done=lambda had: _death(page, had, then),
+    )
 
 
 def _death(page: MembersPage, had: Departure, then: Callable[[], Any] | None) -> None:
@@ -88,15 +107,25 @@ def _death(page: MembersPage, had: Departure, then: Callable[[], Any] | None) ->
     belongings.set_departure(had)
 
     def make(values: dict[str, Any]) -> RecordDeath:
-        return RecordDeath(contact_id=had.contact_id, version=(belongings.had or had).version,
-                           died_on=values["died_on"], successor_id=values[_SETTLED]["successor_id"])  # fmt: skip
+        return RecordDeath(
+            contact_id=had.contact_id,
+            version=(belongings.had or had).version,
+            died_on=values["died_on"],
+            successor_id=values[_SETTLED]["successor_id"],
+        )
 
     dialog = FormDialog(
-        page, form, title=_("Death of {person}", person=had.name), verb=_("Record the death"),
+        page,
+        form,
+        title=_("Death of {person}", person=had.name),
+        verb=_("Record the death"),
         subtitle=_("The past stays whole, and nothing changes in the membership of {name}.", name=had.leaves.name),
-        size=_size(780, 270, belongings), make=make, send=page.app.lives.record_death, then=then,
+        size=_size(780, 270, belongings),
+        make=make,
+        send=page.app.lives.record_death,
+        then=then,
         draft_name=f"death:{had.contact_id}",
-    )  # fmt: skip
+    )
     values = {"died_on": page.setting.today}
     _begin(page, dialog, belongings, values, partial(page.app.lives.bereavement, had.contact_id), "died_on")
 
@@ -107,9 +136,13 @@ def _size(width: int, above: int, belongings: Belongings) -> QSize:
 
 
 def _begin(
-    page: MembersPage, dialog: FormDialog, belongings: Belongings, values: dict[str, Any],
-    read: Callable[..., Departure], *keys: str,
-) -> None:  # fmt: skip
+    page: MembersPage,
+    dialog: FormDialog,
+    belongings: Belongings,
+    values: dict[str, Any],
+    read: Callable[..., Departure],
+    *keys: str,
+) -> None:
     """What is to be settled is ``read`` from the fields of these ``keys``; the foot says that nothing is final."""
     for at, part in enumerate((Picture("undo"), label(_("Can be undone"), "small"))):
         dialog.footer.insertWidget(at, part)
@@ -133,11 +166,16 @@ def open_becoming(page: MembersPage, person: MemberRow, organisation_id: int | N
     if not person.has_left:
         form.add("resigns", _("Membership period"), QCheckBox(_("Stops being a member in person on that day")))
     dialog = FormDialog(
-        page, form, title=_("{name} becomes a contact", name=person.name), verb=_("Add the contact"),
-        subtitle=_("The record keeps its history, and nobody is typed twice."), size=QSize(720, 430),
-        make=lambda values: BecomeContact(person_id=person.id, **values), send=page.app.lives.become_contact,
+        page,
+        form,
+        title=_("{name} becomes a contact", name=person.name),
+        verb=_("Add the contact"),
+        subtitle=_("The record keeps its history, and nobody is typed twice."),
+        size=QSize(720, 430),
+        make=lambda values: BecomeContact(person_id=person.id, **values),
+        send=page.app.lives.become_contact,
         draft_name=f"becoming:{person.id}",
-    )  # fmt: skip
+    )
     dialog.begin({"since": page.setting.today, "organisation_id": organisation_id})
     return dialog
 
@@ -156,8 +194,14 @@ def _add_arrival(page: MembersPage, form: Form, title: str, *before: Item, but_i
     field.textChanged.connect(lambda _text: field.value_changed.emit(field.value()))  # also when it is completed
     card, avatar = Panel("soft", margins=(14, 6, 14, 6)), Avatar("?", 36, square=True)
     form.add_widget(boxed(row(*before, (card, 1))))
-    asked = form.add("organisation_id", title, field, check=found, help=_("Type the beginning of its name"),
-                     missing=_("Choose the organisation."))  # fmt: skip
+    asked = form.add(
+        "organisation_id",
+        title,
+        field,
+        check=found,
+        help=_("Type the beginning of its name"),
+        missing=_("Choose the organisation."),
+    )
     card.add(row(avatar, (asked, 1), spacing=12))
 
     def show(id_: int | None) -> None:

@@ -38,11 +38,14 @@ def _people(rows: Sequence[MemberRow]) -> str:
     candidates = sum(1 for row in rows if state_of(row) == CANDIDATES)
     prospects = sum(1 for row in rows if row.state is State.PROSPECT)
     members = len(rows) - candidates - prospects
-    *first, last = filter(None, (
-        words.members_text(members) if members or not rows else "",
-        ngettext("{count} candidate", "{count} candidates", candidates) if candidates else "",
-        ngettext("{count} prospect", "{count} prospects", prospects) if prospects else "",
-    ))  # fmt: skip
+    *first, last = filter(
+        None,
+        (
+            words.members_text(members) if members or not rows else "",
+            ngettext("{count} candidate", "{count} candidates", candidates) if candidates else "",
+            ngettext("{count} prospect", "{count} prospects", prospects) if prospects else "",
+        ),
+    )
     return _("{members} and {candidates}", members=", ".join(first), candidates=last) if first else last
 
 
@@ -124,10 +127,12 @@ def say_empty(page: MembersPage) -> None:
     """Say why the list is empty, and offer what can be done about it."""
     if not page.model.rows and not page.filtering.is_archived:
         page.empty.set_texts(_("No members yet"), _("Import your members’ file, or add the first member by hand."))
-        page.empty.set_actions([
-            button(_("Import a file…"), "primary", icon="upload", on=page.actions_.import_file),
-            button(_("Add a member"), icon="plus", on=page.new_record),
-        ])
+        page.empty.set_actions(
+            [
+                button(_("Import a file…"), "primary", icon="upload", on=page.actions_.import_file),
+                button(_("Add a member"), icon="plus", on=page.new_record),
+            ]
+        )
         return
     typed = page.toolbar.search.text().strip()
     state, in_force = page.toolbar.chips.current(), page.filtering.in_force()
@@ -146,6 +151,7 @@ def say_empty(page: MembersPage) -> None:
     if former and state == ALL:
         actions.append(button(_("See the former members"), on=lambda: page.toolbar.chips.choose(FORMER)))
     if typed:
-        actions.append(button(_("Create “{name}”", name=typed[:30]), icon="plus",
-                              on=lambda: page.editing.open_new(name=typed)))
+        actions.append(
+            button(_("Create “{name}”", name=typed[:30]), icon="plus", on=lambda: page.editing.open_new(name=typed))
+        )
     page.empty.set_actions(actions)

@@ -130,9 +130,7 @@ class _Sample(QAbstractTableModel):
             return None
         return self._table.rows[index.row()].cells[index.column()].replace("\n", " ")
 
-    def headerData(
-        self, section: int, orientation: Qt.Orientation, role: int = Qt.ItemDataRole.DisplayRole
-    ) -> Any:
+    def headerData(self, section: int, orientation: Qt.Orientation, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
         if self._table is None:
             return None
         if role == Qt.ItemDataRole.TextAlignmentRole:
@@ -200,10 +198,19 @@ class ColumnsStep(QWidget):
         self.setLayout(layout)
         layout.addLayout(
             row(
-                self.has_header, 8, self._labels[0], self.encoding, 8, self._labels[1], self.delimiter, 8,
-                self._labels[2], self.sheet, None,
+                self.has_header,
+                8,
+                self._labels[0],
+                self.encoding,
+                8,
+                self._labels[1],
+                self.delimiter,
+                8,
+                self._labels[2],
+                self.sheet,
+                None,
             )
-        )  # fmt: skip
+        )
         fill(layout, self.hint, self._strip, (self.view, 1))
 
     def _shape_view(self) -> None:
@@ -267,9 +274,7 @@ class ColumnsStep(QWidget):
         self.sheet.set_options([(name, name) for name in table.sheets])
         self.sheet.set_value(table.sheet)
         shown = (bool(encodings), bool(delimiters), len(table.sheets) > 1)
-        for name, combo, is_shown in zip(
-            self._labels, (self.encoding, self.delimiter, self.sheet), shown, strict=True
-        ):
+        for name, combo, is_shown in zip(self._labels, (self.encoding, self.delimiter, self.sheet), shown, strict=True):
             name.setVisible(is_shown)
             combo.setVisible(is_shown)
         self.has_header.setChecked(table.has_header)

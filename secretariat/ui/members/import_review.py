@@ -49,15 +49,42 @@ class LineRow:
 
 def _columns() -> tuple[Column, ...]:
     return (
-        Column(key="line", title=lambda: _("Line"), text=lambda row: str(row.id), sort=lambda row: row.id,
-               width=64, kind="number"),
-        Column(key="name", title=lambda: _("Name"), text=lambda row: row.line.name or "—", kind="two_lines",
-               second=lambda row: row.line.place, width=200, stretch=2),
-        Column(key="status", title=lambda: _("What will be done"), text=lambda row: done_with(row.line), kind="pill",
-               tone=lambda row: _look(row.line)[0], sign=lambda row: _look(row.line)[1], width=150),
-        Column(key="detail", title=lambda: _("Detail"), text=lambda row: _detail(row.line), kind="muted", width=220,
-               stretch=5, tip=lambda row: row.line.summary),
-    )  # fmt: skip
+        Column(
+            key="line",
+            title=lambda: _("Line"),
+            text=lambda row: str(row.id),
+            sort=lambda row: row.id,
+            width=64,
+            kind="number",
+        ),
+        Column(
+            key="name",
+            title=lambda: _("Name"),
+            text=lambda row: row.line.name or "—",
+            kind="two_lines",
+            second=lambda row: row.line.place,
+            width=200,
+            stretch=2,
+        ),
+        Column(
+            key="status",
+            title=lambda: _("What will be done"),
+            text=lambda row: done_with(row.line),
+            kind="pill",
+            tone=lambda row: _look(row.line)[0],
+            sign=lambda row: _look(row.line)[1],
+            width=150,
+        ),
+        Column(
+            key="detail",
+            title=lambda: _("Detail"),
+            text=lambda row: _detail(row.line),
+            kind="muted",
+            width=220,
+            stretch=5,
+            tip=lambda row: row.line.summary,
+        ),
+    )
 
 
 def _detail(line: ImportLine) -> str:
@@ -295,8 +322,11 @@ class DuesQuestion(Panel):
     def ask(self, question: str, answer: bool | None) -> None:
         """Show the question, or what was answered and the other answer; nothing without a question."""
         self.is_open = answer is None
-        told = {None: question, True: _("What the list says was paid is recorded with the import."),
-                False: _("What the list says was paid stays written on the records.")}  # fmt: skip
+        told = {
+            None: question,
+            True: _("What the list says was paid is recorded with the import."),
+            False: _("What the list says was paid stays written on the records."),
+        }
         self.text.setText(told[answer].partition("\n")[0])
         self.source.setText(question.partition("\n")[2])
         self.setToolTip(self.source.text())

@@ -248,9 +248,11 @@ class ImportWizard(SheetDialog):
     def _left_out(self) -> str:
         """What is said of the lines that nobody decided of."""
         count = len(self.review_step.undecided())
-        return ngettext(
-            "{count} line to choose is not imported.", "{count} lines to choose are not imported.", count
-        ) if count else ""  # fmt: skip
+        return (
+            ngettext("{count} line to choose is not imported.", "{count} lines to choose are not imported.", count)
+            if count
+            else ""
+        )
 
     def go_on(self) -> None:
         """Do what the main button says."""

@@ -52,11 +52,14 @@ class LabelsDialog(SheetsDialog):
     def _loaded(self, draft: LabelsDraft) -> None:
         self.draft = draft
         missing = ngettext(
-            "{count} member without a usable address: {names}", "{count} members without a usable address: {names}",
-            len(draft.missing), names=", ".join(draft.missing),
+            "{count} member without a usable address: {names}",
+            "{count} members without a usable address: {names}",
+            len(draft.missing),
+            names=", ".join(draft.missing),
         )
-        self.ready(len(draft.labels), today=self._page.setting.today.isoformat(), missing=draft.missing,
-                   left_out=missing)
+        self.ready(
+            len(draft.labels), today=self._page.setting.today.isoformat(), missing=draft.missing, left_out=missing
+        )
 
     def write_sheets(
         self, target: Path | BinaryIO, placing: Placing, progress: Progress | None, *, is_preview: bool
@@ -64,8 +67,14 @@ class LabelsDialog(SheetsDialog):
         assert self.draft is not None
         labels = self.draft.labels[:PREVIEWED] if is_preview else self.draft.labels
         return write_labels(
-            target, labels, author=self.draft.author, sheet=placing.sheet, start_cell=placing.start_cell,
-            offset_mm=placing.offset_mm, outlines=placing.outlines, is_demonstration=self.draft.is_demonstration,
+            target,
+            labels,
+            author=self.draft.author,
+            sheet=placing.sheet,
+            start_cell=placing.start_cell,
+            offset_mm=placing.offset_mm,
+            outlines=placing.outlines,
+            is_demonstration=self.draft.is_demonstration,
             progress=progress,
         )
 
@@ -83,8 +92,9 @@ def read_labels(app: Application, party_ids: Sequence[int], progress: Progress) 
         else:
             missing.append(detail.name)
         progress.update(done, len(party_ids))
-    return LabelsDraft(labels=tuple(labels), missing=tuple(missing), author=sheet.name,
-                       is_demonstration=sheet.is_demonstration)
+    return LabelsDraft(
+        labels=tuple(labels), missing=tuple(missing), author=sheet.name, is_demonstration=sheet.is_demonstration
+    )
 
 
 def postal_address(detail: MemberDetail) -> PostalAddress:
@@ -93,7 +103,12 @@ def postal_address(detail: MemberDetail) -> PostalAddress:
     postal = next((each for each in detail.addresses if each.kind is AddressKind.POSTAL), None)
     place = postal or detail
     return PostalAddress(
-        name=place.name or detail.name, attention=(postal.attention if postal else "") or person,
-        building=place.building, street=place.street, locality=place.locality, postcode=place.postcode,
-        city=place.city, country=place.country,
+        name=place.name or detail.name,
+        attention=(postal.attention if postal else "") or person,
+        building=place.building,
+        street=place.street,
+        locality=place.locality,
+        postcode=place.postcode,
+        city=place.city,
+        country=place.country,
     )

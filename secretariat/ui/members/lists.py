@@ -178,8 +178,13 @@ def _words_of(subject: Subject, page: MembersPage) -> dict[str, str]:
 def open_list(page: MembersPage, saved: SavedListRow | None = None) -> FormDialog:
     """Combine criteria, beginning with those in force; or change a list that was ``saved``."""
     form, edit, filtering, members = Form(), CriteriaEdit(page), page.filtering, page.app.members
-    form.add("criteria", _("Criteria"), edit, missing=_("Add at least one criterion."),
-             help=_("All must hold; “is” said twice of one field means either."))  # fmt: skip
+    form.add(
+        "criteria",
+        _("Criteria"),
+        edit,
+        missing=_("Add at least one criterion."),
+        help=_("All must hold; “is” said twice of one field means either."),
+    )
     name = QLineEdit()
     name.setPlaceholderText(_("For example: Late payers of the Loire"))
     form.add("name", _("Name of the list"), name, missing=_("Give the list a name, or show it without saving."))
@@ -195,16 +200,26 @@ def open_list(page: MembersPage, saved: SavedListRow | None = None) -> FormDialo
             dialog.accept()
 
     def remove(list_id: int) -> None:
-        act(page.context, lambda _progress: members.remove_saved_list(list_id), on_done=lambda _none: dialog.accept(),
-            on_refused=dialog.show_refusal, owner=dialog)  # fmt: skip
+        act(
+            page.context,
+            lambda _progress: members.remove_saved_list(list_id),
+            on_done=lambda _none: dialog.accept(),
+            on_refused=dialog.show_refusal,
+            owner=dialog,
+        )
 
     dialog = FormDialog(
-        page, form, title=saved.name if saved else _("A list of your own"), verb=_("Save the list"),
+        page,
+        form,
+        title=saved.name if saved else _("A list of your own"),
+        verb=_("Save the list"),
         subtitle=_("A saved list stays alive: who answers its criteria enters it, who no longer does leaves it."),
-        make=make, send=lambda command: made.append(members.save_list(command)),
-        then=lambda: filtering.follow_list(made[-1]) if made else None, size=QSize(800, 480),
+        make=make,
+        send=lambda command: made.append(members.save_list(command)),
+        then=lambda: filtering.follow_list(made[-1]) if made else None,
+        size=QSize(800, 480),
         draft_name=f"list:{saved.id if saved else 'new'}",
-    )  # fmt: skip
+    )
     dialog.footer.insertWidget(2, button(_("Show without saving"), on=show))
     dialog.record.setEnabled(not page.app.store.is_read_only)
     if saved is not None and not page.app.store.is_read_only:

@@ -63,8 +63,13 @@ class MergeDialog(SheetDialog):
         self._page, self._then, self.seen = page, then, seen
         self.sides = Sides(seen, {})
         self.doubles: list[DoubleBox] = []
-        self.swap = button(_("Keep the other record"), icon="refresh", compact=True, on=self._swap,
-                           tip=_("The kept record keeps its number and its day of joining"))  # fmt: skip
+        self.swap = button(
+            _("Keep the other record"),
+            icon="refresh",
+            compact=True,
+            on=self._swap,
+            tip=_("The kept record keeps its number and its day of joining"),
+        )
         for at, widget in enumerate((Pill(step, "info"), self.swap), 1):
             self.head.insertWidget(at, widget, 0, Qt.AlignmentFlag.AlignTop)
         self._build_body()
@@ -118,9 +123,16 @@ class MergeDialog(SheetDialog):
         for layout, parts in (
             (self._heads, (heads(seen, is_narrow=self._page.window().width() < theme.current().px(_NARROW)),)),
             (self._left.content, (self.sides,)),
-            (self._right.content, (label(_("What goes with the kept record"), "sub"), *self.doubles,
-                                   *map(ConsequenceLine, seen.consequences), None)),
-        ):  # fmt: skip
+            (
+                self._right.content,
+                (
+                    label(_("What goes with the kept record"), "sub"),
+                    *self.doubles,
+                    *map(ConsequenceLine, seen.consequences),
+                    None,
+                ),
+            ),
+        ):
             clear(layout)
             fill(layout, *parts)
             show_added(layout)
@@ -150,9 +162,12 @@ class MergeDialog(SheetDialog):
             return
         kept, absorbed, lives = self.seen.kept, self.seen.absorbed, self._page.app.lives
         command = Merge(
-            kept_id=kept.id, absorbed_id=absorbed.id, versions=(kept.version, absorbed.version),
-            sources=dict(self.sides.sources), staying=frozenset(each.staying for each in self.doubles),
-        )  # fmt: skip
+            kept_id=kept.id,
+            absorbed_id=absorbed.id,
+            versions=(kept.version, absorbed.version),
+            sources=dict(self.sides.sources),
+            staying=frozenset(each.staying for each in self.doubles),
+        )
         self._do(lambda: lives.merge(command))
 
     def _tell_apart(self) -> None:
@@ -196,8 +211,13 @@ def open_merge(page: MembersPage, one_id: int, other_id: int, *, step: str = "",
         action = _("Attach the person as a contact") if isinstance(refusal, OtherKinds) else ""
         context.notify(str(refusal), kind="refused", action=action, on_action=attach)
 
-    act(context, lambda _progress: lives.compare(one_id, other_id), on_refused=refused, owner=page,
-        on_done=lambda seen: MergeDialog(page, seen, step=step, then=then).open())  # fmt: skip
+    act(
+        context,
+        lambda _progress: lives.compare(one_id, other_id),
+        on_refused=refused,
+        owner=page,
+        on_done=lambda seen: MergeDialog(page, seen, step=step, then=then).open(),
+    )
 
 
 def merge_all(page: MembersPage, party_ids: Sequence[int], done: int = 1) -> None:
@@ -205,8 +225,13 @@ def merge_all(page: MembersPage, party_ids: Sequence[int], done: int = 1) -> Non
     count = done + len(party_ids) - 1
     if len(party_ids) > 1:
         step = _("{at} of {count}", at=done + 1, count=count) if count > 2 else ""
-        open_merge(page, party_ids[0], party_ids[1], step=step,
-                   then=lambda kept_id: merge_all(page, (kept_id, *party_ids[2:]), done + 1))  # fmt: skip
+        open_merge(
+            page,
+            party_ids[0],
+            party_ids[1],
+            step=step,
+            then=lambda kept_id: merge_all(page, (kept_id, *party_ids[2:]), done + 1),
+        )
 
 
 def merge_twins(page: MembersPage, done: int = 0) -> None:

@@ -90,8 +90,15 @@ class Sides(QWidget):
         self.same = boxed(_same(seen))
         self.unfold = button("", "link", compact=True, on=lambda: self._show_same(self.same.isHidden()))
         said = ngettext("{count} field is the same.", "{count} fields are the same.", len(seen.same))
-        keys = (KeyCap("←"), KeyCap("→"), label(_("choose"), "small"), 6, KeyCap("Up"), KeyCap("Down"),
-                label(_("field"), "small"))  # fmt: skip
+        keys = (
+            KeyCap("←"),
+            KeyCap("→"),
+            label(_("choose"), "small"),
+            6,
+            KeyCap("Up"),
+            KeyCap("Down"),
+            label(_("field"), "small"),
+        )
         foot = row(label(said, "small"), self.unfold, None, *(keys if seen.points else ()), spacing=5)
         self.setLayout(column(grid, foot, self.same, None, spacing=10))
         self._show_same(shows_same)
@@ -112,8 +119,10 @@ class Sides(QWidget):
     def _add(self, grid: QGridLayout, at: int, point: Point, seen: Comparison) -> None:
         key = point.key
         grid.addWidget(label(point.title, "muted", wrap=True), at, 0)
-        kept, absorbed = (Side(value, f"{point.title}, {card.name}")
-                          for value, card in ((point.kept, seen.kept), (point.absorbed, seen.absorbed)))  # fmt: skip
+        kept, absorbed = (
+            Side(value, f"{point.title}, {card.name}")
+            for value, card in ((point.kept, seen.kept), (point.absorbed, seen.absorbed))
+        )
         self.sides[key] = kept, absorbed
         for side, each in enumerate(self.sides[key]):
             each.choose(self.sources[key] == self._ids[side])

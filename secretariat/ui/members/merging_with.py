@@ -28,16 +28,25 @@ class TwinPicker(SheetDialog):
     """Chooses the record that ``member`` is compared with; those whose ids are ``near`` come first."""
 
     def __init__(self, page: MembersPage, member: MemberRow, near: Collection[int]) -> None:
-        super().__init__(page, _("Merge {name} with…", name=member.name),
-                         _("You will see both records side by side before anything changes."), size=QSize(720, 480))
+        super().__init__(
+            page,
+            _("Merge {name} with…", name=member.name),
+            _("You will see both records side by side before anything changes."),
+            size=QSize(720, 480),
+        )
         self._page, self._member = page, member
         columns = (
             Column(key="number", title=lambda: _("No."), kind="muted", width=58, sort=words.number_order),
             Column(key="name", title=lambda: _("Name"), kind="strong", width=220, stretch=3),
             Column(key="city", title=lambda: _("City"), text=words.city_text, kind="muted", width=150, stretch=1),
-            Column(key="status", title=lambda: _("Status"), kind="muted", width=130,
-                   text=lambda row: _("Looks alike") if row.id in near else words.status_word(row.status)),
-        )  # fmt: skip
+            Column(
+                key="status",
+                title=lambda: _("Status"),
+                kind="muted",
+                width=130,
+                text=lambda row: _("Looks alike") if row.id in near else words.status_word(row.status),
+            ),
+        )
         self.model = RowsModel(columns, parent=self)
         self.view = RowsView(self.model, name=_("Members"))
         self.search = SearchField(_("Name, SIRET, town…"))
@@ -73,5 +82,9 @@ class TwinPicker(SheetDialog):
 def open_picker(page: MembersPage, row: MemberRow) -> None:
     """Look for the record that a member is merged with."""
     members = page.app.members
-    act(page.context, lambda _progress: members.similar(row.name, row.postcode, row.siret, row.email, row.id),
-        owner=page, on_done=lambda near: TwinPicker(page, row, {each.party_id for each in near}).open())  # fmt: skip
+    act(
+        page.context,
+        lambda _progress: members.similar(row.name, row.postcode, row.siret, row.email, row.id),
+        owner=page,
+        on_done=lambda near: TwinPicker(page, row, {each.party_id for each in near}).open(),
+    )

@@ -37,8 +37,13 @@ def open_state(page: MembersPage, row: MemberRow, then: Then = None) -> FormDial
     states = ComboField([(None, _("To choose")), *possible])
     form.add("state", _("New state"), states, 6, required=True)
     form.add("since", _("From"), DateEdit(Tense.EITHER, today=lambda: today), 6, required=True)
-    form.add("decided_by", _("Decided by"), QLineEdit(), 12,
-             help=_("Needed to strike off or to exclude: the body that the statutes name."))
+    form.add(
+        "decided_by",
+        _("Decided by"),
+        QLineEdit(),
+        12,
+        help=_("Needed to strike off or to exclude: the body that the statutes name."),
+    )
     form.add("reason", _("Reason"), QLineEdit(), 12)
     owed = QCheckBox(_("Cancel the {amount} still owed", amount=money(row.balance, page.setting.currency)))
     form.add("cancels_dues", _("Dues"), owed, 12)
@@ -48,9 +53,15 @@ def open_state(page: MembersPage, row: MemberRow, then: Then = None) -> FormDial
 
     states.currentIndexChanged.connect(lambda _at: ask_dues())
     dialog = FormDialog(
-        page, form, title=_("Change the state of {name}", name=row.name),
-        subtitle=_("Now: {state}", state=_(STATE_LABELS[row.state])), verb=_("Change state"), size=QSize(640, 440),
-        make=lambda values: ChangeState(party_id=row.id, **values), send=app.members.change_state, then=then,
+        page,
+        form,
+        title=_("Change the state of {name}", name=row.name),
+        subtitle=_("Now: {state}", state=_(STATE_LABELS[row.state])),
+        verb=_("Change state"),
+        size=QSize(640, 440),
+        make=lambda values: ChangeState(party_id=row.id, **values),
+        send=app.members.change_state,
+        then=then,
         draft_name=f"state:{row.id}",
     )
     dialog.begin({"since": today, "state": None})
@@ -62,17 +73,27 @@ def open_readmission(page: MembersPage, row: MemberRow, then: Then = None) -> Fo
     """Open a new period for a member who left; the number stays."""
     app, setting = page.app, page.setting
     form = Form()
-    form.add("category_id", _("Category"), ComboField([(each.id, each.name) for each in setting.categories]), 6,
-             required=True)
+    form.add(
+        "category_id",
+        _("Category"),
+        ComboField([(each.id, each.name) for each in setting.categories]),
+        6,
+        required=True,
+    )
     form.add("college_id", _("College"), ComboField([(None, "—"), *((c.id, c.name) for c in setting.colleges)]), 6)
     form.add("joined_on", _("Joined on"), DateEdit(Tense.ENTRY, today=lambda: setting.today), 4, required=True)
     form.add("admitted_by", _("Admitted by"), QLineEdit(), 8)
     form.add("admitted_on", _("Admitted on"), DateEdit(Tense.ORIGIN, today=lambda: setting.today), 4)
     dialog = FormDialog(
-        page, form, title=_("Readmit {name}", name=row.name),
+        page,
+        form,
+        title=_("Readmit {name}", name=row.name),
         subtitle=_("The record and its number {number} are kept; a new period begins.", number=row.number),
-        verb=_("Readmit"), size=QSize(640, 400),
-        make=lambda values: Readmit(party_id=row.id, **values), send=app.members.readmit, then=then,
+        verb=_("Readmit"),
+        size=QSize(640, 400),
+        make=lambda values: Readmit(party_id=row.id, **values),
+        send=app.members.readmit,
+        then=then,
         draft_name=f"readmission:{row.id}",
     )
     dialog.begin({"category_id": row.category_id, "college_id": row.college_id, "joined_on": setting.today})
@@ -87,11 +108,16 @@ def open_headcount(page: MembersPage, row: MemberRow, then: Then = None) -> Form
     form.add("counted_on", _("Headcount on"), DateEdit(Tense.PAST, today=lambda: today), 6, required=True)
     known = "" if row.headcount is None else _("Known so far: {count}", count=row.headcount)
     dialog = FormDialog(
-        page, form, title=_("Headcount of {name}", name=row.name), subtitle=known,
-        verb=_("Save"), size=QSize(520, 260),
-        make=lambda values: SetHeadcount(party_id=row.id, **values), send=app.members.set_headcount, then=then,
+        page,
+        form,
+        title=_("Headcount of {name}", name=row.name),
+        subtitle=known,
+        verb=_("Save"),
+        size=QSize(520, 260),
+        make=lambda values: SetHeadcount(party_id=row.id, **values),
+        send=app.members.set_headcount,
+        then=then,
         draft_name=f"headcount:{row.id}",
     )
     dialog.begin({"counted_on": today})
     return dialog
-

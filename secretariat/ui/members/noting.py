@@ -254,8 +254,13 @@ class Noting(QObject):
             if is_read and composer.party_id == party_id:
                 self.go_to(InJournal(party_id, file_id=ids[0]))
 
-        act(self._context, lambda progress: notes.keep_files(party_id, paths, progress), on_done=show, owner=self,
-            title=_("Keeping the files"))  # fmt: skip
+        act(
+            self._context,
+            lambda progress: notes.keep_files(party_id, paths, progress),
+            on_done=show,
+            owner=self,
+            title=_("Keeping the files"),
+        )
 
     def _open_file(self, file: FileRow) -> None:
         notes = self._page.app.notes
@@ -270,15 +275,24 @@ class Noting(QObject):
     def _save_file(self, file: FileRow) -> None:
         notes, said = self._page.app.notes, _("Save a copy")
         if target := self._context.ask_save(self._page, said, file.name):
-            write_file(self._context, target, lambda _progress: _write(target, notes.file_content(file.id)),
-                       title=said, said=lambda _done: _("“{name}” saved", name=target.name), owner=self._page)
+            write_file(
+                self._context,
+                target,
+                lambda _progress: _write(target, notes.file_content(file.id)),
+                title=said,
+                said=lambda _done: _("“{name}” saved", name=target.name),
+                owner=self._page,
+            )
 
     def _add_phone(self) -> None:
         record = self._inspector.record
         if record is not None and (new := record.new_phone) is not None:
-            command = EditContact(contact_id=new.contact.id, version=new.contact.version,
-                                  territory=self._page.setting.territory,
-                                  **{"mobile" if new.is_mobile else "phone": new.number})  # fmt: skip
+            command = EditContact(
+                contact_id=new.contact.id,
+                version=new.contact.version,
+                territory=self._page.setting.territory,
+                **{"mobile" if new.is_mobile else "phone": new.number},
+            )
             self._doing(lambda app: app.members.edit_contact(command))()
 
 

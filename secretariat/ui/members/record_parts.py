@@ -76,8 +76,13 @@ class PhoneOffer(Panel):
     def offer(self, new: NewPhone | None) -> None:
         """Show another number, or none."""
         if new is not None:
-            self._said.setText(_("{name} signs with a number that the record does not have: {number}.",
-                                 name=new.contact.name, number=formats.phone(new.number)))  # fmt: skip
+            self._said.setText(
+                _(
+                    "{name} signs with a number that the record does not have: {number}.",
+                    name=new.contact.name,
+                    number=formats.phone(new.number),
+                )
+            )
             replacing = new.replaced and _("Put it in the place of {number}", number=formats.phone(new.replaced))
             self.add_it.setText(replacing or _("Add to the contact"))
         self.setVisible(new is not None)

@@ -28,8 +28,15 @@ class SeparationDialog(SheetDialog):
 
     def __init__(self, page: MembersPage, seen: Separation) -> None:
         merge = seen.merge
-        said = _("Merged on {date}. The record comes back with its number, {number}.", date=date_text(merge.merged_on),
-                 number=merge.number) if merge.number else ""  # fmt: skip
+        said = (
+            _(
+                "Merged on {date}. The record comes back with its number, {number}.",
+                date=date_text(merge.merged_on),
+                number=merge.number,
+            )
+            if merge.number
+            else ""
+        )
         super().__init__(page, _("Separate {name}", name=merge.name), said, size=QSize(600, 480))
         self._page, self._merge = page, merge
         lines = Panel("surface", margins=(0, 0, 8, 0), spacing=8)
@@ -67,5 +74,9 @@ class SeparationDialog(SheetDialog):
 def open_separation(page: MembersPage, merge_id: int) -> None:
     """Show what separating the records of a merge would do."""
     lives = page.app.lives
-    act(page.context, lambda _progress: lives.separation(merge_id), owner=page,
-        on_done=lambda seen: SeparationDialog(page, seen).open())  # fmt: skip
+    act(
+        page.context,
+        lambda _progress: lives.separation(merge_id),
+        owner=page,
+        on_done=lambda seen: SeparationDialog(page, seen).open(),
+    )

@@ -79,8 +79,9 @@ class SheetsDialog(SheetDialog):
     file_name = "{date}"
     kept_as = ""  # where its sheet is not that of cards or of labels
 
-    def __init__(self, window: QWidget | None, context: UiContext, *, title: str, usual: str, is_cards: bool,
-                 subtitle: str = "") -> None:
+    def __init__(
+        self, window: QWidget | None, context: UiContext, *, title: str, usual: str, is_cards: bool, subtitle: str = ""
+    ) -> None:
         super().__init__(window, title, subtitle, size=QSize(940, 640))
         self.context = context
         self._target = Path()
@@ -88,25 +89,43 @@ class SheetsDialog(SheetDialog):
         self._count = 0
         self._kind = self.kept_as or ("cards" if is_cards else "labels")
         self.form = Form()
-        sheets = [(ref, _("{ref} – {count} per sheet", ref=ref, count=sheet.cell_count))
-                  for ref, sheet in SHEETS.items() if sheet.is_cards == is_cards]
+        sheets = [
+            (ref, _("{ref} – {count} per sheet", ref=ref, count=sheet.cell_count))
+            for ref, sheet in SHEETS.items()
+            if sheet.is_cards == is_cards
+        ]
         choice = ComboField(sheets)
         choice.activated.connect(self._another_sheet)
         self.form.add("sheet", _("Sheet"), choice, 12)
-        self.form.add("start_cell", _("First cell to use"), CountEdit(least=0, figures=8), 12, check=self._check_start,
-                      help=_("Counted row by row from the top left."))
+        self.form.add(
+            "start_cell",
+            _("First cell to use"),
+            CountEdit(least=0, figures=8),
+            12,
+            check=self._check_start,
+            help=_("Counted row by row from the top left."),
+        )
         self.form.add("right", _("Move right (mm)"), MillimetreEdit(), 6)
         self.form.add("down", _("Move down (mm)"), MillimetreEdit(), 6)
-        self.form.add("outlines", _("Outlines"), QCheckBox(_("Print the outlines")), 12,
-                      help=_("To try on plain paper, held against the sheet."))
+        self.form.add(
+            "outlines",
+            _("Outlines"),
+            QCheckBox(_("Print the outlines")),
+            12,
+            help=_("To try on plain paper, held against the sheet."),
+        )
         self.add_options(self.form)
         self.form.finish()
         kept = self._kept()
         sheet = kept.get(self._kind, usual)
-        self.form.set_values({
-            "sheet": sheet if sheet in SHEETS else usual, "start_cell": self._free_cell(str(sheet)),
-            "right": float(kept.get("right", 0)), "down": float(kept.get("down", 0)),
-        })
+        self.form.set_values(
+            {
+                "sheet": sheet if sheet in SHEETS else usual,
+                "start_cell": self._free_cell(str(sheet)),
+                "right": float(kept.get("right", 0)),
+                "down": float(kept.get("down", 0)),
+            }
+        )
         self.paper = label("", "strong", wrap=True)
         self.left_out = label("", "small", tone="warn", wrap=True)
         self.said = label("", "small", wrap=True)
@@ -172,8 +191,12 @@ class SheetsDialog(SheetDialog):
         if not self.form.validate_all():
             return None
         values = self.form.values()
-        return Placing(sheet=str(values["sheet"]), start_cell=int(values["start_cell"] or 1),
-                       offset_mm=(values["right"], values["down"]), outlines=bool(values["outlines"]))
+        return Placing(
+            sheet=str(values["sheet"]),
+            start_cell=int(values["start_cell"] or 1),
+            offset_mm=(values["right"], values["down"]),
+            outlines=bool(values["outlines"]),
+        )
 
     def show_preview(self) -> None:
         """Show the first sheets as they will be."""
@@ -204,8 +227,14 @@ class SheetsDialog(SheetDialog):
         if target is None:
             return
         self._target = target
-        act(self.context, lambda progress: self.write_sheets(target, placing, progress, is_preview=False), lane="files",
-            title=_("Writing the sheets"), on_done=self._written, owner=self)
+        act(
+            self.context,
+            lambda progress: self.write_sheets(target, placing, progress, is_preview=False),
+            lane="files",
+            title=_("Writing the sheets"),
+            on_done=self._written,
+            owner=self,
+        )
 
     def _written(self, _pages: int) -> None:
         target = self._target

@@ -50,9 +50,22 @@ ROLE_TONES: Mapping[Role, str] = {
 }
 
 LEGAL_FORMS = (
-    "SAS", "SASU", "SARL", "EURL", "SA", "SNC", "SCOP", "SCIC", "SCI", "GIE", "EI",
-    N_("Micro-enterprise"), N_("Association"), N_("Public body"), N_("Local authority"),
-)  # fmt: skip
+    "SAS",
+    "SASU",
+    "SARL",
+    "EURL",
+    "SA",
+    "SNC",
+    "SCOP",
+    "SCIC",
+    "SCI",
+    "GIE",
+    "EI",
+    N_("Micro-enterprise"),
+    N_("Association"),
+    N_("Public body"),
+    N_("Local authority"),
+)
 
 
 def status_word(status: Status) -> str:

@@ -62,8 +62,21 @@ class BlockFrame(Panel):
         self.typed_by = label("", "small", tone="accent")
         self.link = button("", "link", compact=True)
         self.remove = icon_button("x", _("Remove this part"), on=self.removed.emit, compact=True)
-        self._head = boxed(row(self.grip, 6, self.box, label(name, "strong"), 9, (self.note, 1), self.typed_by,
-                               self.link, self.remove, spacing=0, margins=(12, 0, _RIGHT, 0)))
+        self._head = boxed(
+            row(
+                self.grip,
+                6,
+                self.box,
+                label(name, "strong"),
+                9,
+                (self.note, 1),
+                self.typed_by,
+                self.link,
+                self.remove,
+                spacing=0,
+                margins=(12, 0, _RIGHT, 0),
+            )
+        )
         self._head.setFixedHeight(28)
         self._holder = boxed(column(body, spacing=0, margins=(_INDENT, 4, _RIGHT, 0)))
         self.add(9, self._head, self._holder, 10, line())

@@ -100,9 +100,10 @@ class NewsletterPage(LettersPage):
         self.message.change.clicked.connect(self.activate)
         self.subject.renamed.connect(lambda text: self.do(lambda app, week: app.newsletter.set_subject(week, text)))
         for keys, call in (
-            (QKeySequence.StandardKey.Paste, self._paste), ("Alt+Up", lambda: self.parts.view.step(-1)),
+            (QKeySequence.StandardKey.Paste, self._paste),
+            ("Alt+Up", lambda: self.parts.view.step(-1)),
             ("Alt+Down", self._step_down),
-        ):  # fmt: skip
+        ):
             key = QShortcut(QKeySequence(keys), self, context=Qt.ShortcutContext.WidgetWithChildrenShortcut)
             key.activated.connect(call)
 
@@ -342,12 +343,18 @@ class NewsletterPage(LettersPage):
         if holder.indexOf(self.message) < 0:
             holder.addWidget(self.message, 1)
         for part, is_shown in (
-            (self.left, True), (self.head.preview, is_narrow and not is_empty), (self._stack, not is_preview),
-            (self.message, not is_empty and is_preview >= is_narrow), (self._edge, not is_narrow and not is_empty),
-            (self.foot, not is_empty and not is_sent), (self.foot.send, not is_read_only), (self.after, is_sent),
-            (self.foot.key, not is_narrow and not is_read_only), (self.after.following, not is_read_only),
+            (self.left, True),
+            (self.head.preview, is_narrow and not is_empty),
+            (self._stack, not is_preview),
+            (self.message, not is_empty and is_preview >= is_narrow),
+            (self._edge, not is_narrow and not is_empty),
+            (self.foot, not is_empty and not is_sent),
+            (self.foot.send, not is_read_only),
+            (self.after, is_sent),
+            (self.foot.key, not is_narrow and not is_read_only),
+            (self.after.following, not is_read_only),
             *((each, not self.is_read_only) for each in (self.message.mail.edit, self.message.change)),
-        ):  # fmt: skip
+        ):
             part.setVisible(is_shown)
         self.left.setMinimumWidth(0 if is_narrow or is_empty else _WIDTH)
         self.left.setMaximumWidth(_NO_LIMIT if is_narrow or is_empty else _WIDTH)

@@ -47,9 +47,7 @@ class Parts(QObject):
         self.view = Blocks(self._adder)
         self._frames: dict[int, BlockFrame] = {}
         self.view.moved.connect(lambda id_, at: page.do(lambda app, week: app.newsletter.move_block(week, id_, at)))
-        self.programme.chosen.connect(
-            lambda keys: page.do(lambda app, week: app.newsletter.choose_dates(week, keys))
-        )
+        self.programme.chosen.connect(lambda keys: page.do(lambda app, week: app.newsletter.choose_dates(week, keys)))
         self.tenders.readers_asked.connect(self._list_readers)
         self.tenders.others_asked.connect(self._list_without_domains)
 
@@ -107,9 +105,7 @@ class Parts(QObject):
             return found
         made = BlockFrame(block, self._body(block))
         made.switched.connect(partial(self._switch, block.id))
-        made.removed.connect(
-            lambda: self._page.do(lambda app, week: app.newsletter.remove_block(week, block.id))
-        )
+        made.removed.connect(lambda: self._page.do(lambda app, week: app.newsletter.remove_block(week, block.id)))
         if block.kind is BlockKind.PROGRAMME:
             made.link.clicked.connect(self.choose_dates)
         return made
@@ -148,15 +144,24 @@ class Parts(QObject):
 
     def _list_readers(self, tender: TenderRow) -> None:
         PeopleDialog(
-            self._page, self._context, _("Who reads it"), tender.title, _("See the letter"),
-            lambda app: app.newsletter.readers_of(tender.id), self._page.open_letter,
+            self._page,
+            self._context,
+            _("Who reads it"),
+            tender.title,
+            _("See the letter"),
+            lambda app: app.newsletter.readers_of(tender.id),
+            self._page.open_letter,
         ).open()
 
     def _list_without_domains(self) -> None:
         """« Compléter »: the members whom no call for tenders can reach."""
         PeopleDialog(
-            self._page, self._context, _("Members without a domain"), _("No call for tenders reaches them."),
-            _("Complete"), lambda app: app.newsletter.without_domains(),
+            self._page,
+            self._context,
+            _("Members without a domain"),
+            _("No call for tenders reaches them."),
+            _("Complete"),
+            lambda app: app.newsletter.without_domains(),
             lambda party_id: self._context.go_to(OneMember(party_id)),
         ).open()
 
@@ -164,7 +169,12 @@ class Parts(QObject):
         """Those whom the letter cannot reach, to be completed."""
         found = tuple(each.reader.addressee for each in left_out)
         PeopleDialog(
-            self._page, self._context, _("Left out"), reason_text(left_out[0]), _("Complete"), lambda _app: found,
+            self._page,
+            self._context,
+            _("Left out"),
+            reason_text(left_out[0]),
+            _("Complete"),
+            lambda _app: found,
             lambda party_id: self._context.go_to(OneMember(party_id)),
         ).open()
 
@@ -185,12 +195,22 @@ class Parts(QObject):
         pattern = _IMAGES if kind is BlockKind.IMAGE else "*"
         file = self._context.ask_open(self._page, _(kind.label), ((_(kind.label), pattern),))
         if file is not None:
-            act(self._context, lambda _progress: read_file(file), owner=self, lane="files", on_done=lambda found:
-                self._page.do(lambda app, week: app.newsletter.add_block(
-                    AddBlock(week=week, kind=kind, file_name=found.name, content=found.content)), self._go_to))
+            act(
+                self._context,
+                lambda _progress: read_file(file),
+                owner=self,
+                lane="files",
+                on_done=lambda found: self._page.do(
+                    lambda app, week: app.newsletter.add_block(
+                        AddBlock(week=week, kind=kind, file_name=found.name, content=found.content)
+                    ),
+                    self._go_to,
+                ),
+            )
 
     def _go_to(self, block_id: int) -> None:
         """Put the cursor into a part that was just added."""
+
         def go() -> None:
             field = self.texts.get(block_id)
             if field is not None:

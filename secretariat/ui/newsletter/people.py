@@ -27,8 +27,14 @@ class PeopleDialog(SheetDialog):
     """Entrée, a double click or the button leads to one of them."""
 
     def __init__(
-        self, parent: QWidget, context: UiContext, title: str, subtitle: str, verb: str,
-        read: Callable[[Application], tuple[Addressee, ...]], chosen: Callable[[int], object],
+        self,
+        parent: QWidget,
+        context: UiContext,
+        title: str,
+        subtitle: str,
+        verb: str,
+        read: Callable[[Application], tuple[Addressee, ...]],
+        chosen: Callable[[int], object],
     ) -> None:
         super().__init__(parent, title, subtitle, size=_SIZE)
         self._chosen = chosen
@@ -58,8 +64,15 @@ class PeopleDialog(SheetDialog):
 
 def _columns() -> tuple[Column, ...]:
     return (
-        Column(key="name", title=lambda: pgettext("mail", "Reader"), text=lambda row: row.addressee.name,
-               kind="two_lines", width=240, stretch=1, second=lambda row: row.addressee.person,
-               sort=lambda row: row.addressee.sort_key),
+        Column(
+            key="name",
+            title=lambda: pgettext("mail", "Reader"),
+            text=lambda row: row.addressee.name,
+            kind="two_lines",
+            width=240,
+            stretch=1,
+            second=lambda row: row.addressee.person,
+            sort=lambda row: row.addressee.sort_key,
+        ),
         Column(key="email", title=lambda: _("E-mail"), text=lambda row: row.addressee.email, kind="muted", width=220),
-    )  # fmt: skip
+    )

@@ -48,16 +48,27 @@ class TenderForm(QWidget):
         form.add("link", _("Address of the page"), self._link, 7)
         form.add("answer_by", _("Answer before"), DateEdit(Tense.COMING, today=context.today), 5)
         self._domains = TagsEdit(known=domains)
-        form.add("domains", _("Domains of competence"), self._domains, required=True,
-                 missing=_("Choose at least one domain: it tells who reads this call for tenders."))
+        form.add(
+            "domains",
+            _("Domains of competence"),
+            self._domains,
+            required=True,
+            missing=_("Choose at least one domain: it tells who reads this call for tenders."),
+        )
         form.set_values(_values(tender))
         form.submitted.connect(self.save)
         self._draft = DraftPill(context.drafts, f"tender:{tender.id or 'new'}", form)
         self.keep = button(_("Keep"), "primary", on=self.save, compact=True)
         self.drop = button(_("Remove"), "quiet", on=self._remove, compact=True)
         set_shown(self.drop, bool(tender.id))
-        verbs = row(self.keep, button(_("Cancel"), "quiet", on=self.give_up, compact=True), self.drop, None,
-                    self._draft, spacing=4)
+        verbs = row(
+            self.keep,
+            button(_("Cancel"), "quiet", on=self.give_up, compact=True),
+            self.drop,
+            None,
+            self._draft,
+            spacing=4,
+        )
         self.setLayout(column(form, verbs, margins=(0, 4, 0, 4)))
 
     def begin(self, link: str = "") -> None:
@@ -66,8 +77,13 @@ class TenderForm(QWidget):
             self.form.set_typed({"link": link})
             self._link.home(False)
             newsletter = self._context.opened.newsletter
-            act(self._context, lambda _progress: newsletter.read_link(link), on_done=self._propose, owner=self,
-                lane="files").stay_aside()
+            act(
+                self._context,
+                lambda _progress: newsletter.read_link(link),
+                on_done=self._propose,
+                owner=self,
+                lane="files",
+            ).stay_aside()
         if self.tender.id:
             self.form.focus("title")
         else:
@@ -98,13 +114,21 @@ class TenderForm(QWidget):
 
         command = recorded_command(self.form, self._command, on_refused=refused)
         if command is not None:
-            send(self._context, self.form, command, self._context.opened.newsletter.save_tender,
-                 on_done=lambda _id: self.give_up(), on_refused=refused, owner=self)
+            send(
+                self._context,
+                self.form,
+                command,
+                self._context.opened.newsletter.save_tender,
+                on_done=lambda _id: self.give_up(),
+                on_refused=refused,
+                owner=self,
+            )
 
     def _command(self, values: dict[str, Any]) -> SaveTender:
         is_known = bool(self.tender.id)
-        return SaveTender(id=self.tender.id if is_known else None,
-                          version=self.tender.version if is_known else None, **values)
+        return SaveTender(
+            id=self.tender.id if is_known else None, version=self.tender.version if is_known else None, **values
+        )
 
     def give_up(self) -> None:
         """Nothing of it is kept as a draft."""
@@ -113,8 +137,12 @@ class TenderForm(QWidget):
 
     def _remove(self) -> None:
         newsletter, tender = self._context.opened.newsletter, self.tender
-        act(self._context, lambda _progress: newsletter.remove_tender(tender.id), on_done=lambda _none: self.give_up(),
-            owner=self)
+        act(
+            self._context,
+            lambda _progress: newsletter.remove_tender(tender.id),
+            on_done=lambda _none: self.give_up(),
+            owner=self,
+        )
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         if event.key() == Qt.Key.Key_Escape:

@@ -26,8 +26,11 @@ class Typed:
         """Take up what was typed when the program was closed."""
         kept = self._drafts.get(self._name()) or {}
         self._over = dict(kept.get("over", {}))
-        self.texts = {each.id: kept[str(each.id)] for each in self._page.issue.blocks
-                      if kept.get(str(each.id), each.text) != each.text}
+        self.texts = {
+            each.id: kept[str(each.id)]
+            for each in self._page.issue.blocks
+            if kept.get(str(each.id), each.text) != each.text
+        }
 
     def join(self, letters: NewsletterLetters) -> NewsletterLetters:
         """The letters as they read with it; what was typed in a part that was removed meanwhile goes with that."""

@@ -28,8 +28,11 @@ def programme_text(issue: IssueSheet) -> str:
 def newcomers_text(issue: IssueSheet) -> str:
     """« 3 depuis la dernière lettre »."""
     count = len(issue.newcomers)
-    return ngettext("{count} since the last letter", "{count} since the last letter", count) if count else _(
-        "nobody since the last letter")
+    return (
+        ngettext("{count} since the last letter", "{count} since the last letter", count)
+        if count
+        else _("nobody since the last letter")
+    )
 
 
 def tender_text(tender: TenderRow) -> str:

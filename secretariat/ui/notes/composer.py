@@ -179,8 +179,11 @@ class Composer(Panel):
         """Another record is gone to: a call that is typed and not noted is told, with the way back to it."""
         left, context = self.party_id, self._context
         if left is not None and left != party_id and self.sending.job is None and self.text.toPlainText().strip():
-            context.notify(_("What you typed for {name} is kept, but not noted yet.", name=self._name),
-                           action=_("Resume"), on_action=lambda: context.go_to(NotingCall(left)))  # fmt: skip
+            context.notify(
+                _("What you typed for {name} is kept, but not noted yet.", name=self._name),
+                action=_("Resume"),
+                on_action=lambda: context.go_to(NotingCall(left)),
+            )
 
     def set_contacts(self, contacts: Sequence[ContactRow]) -> None:
         """Who may be the one who calls."""
@@ -206,16 +209,28 @@ class Composer(Panel):
         app, party_id, typed = self._context.opened, self.party_id, self.text.toPlainText()
         tasks = (SaveTask(text=each.text, due_on=each.due_on, assignee=app.store.actor) for _rank, each in self._shown)
         try:
-            command = AddNote(party_id=party_id, text=typed, kind=NoteKind(self.kinds.current()), tasks=tuple(tasks),
-                              person_id=self.person.value() or (None if self._contacts else self._chosen or None))
+            command = AddNote(
+                party_id=party_id,
+                text=typed,
+                kind=NoteKind(self.kinds.current()),
+                tasks=tuple(tasks),
+                person_id=self.person.value() or (None if self._contacts else self._chosen or None),
+            )
         except Refusal as refusal:
             if self.sending.job is None and not self._is_fresh:
                 self._refused(refusal)
             return
         drafts, name = self._context.drafts, self._draft(party_id)
         self.sending.forget_draft = lambda: drafts.forget(name)
-        send(self._context, self, command, app.notes.add_note, on_done=lambda _id: self._recorded(party_id, typed),
-             on_refused=self._refused, owner=self)  # fmt: skip
+        send(
+            self._context,
+            self,
+            command,
+            app.notes.add_note,
+            on_done=lambda _id: self._recorded(party_id, typed),
+            on_refused=self._refused,
+            owner=self,
+        )
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
@@ -276,8 +291,15 @@ class Composer(Panel):
             return
         drafts, name, text = self._context.drafts, self._draft(self.party_id), self.text.toPlainText()
         if text.strip():
-            drafts.keep(name, {"text": text, "kind": str(self.kinds.current()), "person_id": self._chosen,
-                               "left_out": sorted(self._left_out)})  # fmt: skip
+            drafts.keep(
+                name,
+                {
+                    "text": text,
+                    "kind": str(self.kinds.current()),
+                    "person_id": self._chosen,
+                    "left_out": sorted(self._left_out),
+                },
+            )
         else:
             drafts.forget(name)
         self._is_fresh = False

@@ -77,26 +77,48 @@ def open_task(
 
     def make(values: dict[str, Any]) -> SaveTask:
         said = meant(values)
-        return SaveTask(id=task.id if task else None, version=task.version if task else None, party_id=party_id,
-                        text=said.text, due_on=said.due_on, assignee=values["assignee"])  # fmt: skip
+        return SaveTask(
+            id=task.id if task else None,
+            version=task.version if task else None,
+            party_id=party_id,
+            text=said.text,
+            due_on=said.due_on,
+            assignee=values["assignee"],
+        )
 
-    form.add("text", _("What there is to do"), words := QLineEdit(), required=True, check=understood,
-             missing=_("Type what there is to do."))
+    form.add(
+        "text",
+        _("What there is to do"),
+        words := QLineEdit(),
+        required=True,
+        check=understood,
+        missing=_("Type what there is to do."),
+    )
     form.add("due_on", _("By when"), day, 5)
     form.add("assignee", _("For whom"), ColleagueField(colleagues), 7, check=stranger)
     form.changed.connect(lambda _key: form.value("text") and form.validate("text"))
     dialog = FormDialog(
-        page, form, title=_("Change the task") if task else _("New task"), subtitle=name, verb=_("Save"), make=make,
-        send=app.notes.save_task, size=QSize(600, 330),
+        page,
+        form,
+        title=_("Change the task") if task else _("New task"),
+        subtitle=name,
+        verb=_("Save"),
+        make=make,
+        send=app.notes.save_task,
+        size=QSize(600, 330),
         draft_name=f"task:{task.id}" if task else f"task:new:{party_id or ''}",
-    )  # fmt: skip
+    )
     if task is not None:
+
         def remove() -> None:
             act(context, lambda _progress: app.notes.remove_task(task.id), on_done=dialog.finish, owner=dialog)
 
         dialog.footer.insertWidget(0, button(_("Delete"), "danger", icon="trash", on=remove))
-    dialog.begin({"text": task.text, "due_on": task.due_on, "assignee": task.assignee} if task
-                 else {"text": text, "assignee": app.store.actor})  # fmt: skip
+    dialog.begin(
+        {"text": task.text, "due_on": task.due_on, "assignee": task.assignee}
+        if task
+        else {"text": text, "assignee": app.store.actor}
+    )
     form.focus("text")
     if text:  # a caller's number is gone on from: the first key would erase it
         QTimer.singleShot(0, words, lambda: words.end(False))
@@ -112,10 +134,16 @@ def open_note(page: Page, detail: MemberDetail, note: NoteRow | None) -> FormDia
     if note is None:
         form.add("notes", _("Notes"), text)
         dialog = FormDialog(
-            page, form, title=_("Notes of the record"), subtitle=detail.name, verb=_("Save"), size=QSize(640, 380),
+            page,
+            form,
+            title=_("Notes of the record"),
+            subtitle=detail.name,
+            verb=_("Save"),
+            size=QSize(640, 380),
             make=lambda values: EditMember(party_id=detail.id, version=detail.version, **values),
-            send=app.members.edit_member, draft_name=f"notes:{detail.id}",
-        )  # fmt: skip
+            send=app.members.edit_member,
+            draft_name=f"notes:{detail.id}",
+        )
         dialog.begin({"notes": detail.notes})
     else:
         people = {None: NOTHING} | {each.person_id: each.name for each in detail.contacts}
@@ -124,10 +152,16 @@ def open_note(page: Page, detail: MemberDetail, note: NoteRow | None) -> FormDia
         form.add("kind", _("Kind"), ComboField([(kind, _(kind.label)) for kind in WRITTEN_KINDS]), 5)
         form.add("person_id", _("With whom"), ComboField([*people.items()]), 7)
         dialog = FormDialog(
-            page, form, title=_("Change the note"), subtitle=detail.name, verb=_("Save"), size=QSize(640, 420),
-            make=lambda values: EditNote(id=note.id, version=note.version, **values), send=app.notes.edit_note,
+            page,
+            form,
+            title=_("Change the note"),
+            subtitle=detail.name,
+            verb=_("Save"),
+            size=QSize(640, 420),
+            make=lambda values: EditNote(id=note.id, version=note.version, **values),
+            send=app.notes.edit_note,
             draft_name=f"note:{note.id}",
-        )  # fmt: skip
+        )
         dialog.begin({"text": note.text, "kind": note.kind, "person_id": note.person_id})
     text.setFocus()
     text.moveCursor(QTextCursor.MoveOperation.End)

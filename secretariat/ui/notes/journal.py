@@ -117,8 +117,9 @@ class _Painter(QStyledItemDelegate):
 
     def _paint_line(self, painter: QPainter, option: QStyleOptionViewItem, line: JournalLine, rect: QRect) -> None:
         look, ratio = theme.current(), self._view.devicePixelRatioF()
-        is_current, is_under = (bool(option.state & each) for each in (
-            QStyle.StateFlag.State_Selected, QStyle.StateFlag.State_MouseOver))  # fmt: skip
+        is_current, is_under = (
+            bool(option.state & each) for each in (QStyle.StateFlag.State_Selected, QStyle.StateFlag.State_MouseOver)
+        )
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         if is_current or is_under:
             is_keyed = is_current and self._view.hasFocus()

@@ -39,15 +39,21 @@ class JournalPane(QWidget):
         self.search.setAcceptDrops(False)
         self.lens = icon_button("search", _("Search in the journal"), on=self.take_focus, key="Ctrl+F")
         self.bring = icon_button("upload", _("Add a file…"), on=self.file_asked.emit)
-        self.strip = button(_("Drop a file or an e-mail here: it stays with the record."), "drop", icon="upload",
-                            on=self.file_asked.emit, tip=_("Or click to choose one"))  # fmt: skip
+        self.strip = button(
+            _("Drop a file or an e-mail here: it stays with the record."),
+            "drop",
+            icon="upload",
+            on=self.file_asked.emit,
+            tip=_("Or click to choose one"),
+        )
         self.strip.setMinimumWidth(1)
         self.view, self.empty = JournalView(), EmptyState("note", "")
         self._pages = stacked(self.view, ScrollColumn(centred(self.empty)))
         top = Qt.AlignmentFlag.AlignTop
         head = row((self.chips, 1), (self.bring, top), (self.lens, top), spacing=2, margins=(6, 0))
-        self.setLayout(column(head, row(self.search, margins=(6, 0)), (self._pages, 1), row(self.strip, margins=(6, 0)),
-                              spacing=6))  # fmt: skip
+        self.setLayout(
+            column(head, row(self.search, margins=(6, 0)), (self._pages, 1), row(self.strip, margins=(6, 0)), spacing=6)
+        )
         self.search.hide()
         self.chips.chosen.connect(self._narrow)
         self.search.searched.connect(self._narrow)

@@ -34,8 +34,12 @@ def ask_task(page: Page, task: TaskRow | None = None, *, party: tuple[int, str] 
 
     app = page.context.opened
     if not app.store.is_read_only:
-        act(page.context, lambda _progress: app.notes.colleagues(), owner=page,
-            on_done=lambda colleagues: open_task(page, colleagues, task, party, text))  # fmt: skip
+        act(
+            page.context,
+            lambda _progress: app.notes.colleagues(),
+            owner=page,
+            on_done=lambda colleagues: open_task(page, colleagues, task, party, text),
+        )
 
 
 class WordsButton(RowButton):
@@ -174,8 +178,12 @@ class TaskList(QWidget):
                 self.set_tasks(self._open)
 
         recorded: list[None] = []
-        job = act(context, lambda _progress: context.opened.notes.finish_task(task.id, done=is_done), owner=self,
-                  on_done=recorded.append)  # fmt: skip
+        job = act(
+            context,
+            lambda _progress: context.opened.notes.finish_task(task.id, done=is_done),
+            owner=self,
+            on_done=recorded.append,
+        )
         job.ended.connect(unless_recorded)
 
 

@@ -47,24 +47,36 @@ def edit_objective(page: BesidePage, plan: Plan, known: ObjectiveRow | None, the
     def make(typed: dict[str, Any]) -> SaveObjective:
         vote = votes.get(typed.pop("vote"))
         return SaveObjective(
-            **typed, **naming("objective_id", known), meeting_id=vote.meeting_id if vote else None,
+            **typed,
+            **naming("objective_id", known),
+            meeting_id=vote.meeting_id if vote else None,
             resolution_id=vote.resolution_id if vote else None,
-        )  # fmt: skip
+        )
 
     choice.currentIndexChanged.connect(follow)
     values = {key: getattr(known, key, None) for key in form.fields}
     page.edit(
-        form, values | {"vote": _key(known.vote if known else plan.last_assembly)}, make,
-        page.app.objectives.save_objective, title=_("Edit the objective") if known else _("New objective"),
-        draft=f"objective:{known.id if known else 'new'}", then=then,
-    )  # fmt: skip
+        form,
+        values | {"vote": _key(known.vote if known else plan.last_assembly)},
+        make,
+        page.app.objectives.save_objective,
+        title=_("Edit the objective") if known else _("New objective"),
+        draft=f"objective:{known.id if known else 'new'}",
+        then=then,
+    )
     follow()
 
 
 def edit_action(
-    page: BesidePage, plan: Plan, known: ActionRow | None, objective_id: int | None, then: Callable[[int], Any],
-    people: Sequence[PersonChoice], *, state: DecisionState | None = None,
-) -> None:  # fmt: skip
+    page: BesidePage,
+    plan: Plan,
+    known: ActionRow | None,
+    objective_id: int | None,
+    then: Callable[[int], Any],
+    people: Sequence[PersonChoice],
+    *,
+    state: DecisionState | None = None,
+) -> None:
     """With a ``state`` the form opens on that one, the cursor where one says why."""
     form, who = Form(), ResponsibleField()
     who.set_choices(people)
@@ -87,13 +99,20 @@ def edit_action(
         if known is not None and known.person_id is None and who.text() == known.responsible:
             person = None  # a free name stays one, whoever bears it
         return SaveAction(
-            **typed, **naming("action_id", known), person_id=person and person.person_id, responsible=who.text(),
-        )  # fmt: skip
+            **typed,
+            **naming("action_id", known),
+            person_id=person and person.person_id,
+            responsible=who.text(),
+        )
 
     page.edit(
-        form, values | ({"state": state} if state else {}), make, page.app.objectives.save_action,
-        title=_("Edit the action") if known else _("New action"), draft=f"action:{known.id if known else 'new'}",
+        form,
+        values | ({"state": state} if state else {}),
+        make,
+        page.app.objectives.save_action,
+        title=_("Edit the action") if known else _("New action"),
+        draft=f"action:{known.id if known else 'new'}",
         then=then,
-    )  # fmt: skip
+    )
     if known is not None:
         form.focus("standing")

@@ -71,16 +71,41 @@ def _columns() -> tuple[Column, ...]:
         Column(key="standing", title=lambda: _("Where it stands"), width=220),
     )
     return (
-        Column(key="name", title=lambda: pgettext("objective", "Action"), kind="two_lines", width=200, stretch=3,
-               second=_second, written=written, tip=lambda row: "\n".join((row.name, row.objective, row.standing))),
-        Column(key="responsible", title=lambda: _("In charge"), text=lambda row: row.responsible or "—", width=130,
-               stretch=1),
-        Column(key="due_on", title=lambda: pgettext("decision", "Due"), width=104, value=lambda row: row.due_on,
-               text=lambda row: short_date(row.due_on) if row.due_on else "—",
-               tone=lambda row: "bad" if row.is_late else "text"),
-        Column(key="state", title=lambda: _("State"), kind="pill", width=128, text=lambda row: state_look(row)[0],
-               tone=lambda row: state_look(row)[1], sign=lambda row: state_look(row)[2]),
-    )  # fmt: skip
+        Column(
+            key="name",
+            title=lambda: pgettext("objective", "Action"),
+            kind="two_lines",
+            width=200,
+            stretch=3,
+            second=_second,
+            written=written,
+            tip=lambda row: "\n".join((row.name, row.objective, row.standing)),
+        ),
+        Column(
+            key="responsible",
+            title=lambda: _("In charge"),
+            text=lambda row: row.responsible or "—",
+            width=130,
+            stretch=1,
+        ),
+        Column(
+            key="due_on",
+            title=lambda: pgettext("decision", "Due"),
+            width=104,
+            value=lambda row: row.due_on,
+            text=lambda row: short_date(row.due_on) if row.due_on else "—",
+            tone=lambda row: "bad" if row.is_late else "text",
+        ),
+        Column(
+            key="state",
+            title=lambda: _("State"),
+            kind="pill",
+            width=128,
+            text=lambda row: state_look(row)[0],
+            tone=lambda row: state_look(row)[1],
+            sign=lambda row: state_look(row)[2],
+        ),
+    )
 
 
 class ObjectivesPage(BesidePage):
@@ -91,9 +116,16 @@ class ObjectivesPage(BesidePage):
         self._plan: Plan | None = None
         self._wanted: int | None = None
         self._wanted_action: int | None = None
-        aim = Column(key="title", title=lambda: _("Objective"), kind="two_lines", width=160, stretch=1,
-                     second=lambda row: phrases.tally_text(row.actions), tip=lambda row: row.title,
-                     written=_COUNTED)  # fmt: skip
+        aim = Column(
+            key="title",
+            title=lambda: _("Objective"),
+            kind="two_lines",
+            width=160,
+            stretch=1,
+            second=lambda row: phrases.tally_text(row.actions),
+            tip=lambda row: row.title,
+            written=_COUNTED,
+        )
         self.aims = RowsView(RowsModel((aim,)), row_height=48, name=_("Objectives"))
         self.add_aim = icon_button("plus", _("New objective"), on=lambda: self.edit_objective(None), kind="secondary")
         top = Panel("surface", margins=(16, 12, 12, 12), spacing=0)
@@ -127,9 +159,10 @@ class ObjectivesPage(BesidePage):
         self.chips.add_state(LATE, _("Late"), 0)
         self.search = SearchField(_("Action, person…"), widths=(170, 216))
         self.model = RowsModel(
-            _columns(), search=lambda row: search_key(row.name, row.responsible, row.objective, row.standing),
+            _columns(),
+            search=lambda row: search_key(row.name, row.responsible, row.objective, row.standing),
             group=lambda row: (list(Horizon).index(row.horizon), _(row.horizon.label)),
-        )  # fmt: skip
+        )
         self.table = RowsView(self.model, row_height=46, name=_("Actions of the objectives"))
         self.table.setSelectionMode(RowsView.SelectionMode.SingleSelection)
         self.empty = EmptyState("compass", "")
@@ -182,11 +215,16 @@ class ObjectivesPage(BesidePage):
     def _show(self, plan: Plan) -> None:
         self._plan = plan
         loose = tuple(each for each in plan.actions if each.objective_id is None)
-        self.aims.rows_model().replace([
-            _Line(id=_EVERY, title=_("All objectives"), actions=plan.actions),
-            *(_Line(id=each.id, title=each.title, actions=each.actions, objective=each) for each in plan.objectives),
-            *([_Line(id=_NONE, title=_("No objective"), actions=loose)] if loose else []),
-        ])  # fmt: skip
+        self.aims.rows_model().replace(
+            [
+                _Line(id=_EVERY, title=_("All objectives"), actions=plan.actions),
+                *(
+                    _Line(id=each.id, title=each.title, actions=each.actions, objective=each)
+                    for each in plan.objectives
+                ),
+                *([_Line(id=_NONE, title=_("No objective"), actions=loose)] if loose else []),
+            ]
+        )
         if self._wanted is not None and self.aims.select_id(self._wanted):
             self._wanted = None
         elif self.aims.current_row() is None:
@@ -211,13 +249,19 @@ class ObjectivesPage(BesidePage):
         self.heading.subtitle.setText(f"{phrases.vote_text(objective)} · {tally}" if objective else tally)
         self.details.setText(objective.details if objective else "")
         self.details.setVisible(bool(self.details.text()))
-        parts = {ALL: every, OPEN: [each for each in every if each.is_open],
-                 LATE: [each for each in every if each.is_late]}  # fmt: skip
+        parts = {
+            ALL: every,
+            OPEN: [each for each in every if each.is_open],
+            LATE: [each for each in every if each.is_late],
+        }
         kept = [each for each in every if each.state is not DecisionState.DROPPED]
         states = [None if each.is_late else each.state for each in kept]
         tokens = ((DecisionState.DONE, "ok_fill"), (DecisionState.IN_PROGRESS, "info_fill"), (None, "bad_fill"))
-        self.bar.set_parts([BarPart(value=states.count(state), token=token) for state, token in tokens],
-                           total=len(states) or 1, sentence=tally)  # fmt: skip
+        self.bar.set_parts(
+            [BarPart(value=states.count(state), token=token) for state, token in tokens],
+            total=len(states) or 1,
+            sentence=tally,
+        )
         self.bar.setVisible(bool(states))
         self.chips.set_counts({key: len(rows) for key, rows in parts.items()})
         rows = parts[self.chips.current()]
@@ -230,8 +274,13 @@ class ObjectivesPage(BesidePage):
         if every:
             self.empty.set_texts(_("No action here"), _("Change the filter to see the others."))
         else:
-            self.empty.set_texts(_("No action yet"), _("Write the objectives that the assembly voted, then what is done"
-                                 " for each: who, until when, and where it stands."))  # fmt: skip
+            self.empty.set_texts(
+                _("No action yet"),
+                _(
+                    "Write the objectives that the assembly voted, then what is done"
+                    " for each: who, until when, and where it stands."
+                ),
+            )
         is_bare = self._plan is not None and not self._plan.objectives
         self.empty.set_actions([button(_("New objective"), on=lambda: self.edit_objective(None))] if is_bare else [])
 
@@ -268,8 +317,13 @@ class ObjectivesPage(BesidePage):
     def print_page(self) -> None:
         """Show the page of the assembly, to print or to keep."""
         title = page_title()
-        preview_print(self.context, self, lambda target, _progress: self.app.objectives.print_page(target),
-                      title=title, file_name=f"{title} {self.context.today().isoformat()}.pdf")  # fmt: skip
+        preview_print(
+            self.context,
+            self,
+            lambda target, _progress: self.app.objectives.print_page(target),
+            title=title,
+            file_name=f"{title} {self.context.today().isoformat()}.pdf",
+        )
 
     def attach_page(self) -> None:
         """Make it a document of the next assembly."""

@@ -70,8 +70,10 @@ class OnlineDesk(SheetDialog):
         self._context, self._app, self._meeting_id = context, context.opened, meeting_id
         self._ground: Ground | None = None
         self._shows_cards = self._is_recording = False
-        self.parts = Segment([(PREPARE, _("Prepare the vote"), "upload"), (TAKE, _("Take in the votes"), "download")],
-                             name=_("Online vote"))  # fmt: skip
+        self.parts = Segment(
+            [(PREPARE, _("Prepare the vote"), "upload"), (TAKE, _("Take in the votes"), "download")],
+            name=_("Online vote"),
+        )
         self.parts.choose(PREPARE if prepares else TAKE)
         self.head.insertWidget(1, self.parts)
         self.preparing, self.taking, self._waiting = PreparingView(), TakingView(in_hand), self._empty_page()
@@ -149,9 +151,10 @@ class OnlineDesk(SheetDialog):
         if is_over:
             self.empty.set_texts(_("These votes are over"), _("Nothing is taken in any more."))
         else:
-            self.empty.set_texts(_("Drop the file of the votes here"), _(
-                "As the tool gives it: answers, list of those who voted, or result. No column needs renaming."
-            ))  # fmt: skip
+            self.empty.set_texts(
+                _("Drop the file of the votes here"),
+                _("As the tool gives it: answers, list of those who voted, or result. No column needs renaming."),
+            )
         self.choose.setVisible(not is_over)
         self.choose.setEnabled(may_take)
         self.see.setVisible(is_over)
@@ -226,8 +229,15 @@ class OnlineDesk(SheetDialog):
             return [open_votes(path, progress=progress) for path in paths]
 
         self.parts.choose(TAKE)
-        job = act(self._context, work, lane="files", title=_("Reading the votes"), on_done=self._add,
-                  on_refused=self._refuse, owner=self)  # fmt: skip
+        job = act(
+            self._context,
+            work,
+            lane="files",
+            title=_("Reading the votes"),
+            on_done=self._add,
+            on_refused=self._refuse,
+            owner=self,
+        )
         self.progress.follow(job)
 
     def _add(self, files: Sequence[VoteFile]) -> None:
@@ -243,9 +253,13 @@ class OnlineDesk(SheetDialog):
         name = _("voters {reference}", reference=ground.sitting.meeting.reference) + kinds[0][1][1:]
         if target := self._context.ask_save(self, _("Save the file"), name, kinds):
             write_file(
-                self._context, target, lambda _p: self._app.voting.write_voters(self._meeting_id, tool, target),
-                title=_("Save the file"), said=lambda _count: self._say_saved(target), owner=self,
-            )  # fmt: skip
+                self._context,
+                target,
+                lambda _p: self._app.voting.write_voters(self._meeting_id, tool, target),
+                title=_("Save the file"),
+                said=lambda _count: self._say_saved(target),
+                owner=self,
+            )
 
     def _save_taken(self, taken: Taken) -> None:
         def work(_progress: Progress) -> None:
@@ -254,8 +268,14 @@ class OnlineDesk(SheetDialog):
                 partial_file.write_bytes(self._app.voting.online_file(taken.id))
 
         if target := self._context.ask_save(self, _("Save the file"), taken.file_name):
-            write_file(self._context, target, work, title=_("Save the file"), owner=self,
-                       said=lambda _none: self._say_saved(target))  # fmt: skip
+            write_file(
+                self._context,
+                target,
+                work,
+                title=_("Save the file"),
+                owner=self,
+                said=lambda _none: self._say_saved(target),
+            )
 
     def _say_saved(self, target: Path) -> str:
         """The notices of the window lie under the sheet."""
@@ -276,9 +296,12 @@ class OnlineDesk(SheetDialog):
             command = TakeOnlineVotes(meeting_id=self._meeting_id, files=self.taking.files, answers=self.taking.answers)
             self._is_recording = True
             act(
-                self._context, lambda _p: self._app.voting.take_online_votes(command),
-                on_done=lambda _reading: self.accept(), on_refused=self._refuse, owner=self,
-            ).ended.connect(self._has_answered)  # fmt: skip
+                self._context,
+                lambda _p: self._app.voting.take_online_votes(command),
+                on_done=lambda _reading: self.accept(),
+                on_refused=self._refuse,
+                owner=self,
+            ).ended.connect(self._has_answered)
 
     def _has_answered(self) -> None:
         self._is_recording = False
@@ -291,9 +314,12 @@ class OnlineDesk(SheetDialog):
         """Names that were given and totals that were typed are not lost by one key."""
         answers = self.taking.answers
         if (len(answers.people) > 1 or answers.totals) and not self._context.ask(
-            self, _("Close without recording these votes?"), _("What you said of this file is forgotten."),
-            verb=_("Close"), is_final=False,
-        ):  # fmt: skip
+            self,
+            _("Close without recording these votes?"),
+            _("What you said of this file is forgotten."),
+            verb=_("Close"),
+            is_final=False,
+        ):
             return
         super().reject()
 

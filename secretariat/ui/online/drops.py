@@ -16,9 +16,12 @@ class VoteDrops(QObject):
     """Gives ``take`` the files of votes that are dropped on a widget, as long as it ``is_wanted``."""
 
     def __init__(
-        self, on: QWidget, take: Callable[[Sequence[Path]], object], is_wanted: Callable[[], bool] = lambda: True,
+        self,
+        on: QWidget,
+        take: Callable[[Sequence[Path]], object],
+        is_wanted: Callable[[], bool] = lambda: True,
         endings: Sequence[str] = ENDINGS,
-    ) -> None:  # fmt: skip
+    ) -> None:
         super().__init__(on)
         self._take, self._is_wanted, self._endings = take, is_wanted, tuple(endings)
         on.setAcceptDrops(True)

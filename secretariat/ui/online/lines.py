@@ -132,10 +132,17 @@ class LinesTable(Card):
     def _voter(self, lines: Sequence[Line]) -> Column:
         width, least = _widths((words.voter_text(each, self._ground) for each in lines), _SIGN + 6, 130)
         return Column(
-            key="voter", title=lambda: _("Voter recognised"), kind="icon_text", width=width, min_width=least, stretch=1,
-            text=lambda each: words.voter_text(each, self._ground), is_sortable=False,
-            sign=lambda each: _SIGNS.get(each.standing, ("minus",))[0], tone=_tone,
-        )  # fmt: skip
+            key="voter",
+            title=lambda: _("Voter recognised"),
+            kind="icon_text",
+            width=width,
+            min_width=least,
+            stretch=1,
+            text=lambda each: words.voter_text(each, self._ground),
+            is_sortable=False,
+            sign=lambda each: _SIGNS.get(each.standing, ("minus",))[0],
+            tone=_tone,
+        )
 
     def _column(self, file: VoteFile, at: int, meaning: str, lines: Sequence[Line]) -> Column:
         made = partial(Column, key=str(at), title=lambda: header_of(file, at), is_sortable=False)
@@ -211,6 +218,10 @@ def _tone(each: Line) -> str:
 
 def _votes() -> Column:
     return Column(
-        key="votes", title=lambda: _("Votes"), kind="number", width=40, is_sortable=False,
+        key="votes",
+        title=lambda: _("Votes"),
+        kind="number",
+        width=40,
+        is_sortable=False,
         text=lambda each: str(each.votes) if each.standing is Standing.COUNTED else "",
-    )  # fmt: skip
+    )

@@ -66,11 +66,21 @@ class NoteStrip(ResultStrip):
         elif reading.hitch in (Hitch.STATUTES, Hitch.COLUMNS):
             self._say("warn", obstacle)
         elif reading.earlier and answers.replaces:
-            self._say("info", taken_text(reading.earlier[-1], ground), _replacing(reading, ground),
-                      _("Add to it instead"), replaces=False)  # fmt: skip
+            self._say(
+                "info",
+                taken_text(reading.earlier[-1], ground),
+                _replacing(reading, ground),
+                _("Add to it instead"),
+                replaces=False,
+            )
         elif reading.earlier and not reading.replaces and (reading.table is not None or not answers.is_confirmed):
-            self._say("info", taken_text(reading.earlier[-1], ground),
-                      _("This file adds those who have not voted yet."), _("Replace"), replaces=True)  # fmt: skip
+            self._say(
+                "info",
+                taken_text(reading.earlier[-1], ground),
+                _("This file adds those who have not voted yet."),
+                _("Replace"),
+                replaces=True,
+            )
         elif reading.hitch is Hitch.FILE:
             self._say("warn", obstacle)
         elif warnings:

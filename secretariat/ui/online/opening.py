@@ -15,9 +15,14 @@ if TYPE_CHECKING:
 
 
 def open_desk(
-    parent: QWidget, context: UiContext, meeting_id: int, files: Sequence[Path] = (), *, in_hand: str = "",
+    parent: QWidget,
+    context: UiContext,
+    meeting_id: int,
+    files: Sequence[Path] = (),
+    *,
+    in_hand: str = "",
     prepares: bool = False,
-) -> OnlineDesk:  # fmt: skip
+) -> OnlineDesk:
     """Open the desk on files, or on none yet; ``in_hand`` is the key of the vote that is being held."""
     from secretariat.ui.online.desk import OnlineDesk
 

@@ -149,11 +149,23 @@ class PreparingView(Sides):
             Column(key="name", title=lambda: _("Elector"), kind="strong", width=190, stretch=2),
             Column(key="email", title=lambda: _("Address"), text=lambda each: each.reached.email, width=220, stretch=2),
             Column(key="login", title=lambda: _("Login"), text=lambda each: login_of(self.tool, each), width=96),
-            Column(key="weight", title=lambda: _("Weight"), text=lambda each: str(each.weight), kind="number", width=64,
-                   value=lambda each: each.weight),
-            Column(key="givers", title=lambda: _("Proxies held"), kind="muted", width=200, stretch=3,
-                   text=lambda each: _("Proxy to {name}", name=each.holder) if each.holder else ", ".join(each.givers)),
-        )  # fmt: skip
+            Column(
+                key="weight",
+                title=lambda: _("Weight"),
+                text=lambda each: str(each.weight),
+                kind="number",
+                width=64,
+                value=lambda each: each.weight,
+            ),
+            Column(
+                key="givers",
+                title=lambda: _("Proxies held"),
+                kind="muted",
+                width=200,
+                stretch=3,
+                text=lambda each: _("Proxy to {name}", name=each.holder) if each.holder else ", ".join(each.givers),
+            ),
+        )
 
     def show_ground(self, ground: Ground) -> None:
         """The voters and their pouvoirs as they are now."""
@@ -216,8 +228,13 @@ def _left_out(ground: Ground | None) -> Iterator[str]:
     polls = [poll for poll in ground.polls if poll.bar not in ("", OVER)] if ground is not None else []
     for bar in dict.fromkeys(poll.bar for poll in polls):
         titles = [poll.title for poll in polls if poll.bar == bar]
-        yield ngettext("“{title}” is not among them: {reason}.", "{count} votes are not among them: {reason}.",
-                       len(titles), title=titles[0], reason=_(bar))  # fmt: skip
+        yield ngettext(
+            "“{title}” is not among them: {reason}.",
+            "{count} votes are not among them: {reason}.",
+            len(titles),
+            title=titles[0],
+            reason=_(bar),
+        )
 
 
 def _proxies_text(ground: Ground, count: int) -> str:

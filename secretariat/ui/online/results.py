@@ -144,8 +144,9 @@ class QuorumCard(Card):
         state = (_("Reached"), "ok", "done") if quorum.is_reached else (_("Not reached"), "warn", "act")
         self.pill.set_state(*(state if has_quorum else ("",)))
         self.article.setText(statutes.articles.get("quorum", ""))
-        said = _("{counted} of {base}, {needed} required.", counted=quorum.counted, base=quorum.base,
-                 needed=quorum.threshold)  # fmt: skip
+        said = _(
+            "{counted} of {base}, {needed} required.", counted=quorum.counted, base=quorum.base, needed=quorum.threshold
+        )
         if has_quorum and not statutes.quorum_counts_advance:
             said += " " + _("Your statutes do not count these votes for the quorum.")
         self.text.setText(said if has_quorum else sitting_words.margin_sentence(quorum))
@@ -156,8 +157,14 @@ class QuorumCard(Card):
         self.bar.setVisible(has_quorum)
         names = [ground.electors[each].name for each in reading.fallen]
         count, names = len(names), names[:_NAMES] + ["…"] * (len(names) > _NAMES)
-        self.fallen.setText(ngettext("{count} proxy falls: {names} voted.", "{count} proxies fall: {names} voted.",
-                                     count, names=", ".join(names)))  # fmt: skip
+        self.fallen.setText(
+            ngettext(
+                "{count} proxy falls: {names} voted.",
+                "{count} proxies fall: {names} voted.",
+                count,
+                names=", ".join(names),
+            )
+        )
         self.fallen.setVisible(bool(count))
 
 

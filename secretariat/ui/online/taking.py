@@ -66,8 +66,15 @@ class TakingView(Sides):
             self.chips.add_state(key, _(title))
         self.note, self.lines, self.bar, self.asks = NoteStrip(), LinesTable(), LineBar(), AskBar()
         self._no_names = centred(EmptyState("lock", _("This file gives totals, and no name")))
-        self.head = row(Tile("table", "ok"), (column(self.name, self.about, spacing=0), 1), self.way, self.filter,
-                        self.unread, self.other, spacing=10)  # fmt: skip
+        self.head = row(
+            Tile("table", "ok"),
+            (column(self.name, self.about, spacing=0), 1),
+            self.way,
+            self.filter,
+            self.unread,
+            self.other,
+            spacing=10,
+        )
         self.work.add(boxed(self.head), self.chips, self.note, (self.lines, 1), (self._no_names, 1))
         self.work.add(self.asks, self.bar)
         self.totals, self.result, self.quorum, self.minutes = TotalsCard(), ResultCard(), QuorumCard(), MinutesCard()
@@ -207,9 +214,13 @@ class TakingView(Sides):
         reading = self.reading
         if reading is None:
             return
-        is_typing = reading.takes_totals and not reading.waiting and (
-            reading.hitch is Hitch.TOTALS or (reading.hitch is None and not any(box.whole for box in reading.boxes))
-        )  # fmt: skip
+        is_typing = (
+            reading.takes_totals
+            and not reading.waiting
+            and (
+                reading.hitch is Hitch.TOTALS or (reading.hitch is None and not any(box.whole for box in reading.boxes))
+            )
+        )
         self.cards_asked.emit(is_typing and bool(self.totals.fields))
         if reading.hitch is Hitch.COLUMNS and self.lines.combos:
             self.lines.combos[0].setFocus()

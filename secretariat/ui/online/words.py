@@ -107,8 +107,12 @@ def question_of(line: Line, reading: Reading, ground: Ground) -> tuple[str, str,
         return _("{who} is nobody on the roll, or more than one.", who=who), sway_text(reading), ""
     name = voter_text(line, ground)
     if line.standing is Standing.WEIGHT:
-        text = _("The file gives {name} a weight of {written}, the roll {votes}.", name=name,
-                 written=line.written_votes, votes=votes_text(line.votes))  # fmt: skip
+        text = _(
+            "The file gives {name} a weight of {written}, the roll {votes}.",
+            name=name,
+            written=line.written_votes,
+            votes=votes_text(line.votes),
+        )
         return text, sway_text(reading), _("Count {votes}", votes=votes_text(line.votes))
     if line.standing is Standing.REPLACED:
         return _("{name} answered more than once.", name=name), _("The last answer counts."), _("Count this one")

@@ -66,45 +66,70 @@ class PledgeActions:
         keep = partial(self._context.opened.pledges.keep_document, text.edition.id)
         read = [(edition_words(each), partial(self.print_edition, each), True) for each in reversed(text.editions)]
         digest = text.edition.digest or ""
-        return menu_of(page, [
-            (_("Correct the text"), partial(page.change_text, is_correction=True), can),
-            (_("New version"), partial(page.change_text, is_correction=False), can),
-        ], read, [
-            (_("Attach the text as laid out…"), partial(self._keep, _("Text to sign"), keep), can),
-            (_("Open the attached text"), partial(self.open_file, digest), bool(digest)),
-        ], [
-            (_("Delete version {number}", number=text.edition.number),
-             partial(self.do, self._context.opened.pledges.remove_edition, text.id), can),
-        ])  # fmt: skip
+        return menu_of(
+            page,
+            [
+                (_("Correct the text"), partial(page.change_text, is_correction=True), can),
+                (_("New version"), partial(page.change_text, is_correction=False), can),
+            ],
+            read,
+            [
+                (_("Attach the text as laid out…"), partial(self._keep, _("Text to sign"), keep), can),
+                (_("Open the attached text"), partial(self.open_file, digest), bool(digest)),
+            ],
+            [
+                (
+                    _("Delete version {number}", number=text.edition.number),
+                    partial(self.do, self._context.opened.pledges.remove_edition, text.id),
+                    can,
+                ),
+            ],
+        )
 
     def publish_menu(self) -> QMenu:
         """What shows who signed."""
         write = partial(self._context.go_to, CertifyingSignatures(self._text.id))
         return menu_of(
-            self._page, [(_("List to put up"), self.print_wall, True), (_("For the web site…"), self.export, True)],
+            self._page,
+            [(_("List to put up"), self.print_wall, True), (_("For the web site…"), self.export, True)],
             [(_("Print the certificates"), self.print_certificates, True), (_("Send the certificates"), write, True)],
-        )  # fmt: skip
+        )
 
     def line_menu(self, who: SignatoryLine) -> QMenu:
         """What is done about one signatory."""
         page, go, pledges, last = self._page, self._context.go_to, self._context.opened.pledges, who.signature
         can, ids = page.can_write, (who.id,)
         is_to_sign = who.is_counted and not who.is_signatory
-        signing: list[Offer] = [
-            (_("Record the signature"), partial(page.sign, who), can),
-            (_("Ask to sign"), partial(go, AskingSignatures(self._text.id, ids)), True),
-            (_("Print the text to sign"), partial(self.print_sheets, ids), True),
-        ] if is_to_sign else [
-            (_("Print the certificate"), partial(self.print_certificates, ids), who.is_signatory),
-            (_("Send the certificate"), partial(go, CertifyingSignatures(self._text.id, ids)), who.is_signatory),
-        ]  # fmt: skip
-        changing: list[Offer] = [] if last is None else [
-            (_("Change the signature"), partial(page.sign, who, last), can),
-            (_("Attach the proof…"), partial(self._keep, _("Signed sheet"), partial(pledges.keep_proof, last.id)), can),
-            (_("Take the signature back"), partial(page.withdraw, who),
-             can and who.commitment is not Commitment.WITHDRAWN),
-            (_("Delete: recorded by mistake"), partial(self.do, pledges.remove_signature, last.id), can),
-        ]  # fmt: skip
+        signing: list[Offer] = (
+            [
+                (_("Record the signature"), partial(page.sign, who), can),
+                (_("Ask to sign"), partial(go, AskingSignatures(self._text.id, ids)), True),
+                (_("Print the text to sign"), partial(self.print_sheets, ids), True),
+            ]
+            if is_to_sign
+            else [
+                (_("Print the certificate"), partial(self.print_certificates, ids), who.is_signatory),
+                (_("Send the certificate"), partial(go, CertifyingSignatures(self._text.id, ids)), who.is_signatory),
+            ]
+        )
+        changing: list[Offer] = (
+            []
+            if last is None
+            else [
+                (_("Change the signature"), partial(page.sign, who, last), can),
+                (
+                    _("Attach the proof…"),
+                    partial(self._keep, _("Signed sheet"), partial(pledges.keep_proof, last.id)),
+                    can,
+                ),
+                (
+                    _("Take the signature back"),
+                    partial(page.withdraw, who),
+                    can and who.commitment is not Commitment.WITHDRAWN,
+                ),
+                (_("Delete: recorded by mistake"), partial(self.do, pledges.remove_signature, last.id), can),
+            ]
+        )
         return menu_of(page, signing, changing, [(_("Open the member"), partial(go, OneMember(who.id)), who.id > 0)])
 
     def do(self, call: Callable[[int], object], row_id: int, then: Callable[[], object] = tuple) -> None:
@@ -113,8 +138,13 @@ class PledgeActions:
 
     def _print(self, title: str, write: Callable[[int, Path], object]) -> None:
         text = self._text
-        preview_print(self._context, self._page, lambda target, _progress: write(text.id, target), title=title,
-                      file_name=safe_file_name(f"{title} - {text.title}.pdf"))  # fmt: skip
+        preview_print(
+            self._context,
+            self._page,
+            lambda target, _progress: write(text.id, target),
+            title=title,
+            file_name=safe_file_name(f"{title} - {text.title}.pdf"),
+        )
 
     def print_wall(self) -> None:
         """The signatories who gave their leave."""
@@ -126,13 +156,15 @@ class PledgeActions:
 
     def print_edition(self, edition: EditionRow) -> None:
         """A version as it was signed, in nobody's name."""
-        self._print(edition_words(edition),
-                    partial(self._context.opened.pledge_papers.write_sheets, number=edition.number))
+        self._print(
+            edition_words(edition), partial(self._context.opened.pledge_papers.write_sheets, number=edition.number)
+        )
 
     def print_certificates(self, ids: Sequence[int] = ()) -> None:
         """Of these signatories, or of all."""
-        self._print(_("Certificate of signature"),
-                    partial(self._context.opened.pledge_papers.write_certificates, only=ids))
+        self._print(
+            _("Certificate of signature"), partial(self._context.opened.pledge_papers.write_certificates, only=ids)
+        )
 
     def export(self) -> None:
         """The published list as a page to paste, as data, or as a table."""
@@ -140,12 +172,18 @@ class PledgeActions:
         kinds = ((_("Web page"), "*.html"), (_("Data for a web site"), "*.json"), *table_kinds())
         if target := self._context.ask_save(self._page, title, safe_file_name(f"{text.title}.html"), kinds):
             write_file(
-                self._context, target, lambda _progress: papers.write_for_site(text.id, target), title=title,
-                said=lambda count: ngettext("{count} signatory who agreed to be published: {file}",
-                                            "{count} signatories who agreed to be published: {file}", count,
-                                            file=target.name),
+                self._context,
+                target,
+                lambda _progress: papers.write_for_site(text.id, target),
+                title=title,
+                said=lambda count: ngettext(
+                    "{count} signatory who agreed to be published: {file}",
+                    "{count} signatories who agreed to be published: {file}",
+                    count,
+                    file=target.name,
+                ),
                 owner=self._page,
-            )  # fmt: skip
+            )
 
     def _keep(self, title: str, keep: Callable[[Path], object]) -> None:
         if path := self._context.ask_open(self._page, title):

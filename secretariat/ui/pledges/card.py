@@ -46,8 +46,12 @@ class PledgeCard(Card):
         self.legend = Legend()
         self.figures = {each: CardFigure(_(each.label), f"{tone}_fill") for each, (tone, _sign) in LOOKS.items()}
         head = row((column(self.title, self.detail, spacing=2), 1), self.approaches, self.publish, self.ask, self.more)
-        self.add(head, row((self.bar, 1), self.legend, spacing=16),
-                 row(*((each, 1) for each in self.figures.values()), spacing=16), self.strip)  # fmt: skip
+        self.add(
+            head,
+            row((self.bar, 1), self.legend, spacing=16),
+            row(*((each, 1) for each in self.figures.values()), spacing=16),
+            self.strip,
+        )
 
     def show_sheet(self, sheet: PledgeSheet, lobbying: Lobbying) -> None:
         """Say a text; the approaches to officials are told with a manifesto only."""
@@ -71,8 +75,11 @@ class PledgeCard(Card):
                 said = _("not asked again")
             self.figures[each].say(number(len(found)), said if found else NOTHING)
         self._has_withdrawn = bool(lines[Commitment.WITHDRAWN])
-        parts = [BarPart(value=len(found), token=f"{LOOKS[each][0]}_fill", text=_(each.label))
-                 for each, found in lines.items() if found]  # fmt: skip
+        parts = [
+            BarPart(value=len(found), token=f"{LOOKS[each][0]}_fill", text=_(each.label))
+            for each, found in lines.items()
+            if found
+        ]
         self.bar.set_parts(parts, sentence=", ".join(each.accessibleName() for each in self.figures.values()))
         self.legend.set_parts(parts)
         self.bar.setToolTip("\n".join(each.accessibleName() for each in self.figures.values()))
@@ -80,8 +87,9 @@ class PledgeCard(Card):
         self.approaches.setText(_("Approaches: {count}", count=len(lobbying.rows)))
         set_shown(self.approaches, is_manifesto)
         said, rule = lobbying_words(lobbying)
-        self.strip.set_result("bad" if lobbying.is_over else "warn", said if is_manifesto and lobbying.is_near
-                              else "", rule)
+        self.strip.set_result(
+            "bad" if lobbying.is_over else "warn", said if is_manifesto and lobbying.is_near else "", rule
+        )
         self.set_compact(self._is_compact)
 
     def set_compact(self, is_compact: bool) -> None:

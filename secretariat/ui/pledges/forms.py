@@ -51,11 +51,16 @@ def open_text(
         return SavePledge(id=pledge.id if pledge else None, version=pledge.version if pledge else None, **values)
 
     dialog = FormDialog(
-        page, form, title=_("New text") if pledge is None else pledge.title, verb=_("Save"), make=make,
-        send=lambda command: made.append(context.opened.pledges.save_pledge(command)), size=QSize(760, 620),
-        then=lambda: made and then(made[-1]), draft_name=f"pledge:{pledge.id}:{is_correction}" if pledge
-        else "pledge:new",
-    )  # fmt: skip
+        page,
+        form,
+        title=_("New text") if pledge is None else pledge.title,
+        verb=_("Save"),
+        make=make,
+        send=lambda command: made.append(context.opened.pledges.save_pledge(command)),
+        size=QSize(760, 620),
+        then=lambda: made and then(made[-1]),
+        draft_name=f"pledge:{pledge.id}:{is_correction}" if pledge else "pledge:new",
+    )
 
     def follow(key: str = "") -> None:
         """A manifesto is open to all; a correction keeps the day of its version."""
@@ -93,8 +98,11 @@ def _add_consent(form: Form) -> None:
 
 
 def signature_form(
-    context: UiContext, pledge: PledgeRow, who: SignatoryLine | None, kept: SignatureRow | None,
-    usual: Mapping[str, Any]
+    context: UiContext,
+    pledge: PledgeRow,
+    who: SignatoryLine | None,
+    kept: SignatureRow | None,
+    usual: Mapping[str, Any],
 ) -> SideForm:
     """The signature of a line, or of somebody new; ``kept`` is the one to correct, ``usual`` the day and the means that
     were typed last. The leave to publish is never supposed."""
@@ -133,14 +141,24 @@ def signature_form(
     def make(typed: Mapping[str, Any]) -> SaveSignature:
         told: dict[str, Any] = {"name": who.name, "is_person": is_person} if who else {}
         told |= {**typed, **({"signer": "", "is_signer_public": False} if person.isChecked() else {})}
-        return SaveSignature(id=kept.id if kept else None, version=kept.version if kept else None, pledge_id=pledge.id,
-                             party_id=kept.party_id if kept else None if who is None or is_stranger else who.id, **told)
+        return SaveSignature(
+            id=kept.id if kept else None,
+            version=kept.version if kept else None,
+            pledge_id=pledge.id,
+            party_id=kept.party_id if kept else None if who is None or is_stranger else who.id,
+            **told,
+        )
 
     made = SideForm(
-        _("Change the signature") if kept else _("Record the signature"), who.name if who else pledge.title, form, make,
-        verb=_("Save"), drafts=context.drafts, is_long=True,
+        _("Change the signature") if kept else _("Record the signature"),
+        who.name if who else pledge.title,
+        form,
+        make,
+        verb=_("Save"),
+        drafts=context.drafts,
+        is_long=True,
         draft_name=f"signature:{kept.id}" if kept else f"signature:new:{pledge.edition.id}:{who.id if who else ''}",
-    )  # fmt: skip
+    )
     person.toggled.connect(lambda _is_on: follow())
     follow()
     return made
@@ -157,13 +175,20 @@ def together_form(
     form.set_values({"signed_on": context.today(), "means": Means.PAPER, **usual})
     if len(names) > _NAMED + 1:
         names[_NAMED:] = [_("{count} others of them", count=len(names) - _NAMED)]
-    said = _("{names}: version {number}, signed by the representative of each.", names=enumeration(names),
-             number=pledge.edition.number)  # fmt: skip
+    said = _(
+        "{names}: version {number}, signed by the representative of each.",
+        names=enumeration(names),
+        number=pledge.edition.number,
+    )
     return SideForm(
-        ngettext("Record {count} signature", "Record {count} signatures", len(lines)), said, form,
+        ngettext("Record {count} signature", "Record {count} signatures", len(lines)),
+        said,
+        form,
         lambda typed: SignTogether(pledge_id=pledge.id, line_ids=tuple(each.id for each in lines), **typed),
-        verb=_("Save"), drafts=context.drafts, draft_name=f"signatures:new:{pledge.edition.id}",
-    )  # fmt: skip
+        verb=_("Save"),
+        drafts=context.drafts,
+        draft_name=f"signatures:new:{pledge.edition.id}",
+    )
 
 
 def withdrawal_form(context: UiContext, who: SignatoryLine) -> SideForm:
@@ -171,31 +196,52 @@ def withdrawal_form(context: UiContext, who: SignatoryLine) -> SideForm:
     form, signature = Form(), who.signatures[0]
     day = DateEdit(Tense.PAST, context.today(), today=context.today)
     form.add("withdrawn_on", _("Withdrawn on"), day, 7, required=True)
-    said = _("{name} leaves the published lists and is not asked again. The signature of {date} stays in the history.",
-             name=who.name, date=date_text(signature.signed_on))  # fmt: skip
+    said = _(
+        "{name} leaves the published lists and is not asked again. The signature of {date} stays in the history.",
+        name=who.name,
+        date=date_text(signature.signed_on),
+    )
     return SideForm(
-        _("Take the signature back"), said, form,
-        lambda typed: WithdrawSignature(id=signature.id, version=signature.version, **typed), verb=_("Save"),
-        drafts=context.drafts, draft_name=f"signature-withdrawn:{signature.id}",
-    )  # fmt: skip
+        _("Take the signature back"),
+        said,
+        form,
+        lambda typed: WithdrawSignature(id=signature.id, version=signature.version, **typed),
+        verb=_("Save"),
+        drafts=context.drafts,
+        draft_name=f"signature-withdrawn:{signature.id}",
+    )
 
 
 def approach_form(context: UiContext, pledge: PledgeRow, found: Lobbying, remove: Callable[[int], object]) -> SideForm:
     """One more approach, above all those that were noted."""
     form, by = Form(), QLineEdit(found.rows[0].made_by if found.rows else "")
     by.setCompleter(completion(sorted({each.made_by for each in found.rows}), by, _("Made by")))
-    form.add("official", _("Official approached"), QLineEdit(), required=True,
-             help=_("A minister, a deputy, a president of region…"))
+    form.add(
+        "official",
+        _("Official approached"),
+        QLineEdit(),
+        required=True,
+        help=_("A minister, a deputy, a president of region…"),
+    )
     form.add("made_on", _("Day"), DateEdit(Tense.PAST, context.today(), today=context.today), 6, required=True)
     form.add("made_by", _("Made by"), by, 6, required=True)
-    made = SideForm(_("Approaches to officials"), "{}. {}".format(*lobbying_words(found)), form,
-                    lambda typed: NoteApproach(pledge_id=pledge.id, **typed), verb=_("Save"), drafts=context.drafts,
-                    draft_name=f"approach:new:{pledge.id}")  # fmt: skip
+    made = SideForm(
+        _("Approaches to officials"),
+        "{}. {}".format(*lobbying_words(found)),
+        form,
+        lambda typed: NoteApproach(pledge_id=pledge.id, **typed),
+        verb=_("Save"),
+        drafts=context.drafts,
+        draft_name=f"approach:new:{pledge.id}",
+    )
     if found.rows:
         section = Section(_("History"))
         for each in found.rows:
-            said = column(label(each.official, wrap=True),
-                          label(f"{short_date(each.made_on)} · {each.made_by}", "small"), spacing=0)
+            said = column(
+                label(each.official, wrap=True),
+                label(f"{short_date(each.made_on)} · {each.made_by}", "small"),
+                spacing=0,
+            )
             section.add(row((said, 1), icon_button("trash", _("Delete"), on=partial(remove, each.id), compact=True)))
         made.body.content.insertWidget(1, section)
     return made

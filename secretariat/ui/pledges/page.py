@@ -58,8 +58,11 @@ class PledgesPage(Page):
         self.actions_, self.card, self.side = PledgeActions(self), PledgeCard(), SignatorySheet()
         self._build_bar()
         self._build_list()
-        self.empty = EmptyState("sign", _("No charter or manifesto yet"),
-                                _("Type the text once: who signed which version, the letters and the lists follow."))
+        self.empty = EmptyState(
+            "sign",
+            _("No charter or manifesto yet"),
+            _("Type the text once: who signed which version, the letters and the lists follow."),
+        )
         self.empty.set_actions([button(_("New text"), "primary", icon="plus", on=self.new_text)] * self.can_write)
         self.split = ListWithSide(self.card, self.list, empty=self.empty, record=self.side)
         self.setLayout(column(self.bar, (self.split, 1), spacing=0))
@@ -81,16 +84,27 @@ class PledgesPage(Page):
             return line.id in self.ticks
 
         chips = (
-            ("all", pgettext("debts", "All"), bool), ("ask", _("To be asked"), lambda line: line.is_to_ask),
+            ("all", pgettext("debts", "All"), bool),
+            ("ask", _("To be asked"), lambda line: line.is_to_ask),
             (Commitment.OUTDATED, _("Outdated version"), partial(_stands, Commitment.OUTDATED)),
             (Commitment.SIGNED, _("Signatories of it"), partial(_stands, Commitment.SIGNED)),
             ("others", _("Non-members"), lambda line: not line.is_member),
-        )  # fmt: skip
-        self.list = ListCard(columns(is_ticked), chips, hint=_("Who signed?"), name=_("Pledges"),
-                             nothing=_("Nobody here"),
-                             is_ticked=is_ticked)  # fmt: skip
-        self.stranger = button(_("Non-member"), icon="plus", on=partial(self.sign, None), compact=True,
-                               tip=_("Record the signature of somebody who is no member"))  # fmt: skip
+        )
+        self.list = ListCard(
+            columns(is_ticked),
+            chips,
+            hint=_("Who signed?"),
+            name=_("Pledges"),
+            nothing=_("Nobody here"),
+            is_ticked=is_ticked,
+        )
+        self.stranger = button(
+            _("Non-member"),
+            icon="plus",
+            on=partial(self.sign, None),
+            compact=True,
+            tip=_("Record the signature of somebody who is no member"),
+        )
         self.list.bar.insertWidget(self.list.bar.count() - 1, self.stranger)
         acts = self.actions_
         self.bulk = BulkBar(
@@ -98,9 +112,11 @@ class PledgesPage(Page):
             + [
                 (_("Ask to sign"), "send", lambda: self.context.go_to(AskingSignatures(self.pledge.id, (*self.ticks,))))
             ],
-            [(_("Print the text to sign"), "printer", lambda: acts.print_sheets((*self.ticks,))),
-             (_("Print the certificates"), "printer", lambda: acts.print_certificates((*self.ticks,)))],
-        )  # fmt: skip
+            [
+                (_("Print the text to sign"), "printer", lambda: acts.print_sheets((*self.ticks,))),
+                (_("Print the certificates"), "printer", lambda: acts.print_certificates((*self.ticks,))),
+            ],
+        )
         self.list.add(self.bulk)
         self.bulk.hide()
 
@@ -175,13 +191,18 @@ class PledgesPage(Page):
         self._say_list()
 
     def _notes(self) -> tuple[str, ...]:
-        return (f"{self.pledge.title} · {edition_words(self.pledge.edition)}",
-                *self.list.notes(tally(self.sheet))) if self.sheet else ()
+        return (
+            (f"{self.pledge.title} · {edition_words(self.pledge.edition)}", *self.list.notes(tally(self.sheet)))
+            if self.sheet
+            else ()
+        )
 
     def _say_list(self) -> None:
         count = self.list.model.shown_count()
-        self.list.footer.say(ngettext("{count} line", "{count} lines", count),
-                             right=_("Space ticks · Enter records a signature") if self.can_write else "")  # fmt: skip
+        self.list.footer.say(
+            ngettext("{count} line", "{count} lines", count),
+            right=_("Space ticks · Enter records a signature") if self.can_write else "",
+        )
         self.bulk.set_count(ngettext("{count} selected line", "{count} selected lines", len(self.ticks)))
         set_shown(self.bulk, bool(self.ticks))
         self.list.footer.setVisible(not self.ticks)
@@ -239,10 +260,17 @@ class PledgesPage(Page):
 
         self.split.open_form(form)
         form.closed.connect(self._back_to_list)
-        form.recorded.connect(lambda command: send(
-            self.context, form.form, command, call, on_done=partial(done, command), on_refused=form.show_refusal,
-            owner=form
-        ))  # fmt: skip
+        form.recorded.connect(
+            lambda command: send(
+                self.context,
+                form.form,
+                command,
+                call,
+                on_done=partial(done, command),
+                on_refused=form.show_refusal,
+                owner=form,
+            )
+        )
 
     def _back_to_list(self) -> None:
         self.split.leave_form()
@@ -262,13 +290,15 @@ class PledgesPage(Page):
     def sign(self, who: SignatoryLine | None, kept: SignatureRow | None = None) -> None:
         """Type the signature of a line, or of somebody who has none yet; or correct one that is ``kept``."""
         form = forms.signature_form(self.context, self.pledge, who, kept, self._usual)
-        self._open(form, self.context.opened.pledges.save_signature, self._next_name if who
-                   else partial(self.sign, None))
+        self._open(
+            form, self.context.opened.pledges.save_signature, self._next_name if who else partial(self.sign, None)
+        )
 
     def sign_ticked(self) -> None:
         """The same for all who are ticked and have not signed."""
-        lines = [each for each in self.list.model.rows if each.id in self.ticks and each.is_counted
-                 and not each.is_signatory]
+        lines = [
+            each for each in self.list.model.rows if each.id in self.ticks and each.is_counted and not each.is_signatory
+        ]
         if not lines:
             self.context.notify(_("All of them have signed this version already."), kind="refused")
             return

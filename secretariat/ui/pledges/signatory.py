@@ -47,8 +47,11 @@ class SignatorySheet(Inspector):
         self.go = button("", "primary", icon="sign")
         self.more = icon_button("more", _("Other actions"), kind="secondary")
         top = Panel("surface", margins=(16, 2, 16, 12), spacing=10)
-        top.add(row(self._avatar, (column(self.name, self._about, spacing=0), 1), spacing=12),
-                row(self.state, (self._asked, 1)), row(self.go, KeyCap("Return"), None, self.more, spacing=6))
+        top.add(
+            row(self._avatar, (column(self.name, self._about, spacing=0), 1), spacing=12),
+            row(self.state, (self._asked, 1)),
+            row(self.go, KeyCap("Return"), None, self.more, spacing=6),
+        )
         self._signatures, section = column(spacing=10), Section(_("Signatures given"))
         section.add(self._signatures)
         self.panel.add_section(top, rule=False)
@@ -65,8 +68,9 @@ class SignatorySheet(Inspector):
         self.state.set_state(state.text, state.tone, state.sign)
         asked = _("asked on {date}", date=date_text(who.asked_on)) if who.asked_on else ""
         self._asked.setText("" if not who.is_to_ask else _("request still to leave") if who.is_leaving else asked)
-        self.go.setText(_("Change the signature") if who.is_signatory or not who.is_counted
-                        else _("Record the signature"))
+        self.go.setText(
+            _("Change the signature") if who.is_signatory or not who.is_counted else _("Record the signature")
+        )
         self.go.setEnabled(can_write)
         clear(self._signatures)
         for each in who.signatures:
@@ -81,10 +85,11 @@ class SignatorySheet(Inspector):
                 button(_("See the proof"), "link", compact=True, on=partial(self.file_asked.emit, signature.digest))
             )
         said = (
-            ", ".join(filter(None, (signature.signer, signature.capacity))), signature.email,
+            ", ".join(filter(None, (signature.signer, signature.capacity))),
+            signature.email,
             f"{_(signature.means.label)} · {leave_words(signature)}",
             signature.withdrawn_on and _("Taken back on {date}", date=date_text(signature.withdrawn_on)),
-        )  # fmt: skip
+        )
         return boxed(column(head, *(label(each, "small", wrap=True) for each in said if each), spacing=1))
 
 
@@ -110,11 +115,18 @@ class MemberPledges(QWidget):
 
     def _show(self, found: Sequence[tuple[PledgeRow, SignatoryLine]]) -> None:
         self._found, known = found, len(self.entries.lines())
-        self.entries.set_entries([
-            Entry(title=text.title, detail=signature_words(who.signature) if who.signature else "", icon="sign",
-                  pills=(pill(who),), tip=_("Open the pledges"))
-            for text, who in found
-        ])  # fmt: skip
+        self.entries.set_entries(
+            [
+                Entry(
+                    title=text.title,
+                    detail=signature_words(who.signature) if who.signature else "",
+                    icon="sign",
+                    pills=(pill(who),),
+                    tip=_("Open the pledges"),
+                )
+                for text, who in found
+            ]
+        )
         for at, each in list(enumerate(self.entries.lines()))[known:]:
             each.clicked.connect(lambda _checked=False, at=at: self._open(at))
         self.setVisible(bool(found))

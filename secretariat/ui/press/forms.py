@@ -47,30 +47,44 @@ def _made(command: Callable[..., Any], row: Any) -> Callable[[Mapping[str, Any]]
 def open_release(page: Page, row: ReleaseRow | None, start: ReleaseStart, then: Callable[[int], object]) -> FormDialog:
     """A release in the order in which it is read; a new one holds the figures already."""
     context, form, text, made = page.context, Form(), _lines(132), list[int]()
-    form.add("title", _("Title"), QLineEdit(), required=True,
-             help=_("It tells the news: “120 first aiders trained in a year”."))
-    form.add("lead", _("Opening lines"), _lines(76), required=True,
-             help=_("Who, what, where, when, why: it may be printed alone."))
+    form.add(
+        "title",
+        _("Title"),
+        QLineEdit(),
+        required=True,
+        help=_("It tells the news: “120 first aiders trained in a year”."),
+    )
+    form.add(
+        "lead",
+        _("Opening lines"),
+        _lines(76),
+        required=True,
+        help=_("Who, what, where, when, why: it may be printed alone."),
+    )
     figures = button(_("Insert today’s figures"), "link", compact=True, tip=start.figures, on=text.setFocus)
     figures.clicked.connect(lambda: text.insertPlainText(start.figures))
     form.add("text", _("Text"), text).add_link(figures)
     form.add("quote", _("Words quoted"), _lines(58))
     form.add("quoted", _("Said by"), QLineEdit(), 7)
     form.add("is_quote_approved", _("Agreement of its author"), QCheckBox(_("The quotation is approved")), 5)
-    form.add("about", _("About the association"), _lines(76),
-             help=_("With the figures of the last approved report, if any."))
+    form.add(
+        "about", _("About the association"), _lines(76), help=_("With the figures of the last approved report, if any.")
+    )
     form.add("contact", _("Press contact"), QLineEdit(), help=_("A name, a mobile number, an e-mail address."))
     form.add("released_on", _("Date"), DateEdit(Tense.EITHER, today=context.today), 4, required=True)
     form.add("embargo_on", _("Embargo until"), DateEdit(Tense.COMING, today=context.today), 4)
     form.add("embargo_time", _("Hour"), TimeEdit(), 4)
     dialog = FormDialog(
-        page, form, title=_("Change the release") if row
-        else _("New press release"), verb=_("Save"), size=QSize(820, 700),
+        page,
+        form,
+        title=_("Change the release") if row else _("New press release"),
+        verb=_("Save"),
+        size=QSize(820, 700),
         make=lambda typed: _made(SaveRelease, row)({"dated_on": typed.pop("released_on"), **typed}),
         then=lambda: made and then(made[-1]),
         send=lambda command: made.append(context.opened.press.save_release(command)),
         draft_name=f"release:{row.id if row else 'new'}",
-    )  # fmt: skip
+    )
     values = {"released_on": context.today(), "text": start.figures, "about": start.about, "contact": start.contact}
     if row is not None:
         at = row.embargo_at
@@ -110,17 +124,23 @@ def contact_form(context: UiContext, row: PressContactRow | None, known: Sequenc
     if row is None:
         medium.editingFinished.connect(follow)
     return SideForm(
-        _("Change the contact") if row
-        else _("New contact"), _("At work only; without any exchange, kept for three years."),
-        form, _made(SavePressContact, row), verb=_("Save"), drafts=context.drafts,
+        _("Change the contact") if row else _("New contact"),
+        _("At work only; without any exchange, kept for three years."),
+        form,
+        _made(SavePressContact, row),
+        verb=_("Save"),
+        drafts=context.drafts,
         draft_name=f"press-contact:{row.id if row else 'new'}",
-    )  # fmt: skip
+    )
 
 
 def coverage_form(
-    context: UiContext, row: CoverageRow | None, releases: Sequence[ReleaseRow], known: Mapping[str, Iterable[str]],
+    context: UiContext,
+    row: CoverageRow | None,
+    releases: Sequence[ReleaseRow],
+    known: Mapping[str, Iterable[str]],
     release_id: int | None = None,
-) -> SideForm:  # fmt: skip
+) -> SideForm:
     """``known`` are the words to offer, by field."""
     form = Form()
     form.add("title", _("Title"), QLineEdit(), required=True)
@@ -137,7 +157,10 @@ def coverage_form(
     form.set_values({key: getattr(row, key) for key in form.fields} if row else new)
     return SideForm(
         _("Change the press mention") if row else _("New press mention"),
-        _("The link and a sentence of your own: passing on a copy of the article needs a licence."), form,
-        _made(SaveCoverage, row), verb=_("Save"), drafts=context.drafts,
+        _("The link and a sentence of your own: passing on a copy of the article needs a licence."),
+        form,
+        _made(SaveCoverage, row),
+        verb=_("Save"),
+        drafts=context.drafts,
         draft_name=f"coverage:{row.id if row else 'new'}",
-    )  # fmt: skip
+    )

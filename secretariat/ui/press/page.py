@@ -55,8 +55,11 @@ class PressPage(Page):
         self.bar = Toolbar()
         self.bar.add_left(self.choice)
         self.bar.add_right(self.new)
-        self.parts = {RELEASES: self._build_releases(), CONTACTS: self._build_contacts(),
-                      COVERAGE: self._build_coverage()}
+        self.parts = {
+            RELEASES: self._build_releases(),
+            CONTACTS: self._build_contacts(),
+            COVERAGE: self._build_coverage(),
+        }
         self._stack = stacked(self.parts[RELEASES])
         add_page(self._stack, self.parts[CONTACTS])
         add_page(self._stack, self.parts[COVERAGE])
@@ -64,26 +67,42 @@ class PressPage(Page):
         self.choice.chosen.connect(lambda _key: self._show_part())
         self.live = Live(self, context, self._read, self._show)
 
-    def _part(self, rows: ListCard, empty: EmptyState, tell: Callable[..., Any], remove: Callable[[int], object],
-              offer: Callable[[Any], list[Offer]], edit: Callable[[Any], object],
-              count: Callable[..., str]) -> PressPart:  # fmt: skip
+    def _part(
+        self,
+        rows: ListCard,
+        empty: EmptyState,
+        tell: Callable[..., Any],
+        remove: Callable[[int], object],
+        offer: Callable[[Any], list[Offer]],
+        edit: Callable[[Any], object],
+        count: Callable[..., str],
+    ) -> PressPart:
         def delete(row: Any) -> None:
             if self._can_write:
                 act(self.context, lambda _progress: remove(row.id), owner=self)
 
         return PressPart(
-            self.context, rows, empty, tell=lambda row: tell(row, self._coverage), remove=delete, count=count,
+            self.context,
+            rows,
+            empty,
+            tell=lambda row: tell(row, self._coverage),
+            remove=delete,
+            count=count,
             offer=lambda row: [*offer(row), (_("Delete"), partial(delete, row), self._can_write)],
             edit=lambda row: self._can_write and edit(row),
-        )  # fmt: skip
+        )
 
     def _build_releases(self) -> PressPart:
-        chips = (("all", pgettext("debts", "All"), bool),
-                 ("unsent", _("To send"), lambda row: not row.sent or row.waiting))
-        rows = ListCard(release_columns(), chips, hint=_("Title"), name=self._words[RELEASES],
-                        nothing=_("Nothing here"))
-        empty = EmptyState("send", _("No press release yet"),
-                           _("A new one begins with today’s figures of the association."))
+        chips = (
+            ("all", pgettext("debts", "All"), bool),
+            ("unsent", _("To send"), lambda row: not row.sent or row.waiting),
+        )
+        rows = ListCard(
+            release_columns(), chips, hint=_("Title"), name=self._words[RELEASES], nothing=_("Nothing here")
+        )
+        empty = EmptyState(
+            "send", _("No press release yet"), _("A new one begins with today’s figures of the association.")
+        )
 
         def offer(row: ReleaseRow) -> list[Offer]:
             see: Offer = (_("See the page"), partial(self.print_release, row), True)
@@ -94,8 +113,15 @@ class PressPage(Page):
                 (_("New press mention"), partial(self.edit_article, None, row.id), self._can_write),
             ]
 
-        return self._part(rows, empty, told_release, self.context.opened.press.remove_release, offer, self.edit_release,
-                          lambda shown: ngettext("{count} press release", "{count} press releases", len(shown)))
+        return self._part(
+            rows,
+            empty,
+            told_release,
+            self.context.opened.press.remove_release,
+            offer,
+            self.edit_release,
+            lambda shown: ngettext("{count} press release", "{count} press releases", len(shown)),
+        )
 
     def _build_contacts(self) -> PressPart:
         chips = (
@@ -104,10 +130,16 @@ class PressPage(Page):
             ("partners", _("Partners"), lambda row: row.kind is ContactKind.PARTNER),
             ("stale", _("Silent for 3 years"), lambda row: row.is_stale),
         )
-        rows = ListCard(contact_columns(), chips, hint=_("Medium, name, area"), name=_("Press and partners"),
-                        nothing=_("Nobody here"))  # fmt: skip
-        empty = EmptyState("people", _("No contact yet"),
-                           _("Add the journalists and partners who are to get your releases."))
+        rows = ListCard(
+            contact_columns(),
+            chips,
+            hint=_("Medium, name, area"),
+            name=_("Press and partners"),
+            nothing=_("Nobody here"),
+        )
+        empty = EmptyState(
+            "people", _("No contact yet"), _("Add the journalists and partners who are to get your releases.")
+        )
 
         def offer(row: PressContactRow) -> list[Offer]:
             return [
@@ -115,28 +147,48 @@ class PressPage(Page):
                 (_("Copy the address"), partial(self._copy, row.email), bool(row.email)),
             ]
 
-        return self._part(rows, empty, told_contact, self.context.opened.press.remove_contact, offer, self.edit_contact,
-                          lambda shown: ngettext("{count} contact", "{count} contacts", len(shown)))  # fmt: skip
+        return self._part(
+            rows,
+            empty,
+            told_contact,
+            self.context.opened.press.remove_contact,
+            offer,
+            self.edit_contact,
+            lambda shown: ngettext("{count} contact", "{count} contacts", len(shown)),
+        )
 
     def _build_coverage(self) -> PressPart:
         year = self.context.today().year
-        chips = (("all", pgettext("decisions", "All"), bool),
-                 ("year", _("This year"), lambda row: row.published_on.year == year))
-        rows = ListCard(coverage_columns(), chips, hint=_("Title, medium"), name=self._words[COVERAGE],
-                        nothing=_("Nothing here"))
-        empty = EmptyState("globe", _("No press mention yet"),
-                           _("Note each article or broadcast: the report counts them."))
+        chips = (
+            ("all", pgettext("decisions", "All"), bool),
+            ("year", _("This year"), lambda row: row.published_on.year == year),
+        )
+        rows = ListCard(
+            coverage_columns(), chips, hint=_("Title, medium"), name=self._words[COVERAGE], nothing=_("Nothing here")
+        )
+        empty = EmptyState(
+            "globe", _("No press mention yet"), _("Note each article or broadcast: the report counts them.")
+        )
 
         def offer(row: CoverageRow) -> list[Offer]:
             return [
-                (_("Read the article"), partial(hand_over, QUrl(row.link), partial(self._copy, row.link)),
-                 bool(row.link)),
+                (
+                    _("Read the article"),
+                    partial(hand_over, QUrl(row.link), partial(self._copy, row.link)),
+                    bool(row.link),
+                ),
                 (_("Edit"), partial(self.edit_article, row), self._can_write),
             ]
 
-        return self._part(rows, empty, told_article, self.context.opened.press.remove_coverage, offer,
-                          self.edit_article,
-                          coverage_words)  # fmt: skip
+        return self._part(
+            rows,
+            empty,
+            told_article,
+            self.context.opened.press.remove_coverage,
+            offer,
+            self.edit_article,
+            coverage_words,
+        )
 
     @property
     def part(self) -> PressPart:
@@ -164,9 +216,14 @@ class PressPage(Page):
     def edit_release(self, row: ReleaseRow | None) -> None:
         """Count today's figures, then open the text."""
         papers = self.context.opened.press_papers
-        act(self.context, lambda _progress: papers.start(), owner=self,
-            on_done=lambda start: self.findChild(FormDialog)
-            or forms.open_release(self, row, start, self.parts[RELEASES].choose))  # fmt: skip
+        act(
+            self.context,
+            lambda _progress: papers.start(),
+            owner=self,
+            on_done=lambda start: (
+                self.findChild(FormDialog) or forms.open_release(self, row, start, self.parts[RELEASES].choose)
+            ),
+        )
 
     def edit_contact(self, row: PressContactRow | None) -> None:
         """One contact, or a new one."""
@@ -177,8 +234,9 @@ class PressPage(Page):
         """One article, or a new one, which may follow a release."""
         known: dict[str, Sequence[str]] = {
             "medium": [*(each.medium for each in self._contacts), *(each.medium for each in self._coverage)],
-            "author": [each.name for each in self._contacts], "dispatch": [each.dispatch for each in self._coverage],
-        }  # fmt: skip
+            "author": [each.name for each in self._contacts],
+            "dispatch": [each.dispatch for each in self._coverage],
+        }
         self.choice.choose(COVERAGE)
         form = forms.coverage_form(self.context, row, self._releases, known, release_id)
         self.parts[COVERAGE].type_in(form, self.context.opened.press.save_coverage)
@@ -186,8 +244,13 @@ class PressPage(Page):
     def print_release(self, row: ReleaseRow) -> None:
         """Its page, to print or to keep."""
         papers = self.context.opened.press_papers
-        preview_print(self.context, self, lambda target, _progress: papers.write_release(row.id, target),
-                      title=_("Press release"), file_name=safe_file_name(f"{row.title}.pdf"))  # fmt: skip
+        preview_print(
+            self.context,
+            self,
+            lambda target, _progress: papers.write_release(row.id, target),
+            title=_("Press release"),
+            file_name=safe_file_name(f"{row.title}.pdf"),
+        )
 
     # What Courrier asks
 
@@ -204,8 +267,10 @@ class PressPage(Page):
 
     def new_record(self) -> None:
         edit: dict[str, Callable[[None], None]] = {
-            RELEASES: self.edit_release, CONTACTS: self.edit_contact, COVERAGE: self.edit_article,
-        }  # fmt: skip
+            RELEASES: self.edit_release,
+            CONTACTS: self.edit_contact,
+            COVERAGE: self.edit_article,
+        }
         if self._can_write:
             edit[self.choice.current()](None)
 

@@ -20,10 +20,17 @@ class PressPart(ListWithSide):
     """``tell`` says a row, ``offer`` what can be done with it, ``count`` the rows shown. Entrée and F2 ``edit``."""
 
     def __init__(
-        self, context: UiContext, rows: ListCard, empty: EmptyState, *, tell: Callable[[Any], Told],
-        offer: Callable[[Any], Sequence[Offer]], edit: Callable[[Any], object], remove: Callable[[Any], object],
+        self,
+        context: UiContext,
+        rows: ListCard,
+        empty: EmptyState,
+        *,
+        tell: Callable[[Any], Told],
+        offer: Callable[[Any], Sequence[Offer]],
+        edit: Callable[[Any], object],
+        remove: Callable[[Any], object],
         count: Callable[[Sequence[Any]], str],
-    ) -> None:  # fmt: skip
+    ) -> None:
         sheet, table = PressSheet(), rows.table
         super().__init__(rows, empty=empty, record=sheet)
         self.list, self.sheet, self._context = rows, sheet, context
@@ -92,9 +99,11 @@ class PressPart(ListWithSide):
 
         self.open_form(form)
         form.closed.connect(self._back_to_list)
-        form.recorded.connect(lambda command: send(
-            self._context, form.form, command, call, on_done=done, on_refused=form.show_refusal, owner=form
-        ))  # fmt: skip
+        form.recorded.connect(
+            lambda command: send(
+                self._context, form.form, command, call, on_done=done, on_refused=form.show_refusal, owner=form
+            )
+        )
 
     def _back_to_list(self) -> None:
         self.leave_form()

@@ -34,29 +34,48 @@ def _articles(rows: Sequence[CoverageRow]) -> tuple[str, str]:
 
 def told_release(release: ReleaseRow, coverage: Sequence[CoverageRow]) -> Told:
     at = release.embargo_at if release.is_embargoed else None
-    return Told(release.title, date_text(release.dated_on), release_pill(release), (
-        (_("Before it is sent"), unapproved_words(release)), (_("Embargo until"), embargo_words(at) if at else ""),
-        (_("Opening lines"), release.lead), _articles([each for each in coverage if each.release_id == release.id]),
-    ))  # fmt: skip
+    return Told(
+        release.title,
+        date_text(release.dated_on),
+        release_pill(release),
+        (
+            (_("Before it is sent"), unapproved_words(release)),
+            (_("Embargo until"), embargo_words(at) if at else ""),
+            (_("Opening lines"), release.lead),
+            _articles([each for each in coverage if each.release_id == release.id]),
+        ),
+    )
 
 
 def told_contact(contact: PressContactRow, coverage: Sequence[CoverageRow]) -> Told:
     stale = _("Delete this contact, or note a newer exchange.") if contact.is_stale else ""
     about = (_(contact.kind.label), contact.name and contact.medium, contact.area)
-    return Told(contact.called, " · ".join(filter(None, about)), contact_pill(contact), (
-        (_("Contact details"), "\n".join(filter(None, (contact.email, contact.phone and phone(contact.phone))))),
-        (_("Subjects followed"), contact.subjects), (_("Rhythm and closing"), contact.rhythm),
-        (_("Last exchange"), f"{date_text(contact.last_on)}\n{stale}".strip()),
-        _articles([each for each in coverage if is_same_name(each.author, contact.name)]),
-    ))  # fmt: skip
+    return Told(
+        contact.called,
+        " · ".join(filter(None, about)),
+        contact_pill(contact),
+        (
+            (_("Contact details"), "\n".join(filter(None, (contact.email, contact.phone and phone(contact.phone))))),
+            (_("Subjects followed"), contact.subjects),
+            (_("Rhythm and closing"), contact.rhythm),
+            (_("Last exchange"), f"{date_text(contact.last_on)}\n{stale}".strip()),
+            _articles([each for each in coverage if is_same_name(each.author, contact.name)]),
+        ),
+    )
 
 
 def told_article(article: CoverageRow, _coverage: Sequence[CoverageRow]) -> Told:
     about = (article.medium, date_text(article.published_on), article.author)
-    return Told(article.title, " · ".join(filter(None, about)), PillSpec(text=""), (
-        (_("In one sentence"), article.note), (_("Dispatch taken up"), article.dispatch),
-        (_("Press release"), article.release),
-    ))  # fmt: skip
+    return Told(
+        article.title,
+        " · ".join(filter(None, about)),
+        PillSpec(text=""),
+        (
+            (_("In one sentence"), article.note),
+            (_("Dispatch taken up"), article.dispatch),
+            (_("Press release"), article.release),
+        ),
+    )
 
 
 class PressSheet(Inspector):
@@ -66,12 +85,15 @@ class PressSheet(Inspector):
         super().__init__(WIDTH, can_enlarge=False)
         self._offers: Sequence[Offer] = ()
         self.title, self._subtitle, self.state = label("", "title", wrap=True), label("", "small", wrap=True), Pill()
-        self.buttons = (button("", "primary", on=lambda: self._offers[0][1]()),
-                        button("", on=lambda: self._offers[1][1]()))
+        self.buttons = (
+            button("", "primary", on=lambda: self._offers[0][1]()),
+            button("", on=lambda: self._offers[1][1]()),
+        )
         self.more = icon_button("more", _("Other actions"), kind="secondary")
         top = Panel("surface", margins=(16, 2, 16, 12), spacing=10)
-        top.add(column(self.title, self._subtitle, spacing=2), row(self.state, None),
-                row(*self.buttons, None, self.more))
+        top.add(
+            column(self.title, self._subtitle, spacing=2), row(self.state, None), row(*self.buttons, None, self.more)
+        )
         self._parts, section = column(spacing=12), Section()
         section.add(self._parts)
         self.panel.add_section(top, rule=False)

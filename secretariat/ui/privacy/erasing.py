@@ -34,8 +34,11 @@ class ErasureDialog(SheetDialog):
         self, parent: QWidget, context: UiContext, people: Sequence[PersonRow], then: Callable[[], Any]
     ) -> None:
         names = [each.name for each in people]
-        title = (_("Make {name} anonymous?", name=names[0]) if len(names) == 1
-                 else _("Make {count} people anonymous?", count=len(names)))  # fmt: skip
+        title = (
+            _("Make {name} anonymous?", name=names[0])
+            if len(names) == 1
+            else _("Make {count} people anonymous?", count=len(names))
+        )
         some = enumeration(names) if len(names) <= _NAMED else ", ".join((*names[:_NAMED], "…"))
         super().__init__(parent, title, some if len(names) > 1 else "", size=QSize(720, 560))
         self._context, self._then, self._ids = context, then, [each.id for each in people]
@@ -83,8 +86,14 @@ class ErasureDialog(SheetDialog):
         context, app = self._context, self._context.opened
         work = partial(app.anonymise, self._ids, with_documents=self.documents.isChecked())
         self.erase.setEnabled(False)
-        job = act(context, lambda progress: work(progress=progress), on_done=self._done, on_refused=self._refuse,
-                  title=_("Erasing"), owner=self)  # fmt: skip
+        job = act(
+            context,
+            lambda progress: work(progress=progress),
+            on_done=self._done,
+            on_refused=self._refuse,
+            title=_("Erasing"),
+            owner=self,
+        )
         self.cancel.setEnabled(False)
         job.ended.connect(self._ended)
 
@@ -114,8 +123,12 @@ class ErasureDialog(SheetDialog):
 def _offer_wiping(context: UiContext) -> None:
     def again() -> None:
         app = context.opened
-        act(context, lambda _progress: app.privacy.wipe(), title=_("Erasing"),
-            on_done=lambda is_done: context.notify(_("The file was cleaned")) if is_done else _offer_wiping(context))
+        act(
+            context,
+            lambda _progress: app.privacy.wipe(),
+            title=_("Erasing"),
+            on_done=lambda is_done: context.notify(_("The file was cleaned")) if is_done else _offer_wiping(context),
+        )
 
     said = _("The data are erased, but the file could not be cleaned of their remains. Close it in other windows.")
     context.notify(said, kind="warning", action=_("Try again"), on_action=again)

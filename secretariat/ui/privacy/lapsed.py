@@ -27,10 +27,14 @@ class LapsedSection(DataSection):
 
     def __init__(self, context: UiContext, window: Any) -> None:
         super().__init__(
-            context, window, _("List of the year"),
-            _("The law does not let you keep for ever those who left. Untick who must stay; you are told what is "
-              "erased before anything is."),
-        )  # fmt: skip
+            context,
+            window,
+            _("List of the year"),
+            _(
+                "The law does not let you keep for ever those who left. Untick who must stay; you are told what is "
+                "erased before anything is."
+            ),
+        )
         self._rows: tuple[PersonRow, ...] = ()
         self._turned: set[int] = set()  # unticked of those whose time is over, ticked of the others
         self.which = Segment([(_OVER, _("Time is over")), (_NEXT, _("To come"))], name=_("Which list"))

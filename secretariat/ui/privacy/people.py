@@ -35,9 +35,13 @@ class PeopleSection(DataSection):
         self.person_id: int | None = None
         self.held: Dossier | None = None
         self.about = label(
-            _("Members, contacts, guests and deleted records: open somebody to see all that is held, send it, or "
-              "erase it."), "muted", wrap=True,
-        )  # fmt: skip
+            _(
+                "Members, contacts, guests and deleted records: open somebody to see all that is held, send it, or "
+                "erase it."
+            ),
+            "muted",
+            wrap=True,
+        )
         self.model = RowsModel(PERSON_COLUMNS, search=lambda row: row.search_key)
         self.view = RowsView(self.model, row_height=46, lead=12, name=_("People"))
         take_what_is_left(self.view)
@@ -140,8 +144,14 @@ class PeopleSection(DataSection):
             def work(_progress: Progress) -> None:
                 write(target)
 
-            write_file(self.context, target, work, title=title, owner=self,
-                       said=lambda _done: _("“{name}” saved", name=target.name))  # fmt: skip
+            write_file(
+                self.context,
+                target,
+                work,
+                title=title,
+                owner=self,
+                said=lambda _done: _("“{name}” saved", name=target.name),
+            )
 
     def _write(self) -> None:
         self.dialog.leave_for(WritingToMembers((self._person().id,), ANSWER))

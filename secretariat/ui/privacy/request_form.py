@@ -71,10 +71,21 @@ def open_request(
     form.add("kind", _("Request"), EnumField(Right, labels(Right)), 6 if row is None else 7)
     received = DateEdit(Tense.PAST, today=context.today)
     form.add("received_on", _("Received on"), received, 5, required=True, check=deadline)
-    form.add("email", _("Answer at"), QLineEdit(), 7 if row is None else 5, check=judged(check_email),
-             help=_("If not at the address that is known"))  # fmt: skip
-    form.add("identity", _("How the identity was checked"), QLineEdit(), 12 if row is None else 7,
-             help=_("For example: wrote from the usual address, showed a card"))  # fmt: skip
+    form.add(
+        "email",
+        _("Answer at"),
+        QLineEdit(),
+        7 if row is None else 5,
+        check=judged(check_email),
+        help=_("If not at the address that is known"),
+    )
+    form.add(
+        "identity",
+        _("How the identity was checked"),
+        QLineEdit(),
+        12 if row is None else 7,
+        help=_("For example: wrote from the usual address, showed a card"),
+    )
     if row is not None:
         form.add("answered_on", _("Answered on"), DateEdit(Tense.PAST, today=context.today), 5)
         form.add("answer", _("Answer given"), QLineEdit(), 7)
@@ -90,16 +101,25 @@ def open_request(
         return SaveRequest(person_id=known.id if known else None, **values)
 
     dialog = FormDialog(
-        page, form, title=_("New request") if row is None else _("Request of {name}", name=row.name),
-        verb=_("Note the request") if row is None else _("Save"), make=make, send=privacy.save_request,
+        page,
+        form,
+        title=_("New request") if row is None else _("Request of {name}", name=row.name),
+        verb=_("Note the request") if row is None else _("Save"),
+        make=make,
+        send=privacy.save_request,
         size=QSize(720, 400 if row is None else 500),
         draft_name=f"data-request:{row.id}" if row else f"data-request:new:{person.id if person else ''}",
-    )  # fmt: skip
+    )
     if row is not None:
 
         def remove() -> None:
-            act(context, lambda _progress: privacy.remove_request(row.id), on_done=dialog.finish,
-                on_refused=dialog.show_refusal, owner=dialog)  # fmt: skip
+            act(
+                context,
+                lambda _progress: privacy.remove_request(row.id),
+                on_done=dialog.finish,
+                on_refused=dialog.show_refusal,
+                owner=dialog,
+            )
 
         dialog.footer.insertWidget(0, button(_("Noted by mistake"), "quiet", icon="trash", on=remove))
     begun = {"name": shown(person) if person else "", "received_on": context.today()}

@@ -28,10 +28,14 @@ class RequestsSection(DataSection):
 
     def __init__(self, context: UiContext, window: Any) -> None:
         super().__init__(
-            context, window, _("Requests received"),
-            _("Anybody may ask for a copy of their data, or to have them corrected or erased. You have one month to "
-              "answer: the first page reminds you."),
-        )  # fmt: skip
+            context,
+            window,
+            _("Requests received"),
+            _(
+                "Anybody may ask for a copy of their data, or to have them corrected or erased. You have one month to "
+                "answer: the first page reminds you."
+            ),
+        )
         self.wanted: int | None = None
         self._people: tuple[PersonRow, ...] | None = None
         self.model = RowsModel(self._columns())
@@ -62,15 +66,35 @@ class RequestsSection(DataSection):
     def _columns(self) -> tuple[Column, ...]:
         today = self.context.today
         return (
-            Column(key="name", title=lambda: _("Who asks"), kind="two_lines", width=240, min_width=190, stretch=4,
-                   second=lambda row: " · ".join(filter(None, (_(row.kind.label), row.answer)))),
-            Column(key="received_on", title=lambda: _("Came on"), value=lambda row: row.received_on, width=110,
-                   text=lambda row: formats.short_date(row.received_on), min_width=100),
-            Column(key="state", title=lambda: _("State"), kind="pill", width=230, min_width=220,
-                   text=lambda row: request_state(row, today()), sort=lambda row: (bool(row.answered_on), row.due_on),
-                   tone=lambda row: "ok" if row.answered_on else "bad" if row.due_on < today() else "warn",
-                   sign=lambda row: "done" if row.answered_on else "act" if row.due_on < today() else "wait"),
-        )  # fmt: skip
+            Column(
+                key="name",
+                title=lambda: _("Who asks"),
+                kind="two_lines",
+                width=240,
+                min_width=190,
+                stretch=4,
+                second=lambda row: " · ".join(filter(None, (_(row.kind.label), row.answer))),
+            ),
+            Column(
+                key="received_on",
+                title=lambda: _("Came on"),
+                value=lambda row: row.received_on,
+                width=110,
+                text=lambda row: formats.short_date(row.received_on),
+                min_width=100,
+            ),
+            Column(
+                key="state",
+                title=lambda: _("State"),
+                kind="pill",
+                width=230,
+                min_width=220,
+                text=lambda row: request_state(row, today()),
+                sort=lambda row: (bool(row.answered_on), row.due_on),
+                tone=lambda row: "ok" if row.answered_on else "bad" if row.due_on < today() else "warn",
+                sign=lambda row: "done" if row.answered_on else "act" if row.due_on < today() else "wait",
+            ),
+        )
 
     def _show(self, found: tuple[tuple[RequestRow, ...], tuple[PersonRow, ...]]) -> None:
         is_first, (rows, self._people) = self._people is None, found

@@ -17,12 +17,26 @@ if TYPE_CHECKING:
     from secretariat.ui.privacy.dialog import PrivacyDialog
 
 PERSON_COLUMNS = (
-    Column(key="name", title=lambda: _("Name"), kind="two_lines", sort=lambda row: row.sort_key, width=220,
-           second=lambda row: " · ".join(filter(None, (row.organisation, row.email))), min_width=170, stretch=4),
+    Column(
+        key="name",
+        title=lambda: _("Name"),
+        kind="two_lines",
+        sort=lambda row: row.sort_key,
+        width=220,
+        second=lambda row: " · ".join(filter(None, (row.organisation, row.email))),
+        min_width=170,
+        stretch=4,
+    ),
     Column(key="standing", title=lambda: _("Who"), kind="muted", width=190, min_width=150),
-    Column(key="until", title=lambda: _("Kept until"), value=lambda row: row.until, width=150, min_width=130,
-           text=lambda row: formats.short_date(row.until) if row.until else ""),
-)  # fmt: skip
+    Column(
+        key="until",
+        title=lambda: _("Kept until"),
+        value=lambda row: row.until,
+        width=150,
+        min_width=130,
+        text=lambda row: formats.short_date(row.until) if row.until else "",
+    ),
+)
 
 
 def take_what_is_left(view: QWidget) -> None:

@@ -22,14 +22,25 @@ class YearsSection(FormSection):
 
     def __init__(self, context: UiContext, window: Any) -> None:
         super().__init__(
-            context, window, _("Times of keeping"),
-            _("In years, from the last dealings with the person: departure, payment, event or call. Nothing is erased "
-              "by itself: those whose time is over come on the list of the year."),
-        )  # fmt: skip
+            context,
+            window,
+            _("Times of keeping"),
+            _(
+                "In years, from the last dealings with the person: departure, payment, event or "
+                "call. Nothing is erased "
+                "by itself: those whose time is over come on the list of the year."
+            ),
+        )
         self._years: Mapping[Tie, int] = {}
         for tie, years in YEARS.items():
-            self.form.add(tie.value, _(tie.label), CountEdit(N_("Type a number of years."), figures=2), 6,
-                          required=True, help=_("Usually {count}", count=years))  # fmt: skip
+            self.form.add(
+                tie.value,
+                _(tie.label),
+                CountEdit(N_("Type a number of years."), figures=2),
+                6,
+                required=True,
+                help=_("Usually {count}", count=years),
+            )
         self.form.section(_("What the law has you keep"))
         said = _(
             "Invoices, bank statements and the accountant’s files: ten years. The minutes, what was recorded at the "

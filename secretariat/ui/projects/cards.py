@@ -28,8 +28,10 @@ _RIGHT, _TOP = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter, Qt.A
 
 
 def _card(title: str, link: str = "", on: Callable[[], Any] | None = None, icon: str = "") -> tuple[Card, SectionTitle]:
-    card, heading = Card(margins=(16, 10, 16, 12), spacing=6), SectionTitle(title, link=link, on_link=on, icon=icon,
-                                                                            role="sub")  # fmt: skip
+    card, heading = (
+        Card(margins=(16, 10, 16, 12), spacing=6),
+        SectionTitle(title, link=link, on_link=on, icon=icon, role="sub"),
+    )
     if heading.link is not None:
         heading.link.setAccessibleDescription(title)
     card.add(heading)
@@ -92,8 +94,9 @@ def grid_card(project: ProjectRow, ask: Asking) -> Card:
             mark = label(str(review.marks[rank]) if review.marks else "—", "medium" if review.marks else "muted")
             mark.setAccessibleDescription(f"{name}, {review.name}")
             table.addWidget(mark, rank + 1, at, _RIGHT)
-        table.addWidget(label(phrases.note_text(grid.note(review.marks)) if review.marks else "—", "strong"), last, at,
-                        _RIGHT)  # fmt: skip
+        table.addWidget(
+            label(phrases.note_text(grid.note(review.marks)) if review.marks else "—", "strong"), last, at, _RIGHT
+        )
     card.add(table, label(phrases.proposal_text(project), "small", wrap=True))
     card.add(*(_said(each.name, each.comment, "small") for each in project.reviews if each.comment))
     return card
@@ -124,9 +127,10 @@ def opinion_card(project: ProjectRow, opinion: OpinionRow, ask: Asking) -> Card:
     if opinion.advice:
         card.add(_said(phrases.advice_title(opinion.opinion), opinion.advice))
     facts = (
-        phrases.vote_text(opinion), _("Attestation {number}", number=opinion.number) if opinion.number else "",
+        phrases.vote_text(opinion),
+        _("Attestation {number}", number=opinion.number) if opinion.number else "",
         _("notified on {date}", date=date_text(opinion.notified_on)) if opinion.notified_on else "",
-    )  # fmt: skip
+    )
     if any(facts):
         card.add(label(" · ".join(filter(None, facts)), "small", wrap=True))
     return card
@@ -137,8 +141,14 @@ def news_card(project: ProjectRow, currency: str, ask: Asking, remove: Callable[
     is_open = project.stop is None
     card, _heading = _card(_("Follow-up"), _("Add") if is_open else "", partial(ask, Ask.NEWS), "plus")
     if project.aid is not None and project.aid_on is not None:
-        card.add(_fact("euro", "ok", _("Aid of {amount}", amount=money(project.aid, currency)),
-                       _("notified by the funder on {date}", date=date_text(project.aid_on))))  # fmt: skip
+        card.add(
+            _fact(
+                "euro",
+                "ok",
+                _("Aid of {amount}", amount=money(project.aid, currency)),
+                _("notified by the funder on {date}", date=date_text(project.aid_on)),
+            )
+        )
     for news in reversed(project.follow_ups):
         jobs = ngettext("{count} job created", "{count} jobs created", news.jobs) if news.jobs else ""
         title = " · ".join(filter(None, (date_text(news.noted_on), _(news.advance.label), jobs)))
@@ -160,10 +170,17 @@ def news_card(project: ProjectRow, currency: str, ask: Asking, remove: Callable[
 def days_card(project: ProjectRow, delays: Delays, today: date) -> Card:
     """Each day counted back from the closing, met or not, with the computation on demand."""
     steps = label(
-        _("The committee sits {committee} days before the closing. The marks are due {marks} days before the committee,"
-          " the complete file {file} days before it. A day that is not worked gives way to the one before.",
-          committee=delays.committee_days, marks=delays.review_days, file=delays.file_days), "small", wrap=True,
-    )  # fmt: skip
+        _(
+            "The committee sits {committee} days before the closing. The marks are due {marks} days "
+            "before the committee,"
+            " the complete file {file} days before it. A day that is not worked gives way to the one before.",
+            committee=delays.committee_days,
+            marks=delays.review_days,
+            file=delays.file_days,
+        ),
+        "small",
+        wrap=True,
+    )
 
     def toggle() -> None:
         steps.setVisible(steps.isHidden())
@@ -194,8 +211,12 @@ def committee_card(opinion: OpinionRow, ask: Asking) -> Card:
     card, _heading = _card(_("The committee"), _(Ask.MEETING.value), partial(ask, Ask.MEETING))
     card.add(_fact("meeting", "text2", opinion.meeting, long_date(opinion.given_on)))
     if opinion.figures is not None and (quorum := opinion.figures.quorum).threshold is not None:
-        said = _("{counted} of {base} on this item, {threshold} required", counted=quorum.counted, base=quorum.base,
-                 threshold=quorum.threshold)  # fmt: skip
+        said = _(
+            "{counted} of {base} on this item, {threshold} required",
+            counted=quorum.counted,
+            base=quorum.base,
+            threshold=quorum.threshold,
+        )
         look = ("checkcircle", "ok") if quorum.counted >= quorum.threshold else ("alert", "bad")
         card.add(_fact(*look, _("Quorum"), said))
     card.add(*(_fact("door", "text2", _("{name} steps aside", name=name), reason) for name, reason in opinion.recused))

@@ -82,9 +82,13 @@ class Forms:
         return MoneyEdit(currency=currency(self._loaded.currency))
 
     def file(
-        self, project: ProjectRow | None, found: tuple[Sequence[PayerRow], str], then: Callable[[int], Any],
-        *, is_copy: bool = False,
-    ) -> None:  # fmt: skip
+        self,
+        project: ProjectRow | None,
+        found: tuple[Sequence[PayerRow], str],
+        then: Callable[[int], Any],
+        *,
+        is_copy: bool = False,
+    ) -> None:
         """``found`` are the members and the territory; a copy is a new project, for another call."""
         members, territory = found
         form, carrier, call, loaded = Form(), CarrierEdit(), QLineEdit(), self._loaded
@@ -111,8 +115,12 @@ class Forms:
         form.add("carrier_id", _("Carrier"), carrier, 5, required=True)
         form.add("call_title", _("Call for projects"), call, 7, required=True)
         form.add("closes_on", _("Closing day of the call"), closing, 5, required=True, check=counted)
-        form.add("partners", _("Partners"), TagsEdit(known=[each.name for each in members], name=_("Partners")),
-                 help=_("Members, or any name"))  # fmt: skip
+        form.add(
+            "partners",
+            _("Partners"),
+            TagsEdit(known=[each.name for each in members], name=_("Partners")),
+            help=_("Members, or any name"),
+        )
         form.add("budget", _("Budget"), self._money(), 4)
         form.add("asked", _("Aid asked"), self._money(), 4)
         form.add("received_on", _("Received on"), self._day(Tense.PAST), 4)
@@ -124,16 +132,21 @@ class Forms:
             values |= {"received_on": loaded.today, "call_title": "", "closes_on": None}
         follows = project if is_copy else None
         if follows and (given := follows.adjournment):
-            said = _("Adjourned on {date}, for the call “{call}”.", date=date_text(given.given_on),
-                     call=follows.call_title)  # fmt: skip
+            said = _(
+                "Adjourned on {date}, for the call “{call}”.", date=date_text(given.given_on), call=follows.call_title
+            )
             values["summary"] = f"{follows.summary}\n{said}".strip()
         self._page.edit(
-            form, values,
-            lambda typed: SaveProject(**typed, **naming("project_id", known),
-                                      follows_id=follows.id if follows else None),
-            self._service.save_project, title=_("Edit the file") if known else _("New project"), then=then,
+            form,
+            values,
+            lambda typed: SaveProject(
+                **typed, **naming("project_id", known), follows_id=follows.id if follows else None
+            ),
+            self._service.save_project,
+            title=_("Edit the file") if known else _("New project"),
+            then=then,
             draft=f"project:{known.id}" if known else f"project:new:{project.id if project else ''}",
-        )  # fmt: skip
+        )
         if project is not None and not carrier.text():
             carrier.show_payer(project.carrier_id, project.carrier, "")
 
@@ -145,15 +158,26 @@ class Forms:
             field.set_choices(people)
             form.add(key, title, field, 6, missing=_("Choose a person of the list: a project has two rapporteurs."))
             values[key] = next((each for each in people if review and each.person_id == review.person_id), None)
-        form.add_widget(label(_("Neither may belong to the carrier or a partner. Who is replaced loses his marks."),
-                              "small", wrap=True))  # fmt: skip
+        form.add_widget(
+            label(
+                _("Neither may belong to the carrier or a partner. Who is replaced loses his marks."),
+                "small",
+                wrap=True,
+            )
+        )
         self._page.edit(
-            form, values,
-            lambda typed: NameRapporteurs(project_id=project.id, **{key: typed[key].person_id for key in named},
-                                          over=frozenset(each.person_id for each in project.reviews)),
-            self._service.name_rapporteurs, title=_("Rapporteurs"), subtitle=project.title,
+            form,
+            values,
+            lambda typed: NameRapporteurs(
+                project_id=project.id,
+                **{key: typed[key].person_id for key in named},
+                over=frozenset(each.person_id for each in project.reviews),
+            ),
+            self._service.name_rapporteurs,
+            title=_("Rapporteurs"),
+            subtitle=project.title,
             draft=f"project-rapporteurs:{project.id}",
-        )  # fmt: skip
+        )
 
     def marks(self, project: ProjectRow, review: ReviewRow) -> None:
         """The note follows the keys."""
@@ -161,8 +185,14 @@ class Forms:
         keys = [f"mark_{rank}" for rank in range(len(grid.criteria))]
         for key, (name, weight) in zip(keys, grid.criteria, strict=True):
             title = _("{name} (weight {weight})", name=name, weight=weight)
-            form.add(key, title.replace("&", "&&"), CountEdit(_MARK, least=0, figures=1), 4,
-                     missing=_(_MARK), check=lambda mark: ("error", _(_MARK)) if mark > TOP else None)  # fmt: skip
+            form.add(
+                key,
+                title.replace("&", "&&"),
+                CountEdit(_MARK, least=0, figures=1),
+                4,
+                missing=_(_MARK),
+                check=lambda mark: ("error", _(_MARK)) if mark > TOP else None,
+            )
         form.add_widget(note)
         form.add("comment", _("What the rapporteur says"), QPlainTextEdit())
 
@@ -173,12 +203,19 @@ class Forms:
 
         form.changed.connect(say)
         self._page.edit(
-            form, {**dict(zip(keys, review.marks, strict=False)), "comment": review.comment},
-            lambda typed: GiveMarks(review_id=review.id, version=review.version, comment=typed["comment"],
-                                    marks=tuple(typed[key] for key in keys)),
-            self._service.give_marks, title=_("Marks of {name}", name=review.name), subtitle=project.title,
+            form,
+            {**dict(zip(keys, review.marks, strict=False)), "comment": review.comment},
+            lambda typed: GiveMarks(
+                review_id=review.id,
+                version=review.version,
+                comment=typed["comment"],
+                marks=tuple(typed[key] for key in keys),
+            ),
+            self._service.give_marks,
+            title=_("Marks of {name}", name=review.name),
+            subtitle=project.title,
             draft=f"project-marks:{review.id}",
-        )  # fmt: skip
+        )
         say()
 
     def schedule(self, project: ProjectRow, found: tuple[Sequence[SittingChoice], Sequence[BodyRow], Any]) -> None:
@@ -186,18 +223,23 @@ class Forms:
         sittings, bodies, last_id = found
         form, today, latest = Form(), self._loaded.today, project.days.committee_on
         offered = [each for each in sittings if each.held_on <= project.closes_on]
-        meeting = ComboField([*((each.id, f"{short_date(each.held_on)} · {each.title}") for each in offered),
-                              (None, _("A new meeting"))])  # fmt: skip
+        meeting = ComboField(
+            [*((each.id, f"{short_date(each.held_on)} · {each.title}") for each in offered), (None, _("A new meeting"))]
+        )
         groups = [(each.id, each.name) for each in bodies if each.kind in GROUPS]
         if last_id is None and _("Labelling committee") not in dict(groups).values():
             groups.insert(0, (None, _("Labelling committee, to be created")))  # type: ignore[arg-type]
-        advised = _("The call closes on {closing}: the committee sits by {date}.",
-                    closing=date_text(project.closes_on), date=long_date(latest))  # fmt: skip
+        advised = _(
+            "The call closes on {closing}: the committee sits by {date}.",
+            closing=date_text(project.closes_on),
+            date=long_date(latest),
+        )
         form.add("meeting_id", _("Meeting"), meeting, help=advised)
         new = (
             form.add("body_id", _("Body"), ComboField(groups), 6),
-            form.add("held_on", _("Day"), self._day(Tense.COMING), 3), form.add("starts", _("Hour"), TimeEdit(), 3),
-        )  # fmt: skip
+            form.add("held_on", _("Day"), self._day(Tense.COMING), 3),
+            form.add("starts", _("Hour"), TimeEdit(), 3),
+        )
 
         def follow() -> None:
             for each in new:
@@ -210,9 +252,14 @@ class Forms:
         values = {"body_id": last_id, "held_on": None if is_taken else day, "starts": time(10)}
         meeting.setCurrentIndex(meeting.findData(suited[0]) if suited else meeting.count() - 1)
         self._page.edit(
-            form, values, lambda typed: Schedule(project_id=project.id, **typed), self._service.schedule,
-            title=_("Put it to the committee"), subtitle=project.title, draft=f"project-meeting:{project.id}",
-        )  # fmt: skip
+            form,
+            values,
+            lambda typed: Schedule(project_id=project.id, **typed),
+            self._service.schedule,
+            title=_("Put it to the committee"),
+            subtitle=project.title,
+            draft=f"project-meeting:{project.id}",
+        )
         follow()
 
     def opinion(self, project: ProjectRow) -> None:
@@ -222,22 +269,36 @@ class Forms:
             form.add_widget(label(_("{title}: {text}", title=_("Resolution"), text=current.voted_text), wrap=True))
         choice = ComboField([(None, "—"), *((each, _(each.label)) for each in Opinion)])
         choice.setEnabled(not current.is_given)
-        form.add("opinion", _("Opinion") if current.is_voted else _("Opinion to put to the vote"), choice,
-                 required=True, help=phrases.proposal_text(project) if project.proposal else "")  # fmt: skip
+        form.add(
+            "opinion",
+            _("Opinion") if current.is_voted else _("Opinion to put to the vote"),
+            choice,
+            required=True,
+            help=phrases.proposal_text(project) if project.proposal else "",
+        )
         settled = phrases.settled_parts(current)
         for key, title in (("reasons", _("Reasons")), ("advice", _("Reserves, or what to improve"))):
-            form.add(key, title, QPlainTextEdit(readOnly=key in settled), required=key == "reasons",
-                     help=_("The committee voted this text: it no longer changes.") * (key in settled))  # fmt: skip
+            form.add(
+                key,
+                title,
+                QPlainTextEdit(readOnly=key in settled),
+                required=key == "reasons",
+                help=_("The committee voted this text: it no longer changes.") * (key in settled),
+            )
         values = {key: getattr(current, key) for key in form.fields} | settled
         if current.is_amended:  # the carrier is told what was voted
             values |= phrases.voted_parts(current.voted_text)
         if not current.is_given and (current.figures is not None or current.is_amended):
             values["opinion"] = None  # the one that was written here is not the one that counts
         self._page.edit(
-            form, values, lambda typed: WriteOpinion(project_id=project.id, version=current.version, **typed),
-            self._service.write_opinion, title=_("Opinion of the committee"), subtitle=project.title,
+            form,
+            values,
+            lambda typed: WriteOpinion(project_id=project.id, version=current.version, **typed),
+            self._service.write_opinion,
+            title=_("Opinion of the committee"),
+            subtitle=project.title,
             draft=f"project-opinion:{current.id}",
-        )  # fmt: skip
+        )
 
     def news(self, project: ProjectRow, known: FollowUpRow | None) -> None:
         form, last = Form(), known or next(reversed(project.follow_ups), None)
@@ -248,18 +309,25 @@ class Forms:
         form.add("jobs", _("Jobs created so far"), CountEdit(least=0, figures=5), 4)
         form.add("text", _("What the carrier says"), QPlainTextEdit())
         values = {
-            "noted_on": known.noted_on if known else self._loaded.today, "text": known.text if known else "",
-            "advance": last.advance if last else Advance.AWAITING, "jobs": last and last.jobs,
-            "aid": project.aid, "aid_on": project.aid_on,
-        }  # fmt: skip
+            "noted_on": known.noted_on if known else self._loaded.today,
+            "text": known.text if known else "",
+            "advance": last.advance if last else Advance.AWAITING,
+            "jobs": last and last.jobs,
+            "aid": project.aid,
+            "aid_on": project.aid_on,
+        }
         self._page.edit(
-            form, values,
-            lambda typed: SaveFollowUp(project_id=project.id, **naming("follow_up_id", known), **typed,
-                                       over=(project.aid, project.aid_on)),
-            self._service.save_follow_up, title=_("News of the project"), subtitle=project.title,
+            form,
+            values,
+            lambda typed: SaveFollowUp(
+                project_id=project.id, **naming("follow_up_id", known), **typed, over=(project.aid, project.aid_on)
+            ),
+            self._service.save_follow_up,
+            title=_("News of the project"),
+            subtitle=project.title,
             # Not the draft of something new, which keeps every field: the aid goes on following the project.
             draft=f"project-news:{known.id}" if known else f"project-news:of:{project.id}",
-        )  # fmt: skip
+        )
 
     def stop(self, project: ProjectRow) -> None:
         form = Form()
@@ -268,11 +336,14 @@ class Forms:
         form.add("on", _("Day"), self._day(Tense.PAST), 4, required=True)
         form.add("reason", _("Reason"), QPlainTextEdit(), required=True)
         self._page.edit(
-            form, {"stop": stops[0 if project.admitted_on is None else -1], "on": self._loaded.today},
-            lambda typed: StopProject(project_id=project.id, **typed), self._service.stop,
-            title=_("Withdraw the label") if project.label else _("End the project"), subtitle=project.title,
+            form,
+            {"stop": stops[0 if project.admitted_on is None else -1], "on": self._loaded.today},
+            lambda typed: StopProject(project_id=project.id, **typed),
+            self._service.stop,
+            title=_("Withdraw the label") if project.label else _("End the project"),
+            subtitle=project.title,
             draft=f"project-stop:{project.id}",
-        )  # fmt: skip
+        )
 
     def rules(self) -> None:
         form, rules, values = Form(), self._loaded.rules, dict[str, Any]()
@@ -290,9 +361,11 @@ class Forms:
             form.add(key, title, NoteEdit(), 4)
             values[key] = Decimal(least) / 100
         form.section(_("Days counted back"))
-        for key, title in (("committee_days", _("Committee before the closing")),
-                           ("review_days", _("Marks before the committee")),
-                           ("file_days", _("File before the committee"))):  # fmt: skip
+        for key, title in (
+            ("committee_days", _("Committee before the closing")),
+            ("review_days", _("Marks before the committee")),
+            ("file_days", _("File before the committee")),
+        ):
             form.add(key, title, CountEdit(least=0), 4)
             values[key] = getattr(rules.delays, key)
         form.add("members_only", _("Carrier"), QCheckBox(_("Only an active member may carry a project")))
@@ -302,7 +375,12 @@ class Forms:
             return SaveRules(criteria=criteria, version=rules.version, **typed)
 
         self._page.edit(
-            form, values | {"members_only": rules.members_only}, make, self._service.save_rules,
-            title=_("Rules of the label"), subtitle=_("Projects that have marks keep their grid."), draft="label-rules",
-        )  # fmt: skip
+            form,
+            values | {"members_only": rules.members_only},
+            make,
+            self._service.save_rules,
+            title=_("Rules of the label"),
+            subtitle=_("Projects that have marks keep their grid."),
+            draft="label-rules",
+        )
         form.focus("name_0")

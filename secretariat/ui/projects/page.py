@@ -45,9 +45,11 @@ _JUDGED = (Stage.REVIEW, Stage.READY, Stage.SCHEDULED)
 
 def _read(app: Application) -> Loaded:
     return Loaded(
-        projects=app.projects.projects(), rules=app.projects.rules(), currency=app.association.sheet().currency,
+        projects=app.projects.projects(),
+        rules=app.projects.rules(),
+        currency=app.association.sheet().currency,
         today=app.today,
-    )  # fmt: skip
+    )
 
 
 class ProjectsPage(BesidePage):
@@ -144,8 +146,13 @@ class ProjectsPage(BesidePage):
             self.empty.set_texts(_("No project matches"), _("Change the search or the filter."))
             self.empty.set_actions([button(_("Show all projects"), on=self.search.clear)])
         else:
-            self.empty.set_texts(_("No project yet"), _("A member asks for your label? Note the project and the day on"
-                                 " which its call closes: the other days are counted back."))  # fmt: skip
+            self.empty.set_texts(
+                _("No project yet"),
+                _(
+                    "A member asks for your label? Note the project and the day on"
+                    " which its call closes: the other days are counted back."
+                ),
+            )
             self.empty.set_actions([button(_("New project"), on=self.new_record)])
         self._shown.setCurrentIndex(0 if project is None else 1)
 
@@ -178,8 +185,10 @@ class ProjectsPage(BesidePage):
             waiting: ReviewRow = next((each for each in project.reviews if not each.marks), project.reviews[0])
             forms.marks(project, about or waiting)
         elif ask is Ask.SCHEDULE:
-            self.do(lambda: (app.projects.sittings(), app.bodies.bodies(), app.projects.last_committee()),
-                    partial(forms.schedule, project))  # fmt: skip
+            self.do(
+                lambda: (app.projects.sittings(), app.bodies.bodies(), app.projects.last_committee()),
+                partial(forms.schedule, project),
+            )
         elif ask is Ask.OPINION:
             forms.opinion(project)
         elif ask is Ask.NEWS:
@@ -252,18 +261,33 @@ class ProjectsPage(BesidePage):
             return menu
 
         def offer(title: str, name: str, write: Callable[[Any], Any], is_there: object = True) -> None:
-            menu.addAction(title, lambda: preview_print(
-                self.context, self, lambda target, _progress: write(target), title=title,
-                file_name=f"{title} - {name}.pdf", waiting=title,
-            )).setEnabled(bool(is_there))  # fmt: skip
+            menu.addAction(
+                title,
+                lambda: preview_print(
+                    self.context,
+                    self,
+                    lambda target, _progress: write(target),
+                    title=title,
+                    file_name=f"{title} - {name}.pdf",
+                    waiting=title,
+                ),
+            ).setEnabled(bool(is_there))
 
         label, current = project.label, project.current
         meeting_id = current.meeting_id if current is not None else 0
-        offer(_("Attestation of the label"), project.title, partial(service.print_attestation, project.id),
-              label and label.number and project.stop is None)  # fmt: skip
+        offer(
+            _("Attestation of the label"),
+            project.title,
+            partial(service.print_attestation, project.id),
+            label and label.number and project.stop is None,
+        )
         offer(_("Grid for the committee"), project.title, partial(service.print_grid, project.id))
-        offer(_("Undertaking of confidentiality"), current.given_on.isoformat() if current else "",
-              partial(service.print_undertaking, meeting_id), current)  # fmt: skip
+        offer(
+            _("Undertaking of confidentiality"),
+            current.given_on.isoformat() if current else "",
+            partial(service.print_undertaking, meeting_id),
+            current,
+        )
         minutes = menu.addAction(_("Minutes"), lambda: self.context.go_to(OneMeeting(meeting_id, MeetingStep.MINUTES)))
         minutes.setEnabled(current is not None and current.figures is not None)
         return menu

@@ -36,15 +36,20 @@ class Ask(enum.StrEnum):
 
 
 _OPINIONS = {
-    Opinion.LABELLED: ("ok", "done"), Opinion.RESERVES: ("ok", "part"), Opinion.ADJOURNED: ("warn", "wait"),
+    Opinion.LABELLED: ("ok", "done"),
+    Opinion.RESERVES: ("ok", "part"),
+    Opinion.ADJOURNED: ("warn", "wait"),
     Opinion.REFUSED: ("neutral", "none"),
-}  # fmt: skip
+}
 _GROUPS = {
-    Stage.TO_NOTIFY: (0, N_("To notify")), Stage.RECEIVED: (1, N_("Being examined")),
-    Stage.REVIEW: (1, N_("Being examined")), Stage.READY: (1, N_("Being examined")),
-    Stage.SCHEDULED: (2, N_("On the agenda")), Stage.FOLLOWED: (3, N_("Labelled projects")),
+    Stage.TO_NOTIFY: (0, N_("To notify")),
+    Stage.RECEIVED: (1, N_("Being examined")),
+    Stage.REVIEW: (1, N_("Being examined")),
+    Stage.READY: (1, N_("Being examined")),
+    Stage.SCHEDULED: (2, N_("On the agenda")),
+    Stage.FOLLOWED: (3, N_("Labelled projects")),
     Stage.CLOSED: (4, N_("Projects that are closed")),
-}  # fmt: skip
+}
 
 
 def group_of(project: ProjectRow) -> tuple[int, str]:
@@ -121,18 +126,39 @@ def steps_of(project: ProjectRow, today: date) -> list[Step]:
 
     count, news = len(project.reviews), project.follow_up_on
     told = (
-        (Ask.EDIT, _("Project file"), project.admitted_on is not None,
-         on(project.admitted_on) if project.admitted_on else before(days.file_on)),
-        (Ask.RAPPORTEURS, _("Rapporteurs"), count >= RAPPORTEURS,
-         ngettext("{count} named", "{count} named", count) if count else _("to be named")),
+        (
+            Ask.EDIT,
+            _("Project file"),
+            project.admitted_on is not None,
+            on(project.admitted_on) if project.admitted_on else before(days.file_on),
+        ),
+        (
+            Ask.RAPPORTEURS,
+            _("Rapporteurs"),
+            count >= RAPPORTEURS,
+            ngettext("{count} named", "{count} named", count) if count else _("to be named"),
+        ),
         (Ask.MARKS, _("Grid"), note is not None, before(days.review_on) if note is None else phrases.out_of_five(note)),
-        (Ask.MEETING if put else Ask.SCHEDULE, _("Committee"), voted is not None,
-         on(put.given_on) if put else before(days.committee_on)),
-        (Ask.NOTIFY if voted and voted.is_complete else Ask.OPINION, _("Opinion"), bool(voted and voted.notified_on),
-         "" if voted is None else on(voted.notified_on) if voted.notified_on
-         else _("still to leave") if voted.is_written else before(project.closes_on)),
+        (
+            Ask.MEETING if put else Ask.SCHEDULE,
+            _("Committee"),
+            voted is not None,
+            on(put.given_on) if put else before(days.committee_on),
+        ),
+        (
+            Ask.NOTIFY if voted and voted.is_complete else Ask.OPINION,
+            _("Opinion"),
+            bool(voted and voted.notified_on),
+            ""
+            if voted is None
+            else on(voted.notified_on)
+            if voted.notified_on
+            else _("still to leave")
+            if voted.is_written
+            else before(project.closes_on),
+        ),
         (Ask.NEWS, _("Follow-up"), bool(project.follow_ups) and news is None, before(news) if news else ""),
-    )  # fmt: skip
+    )
     first = 4 if voted else 0  # a committee may vote without waiting for the grid
     waiting = (rank for rank, (_ask, _name, is_done, _detail) in enumerate(told) if rank >= first and not is_done)
     now = None if project.stage is Stage.CLOSED else next(waiting, None)
@@ -145,9 +171,16 @@ def steps_of(project: ProjectRow, today: date) -> list[Step]:
 
 def list_column() -> Column:
     """The one column of the list at the left."""
-    return Column(key="title", title=lambda: _("Project"), kind="two_lines", width=160, stretch=1,
-                  second=lambda row: f"{phrases.state_text(row)} · {row.carrier}",
-                  tip=lambda row: f"{row.title}\n{row.carrier}", written=_written())  # fmt: skip
+    return Column(
+        key="title",
+        title=lambda: _("Project"),
+        kind="two_lines",
+        width=160,
+        stretch=1,
+        second=lambda row: f"{phrases.state_text(row)} · {row.carrier}",
+        tip=lambda row: f"{row.title}\n{row.carrier}",
+        written=_written(),
+    )
 
 
 def _written() -> tuple[Column, ...]:
@@ -157,8 +190,13 @@ def _written() -> tuple[Column, ...]:
         Column(key="carrier", title=lambda: _("Carrier"), width=160),
         Column(key="partners", title=lambda: _("Partners"), text=lambda row: ", ".join(row.partners), width=180),
         Column(key="call_title", title=lambda: _("Call for projects"), width=160),
-        Column(key="closes_on", title=lambda: _("Closing day of the call"), width=90,
-               text=lambda row: short_date(row.closes_on), value=lambda row: row.closes_on),
+        Column(
+            key="closes_on",
+            title=lambda: _("Closing day of the call"),
+            width=90,
+            text=lambda row: short_date(row.closes_on),
+            value=lambda row: row.closes_on,
+        ),
         Column(key="state", title=lambda: _("State"), text=phrases.state_text, width=130),
         Column(key="number", title=lambda: _("Number"), text=lambda row: (row.label and row.label.number) or ""),
-    )  # fmt: skip
+    )

@@ -80,14 +80,27 @@ class _Shape:
     def columns(self) -> list[Column]:
         found = [Column(key="label", title=lambda: _("Name"), width=90, stretch=1, tip=lambda it: it.label)]
         if self.has_days:
-            found.insert(0, Column(key="on", title=lambda: _("Day"), kind="muted", width=80, value=lambda it: it.on,
-                                   text=lambda it: day_month(it.on) if it.on else ""))  # fmt: skip
+            found.insert(
+                0,
+                Column(
+                    key="on",
+                    title=lambda: _("Day"),
+                    kind="muted",
+                    width=80,
+                    value=lambda it: it.on,
+                    text=lambda it: day_month(it.on) if it.on else "",
+                ),
+            )
         if (amount := self.amount) is not None:
-            found.append(Column(key="amount", title=lambda: amount[0], kind="number", width=amount[1],
-                                value=lambda it: it.value))  # fmt: skip
+            found.append(
+                Column(key="amount", title=lambda: amount[0], kind="number", width=amount[1], value=lambda it: it.value)
+            )
         if (other := self.other) is not None:
-            found.append(Column(key="other", title=lambda: other[0], kind="number", width=other[1],
-                                value=lambda it: it.other_value))  # fmt: skip
+            found.append(
+                Column(
+                    key="other", title=lambda: other[0], kind="number", width=other[1], value=lambda it: it.other_value
+                )
+            )
         return found
 
 
@@ -111,8 +124,14 @@ class BehindPanel(Panel):
         self.go = button("", icon="right", on=lambda: self._follow(self.table.row_in_hand() if self.table else None))
         self.export = button(_("Export"), icon="download", on=self._export)
         self._words = column(self.title, self.subtitle, self.today, self.definition, spacing=3, margins=(16, 0, 16, 8))
-        self.add(row(self._over, None, close, margins=(16, 4, 8, 0)), self._words, line(), (self._stack, 1), line(),
-                 row(self.go, self.export, None, margins=(16, 8, 16, 8)))  # fmt: skip
+        self.add(
+            row(self._over, None, close, margins=(16, 4, 8, 0)),
+            self._words,
+            line(),
+            (self._stack, 1),
+            line(),
+            row(self.go, self.export, None, margins=(16, 8, 16, 8)),
+        )
 
     def show_key(self, sheet: ReportSheet, key: str) -> bool:
         """Show what stands behind a key; false where this report has nothing of the kind."""
@@ -137,8 +156,13 @@ class BehindPanel(Panel):
         about = (figure.name, phrases.basis_text(report, figure), phrases.before_sentence(report, figure))
         said = _("Counted again today: {figure}. These are today’s rows.", figure=phrases.value_text(report, today))
         what = phrases.label_of(report, replace(figure, name=""))
-        self._say(_("Behind this figure"), _("{name}: {figures}", name=what, figures=value),
-                  " · ".join(filter(None, about)), figure, said if figure.key in sheet.changed else "")  # fmt: skip
+        self._say(
+            _("Behind this figure"),
+            _("{name}: {figures}", name=what, figures=value),
+            " · ".join(filter(None, about)),
+            figure,
+            said if figure.key in sheet.changed else "",
+        )
         title, wide = _AMOUNTS.get(unit) or _COUNTS.get(figure.key.partition(":")[0], (N_("How many"), 84))
         shape = _Shape(
             any(each.on for each in lines),
@@ -153,11 +177,17 @@ class BehindPanel(Panel):
         self._say(_("The whole list"), title, _("A click on the title of a column sorts by it."), figures[0])
         is_compared = any(each.before is not None for each in figures)
         rows = [
-            Behind(id=each.key, key=each.key, label=each.name, amount=phrases.value_text(report, each),
-                   value=phrases.plain(each.value, None, each.unit, report.currency), other=phrases.change_text(each),
-                   other_value=change(each.value, each.before))
+            Behind(
+                id=each.key,
+                key=each.key,
+                label=each.name,
+                amount=phrases.value_text(report, each),
+                value=phrases.plain(each.value, None, each.unit, report.currency),
+                other=phrases.change_text(each),
+                other_value=change(each.value, each.before),
+            )
             for each in figures
-        ]  # fmt: skip
+        ]
         shape = _Shape(False, (report.label, 72), (_("Change (%)"), 92) if is_compared else None)
         self._list(shape, f"{title} {report.label}", rows)
 
@@ -168,17 +198,23 @@ class BehindPanel(Panel):
             figure = kept.get(key) or found[key]
             (was, old), (now, new) = (
                 (phrases.value_text(report, it), phrases.plain(it.value, it.whole, it.unit, report.currency))
-                if it else (NOTHING, None)
+                if it
+                else (NOTHING, None)
                 for it in (kept.get(key), found.get(key))
-            )  # fmt: skip
+            )
             what = phrases.label_of(report, replace(figure, name=""))
             name = f"{figure.name} · {what.lower()}" if figure.name else what
             rows.append(Behind(id=key, key=key, label=name, amount=was, value=old, other=now, other_value=new))
-        self._say(_("Since the report was frozen"), phrases.changed_text(len(rows)),
-                  _("The report stays as it was frozen. “Make the report again” begins another version."))  # fmt: skip
+        self._say(
+            _("Since the report was frozen"),
+            phrases.changed_text(len(rows)),
+            _("The report stays as it was frozen. “Make the report again” begins another version."),
+        )
         metrics = QFontMetrics(theme.current().font("body"))
-        then, today = (max([least, *(metrics.horizontalAdvance(text) + _AROUND for text in texts)]) for least, texts
-                       in ((72, [each.amount for each in rows]), (104, [each.other for each in rows])))  # fmt: skip
+        then, today = (
+            max([least, *(metrics.horizontalAdvance(text) + _AROUND for text in texts)])
+            for least, texts in ((72, [each.amount for each in rows]), (104, [each.other for each in rows]))
+        )
         self._list(_Shape(False, (_("When frozen"), then), (_("Today"), today)), self.title.whole_text(), rows)
 
     def _say(self, over: str, title: str, subtitle: str, figure: Figure | None = None, today: str = "") -> None:
@@ -234,9 +270,20 @@ class BehindPanel(Panel):
 
 def _of_line(rank: int, found: Line, unit: Unit, currency: str) -> Behind:
     (amount, value), (whole, whole_value) = (
-        ("" if each is None else phrases.amount_text(each, None, unit, currency),
-         phrases.plain(each, None, unit, currency))
+        (
+            "" if each is None else phrases.amount_text(each, None, unit, currency),
+            phrases.plain(each, None, unit, currency),
+        )
         for each in (found.amount, found.whole)
-    )  # fmt: skip
-    return Behind(id=rank, label=found.label, on=found.on, amount=amount, value=value, other=whole,
-                  other_value=whole_value, lead=found.lead, lead_id=found.lead_id)  # fmt: skip
+    )
+    return Behind(
+        id=rank,
+        label=found.label,
+        on=found.on,
+        amount=amount,
+        value=value,
+        other=whole,
+        other_value=whole_value,
+        lead=found.lead,
+        lead_id=found.lead_id,
+    )

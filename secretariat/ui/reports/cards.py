@@ -32,8 +32,12 @@ _NEVER = "comers:0"
 
 def in_words(report: Report, figure: Figure) -> str:
     """« Webinaires : 1 918, 15 événements tenus, 1 400 en 2025, + 37 % »."""
-    parts = (phrases.value_text(report, figure), phrases.basis_text(report, figure),
-             phrases.before_sentence(report, figure), phrases.change_text(figure).strip("="))  # fmt: skip
+    parts = (
+        phrases.value_text(report, figure),
+        phrases.basis_text(report, figure),
+        phrases.before_sentence(report, figure),
+        phrases.change_text(figure).strip("="),
+    )
     return _("{name}: {figures}", name=phrases.label_of(report, figure), figures=", ".join(filter(None, parts)))
 
 
@@ -115,10 +119,15 @@ class FigureCard(Panel):
 def _drawn(report: Report, figure: Figure, aside: str) -> Drawn:
     is_fact = figure.indicator.card in FACTS
     return Drawn(
-        key=figure.key, label=phrases.label_of(report, figure), aside="" if is_fact else aside, value=figure.value,
-        before=figure.before, figure=phrases.value_text(report, figure), said=in_words(report, figure),
+        key=figure.key,
+        label=phrases.label_of(report, figure),
+        aside="" if is_fact else aside,
+        value=figure.value,
+        before=figure.before,
+        figure=phrases.value_text(report, figure),
+        said=in_words(report, figure),
         beside=phrases.before_sentence(report, figure) if is_fact else phrases.change_text(figure),
-    )  # fmt: skip
+    )
 
 
 class Cards(QWidget):
@@ -164,8 +173,10 @@ class Cards(QWidget):
             self.tiles[figure.key].show_figure(report, figure)
         self._shown = []
         if not report.value("events"):
-            self.empty.set_texts(_("No event in {year}", year=phrases.period_name(report)),
-                                 _("Those that are recorded, with who came, are counted here."))  # fmt: skip
+            self.empty.set_texts(
+                _("No event in {year}", year=phrases.period_name(report)),
+                _("Those that are recorded, with who came, are counted here."),
+            )
             self._shown.append(self._nothing)
         for card, made in self.cards.items():
             if report.of(card):

@@ -45,8 +45,20 @@ class ReportHead(Panel):
         self.more = icon_button("more", _("Other actions"), kind="secondary")
         self.join = button("", "primary", icon="link", tip=_("Makes the PDF, joins it, and freezes the figures"))
         words = column(None, row(self.title, self.years, self.pill, None, spacing=6), self.subtitle, None, spacing=0)
-        bar = boxed(row(self.back, 2, (words, 1), self.changed, self.compared, self.excel, self.pdf, self.more,
-                        self.join, margins=(20, 0, 16, 0)))  # fmt: skip
+        bar = boxed(
+            row(
+                self.back,
+                2,
+                (words, 1),
+                self.changed,
+                self.compared,
+                self.excel,
+                self.pdf,
+                self.more,
+                self.join,
+                margins=(20, 0, 16, 0),
+            )
+        )
         bar.setMinimumHeight(63)
         self.add(bar, line())
         for each in (self.changed, self.compared, self.join):

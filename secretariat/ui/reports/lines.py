@@ -140,8 +140,9 @@ class FigureLines(QWidget):
         places = {
             **dict.fromkeys((Qt.Key.Key_Up, Qt.Key.Key_Left), max(0, self.at - 1)),
             **dict.fromkeys((Qt.Key.Key_Down, Qt.Key.Key_Right), min(last, self.at + 1)),
-            Qt.Key.Key_Home: 0, Qt.Key.Key_End: last,
-        }  # fmt: skip
+            Qt.Key.Key_Home: 0,
+            Qt.Key.Key_End: last,
+        }
         if self.lines and key in places:
             self._go(places[key])
             self.reached.emit(self.lines[self.at].key)

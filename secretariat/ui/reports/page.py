@@ -54,11 +54,14 @@ class ReportPage(Page):
         self.setLayout(column(head, (self._body, 1), spacing=0))
         self._edge.hide()
         for pressed, call in (
-            (head.back, lambda: context.go_to(Home())), (head.changed, lambda: self.open(CHANGED)),
-            (head.years, lambda: self._drop(head.years, self.years_menu)), (head.excel, self.write_workbook),
-            (head.more, lambda: self._drop(head.more, self.more_menu)), (head.pdf, self.show_pdf),
+            (head.back, lambda: context.go_to(Home())),
+            (head.changed, lambda: self.open(CHANGED)),
+            (head.years, lambda: self._drop(head.years, self.years_menu)),
+            (head.excel, self.write_workbook),
+            (head.more, lambda: self._drop(head.more, self.more_menu)),
+            (head.pdf, self.show_pdf),
             (head.join, self.join),
-        ):  # fmt: skip
+        ):
             pressed.clicked.connect(lambda _checked=False, pressed=pressed, call=call: press(pressed, call))
         head.compared.activated.connect(self._compare)
         self.cards.opened.connect(self.open)
@@ -191,8 +194,14 @@ class ReportPage(Page):
     def show_member_pages(self, year: int) -> None:
         """« Votre année avec nous » of every member, in the order of the envelopes."""
         service, title = self.context.opened.member_years, _("Your year with us")
-        preview_print(self.context, self, lambda target, progress: service.print_pages(target, year, progress=progress),
-                      title=title, file_name=f"{title} {year}.pdf", waiting=_("One page for each member"))  # fmt: skip
+        preview_print(
+            self.context,
+            self,
+            lambda target, progress: service.print_pages(target, year, progress=progress),
+            title=title,
+            file_name=f"{title} {year}.pdf",
+            waiting=_("One page for each member"),
+        )
 
     def more_menu(self, sheet: ReportSheet) -> QMenu:
         """The other papers, what is set, freezing without an assembly, another version."""
@@ -220,8 +229,12 @@ class ReportPage(Page):
     # Actions
 
     def _act(self, call: Callable[[], object], then_latest_of: int | None = None) -> None:
-        act(self.context, lambda _progress: call(), owner=self,
-            on_done=lambda _done: self.choose(then_latest_of) if then_latest_of else None)  # fmt: skip
+        act(
+            self.context,
+            lambda _progress: call(),
+            owner=self,
+            on_done=lambda _done: self.choose(then_latest_of) if then_latest_of else None,
+        )
 
     def _may_freeze(self, report: Report, verb: str) -> bool:
         """A year that runs, or a sentence with former figures, is frozen on purpose only."""
@@ -232,8 +245,10 @@ class ReportPage(Page):
             return False
         if report.is_whole or report.frozen_on is not None:
             return True
-        said = _("Its figures will stop on {day}. “Make the report again” will take in the rest of the year.",
-                 day=formats.date_text(report.span.last_on))  # fmt: skip
+        said = _(
+            "Its figures will stop on {day}. “Make the report again” will take in the rest of the year.",
+            day=formats.date_text(report.span.last_on),
+        )
         return self.context.ask(self, _("{year} is not over", year=report.label), said, verb=verb, is_final=False)
 
     def freeze(self) -> None:
@@ -247,9 +262,12 @@ class ReportPage(Page):
             return
         report, context = self.sheet.report, self.context
         if assembly.other_file and not context.ask(
-            self, _("Replace “{name}”?", name=assembly.other_file),
-            _("That file is the activity report of this assembly for now."), verb=_("Replace"), is_final=False,
-        ):  # fmt: skip
+            self,
+            _("Replace “{name}”?", name=assembly.other_file),
+            _("That file is the activity report of this assembly for now."),
+            verb=_("Replace"),
+            is_final=False,
+        ):
             return
         if self._may_freeze(report, _("Freeze and join")):
             service = context.opened.reports
@@ -264,8 +282,14 @@ class ReportPage(Page):
 
     def _preview(self, write: Callable[[Report, Path], object], name: str, report: Report) -> None:
         name = name or phrases.file_name(report)
-        preview_print(self.context, self, lambda target, _progress: write(report, target),
-                      title=name.removesuffix(".pdf"), file_name=name, waiting=_("Writing the report"))  # fmt: skip
+        preview_print(
+            self.context,
+            self,
+            lambda target, _progress: write(report, target),
+            title=name.removesuffix(".pdf"),
+            file_name=name,
+            waiting=_("Writing the report"),
+        )
 
     def show_pdf(self) -> None:
         """The report for the assembly, to print or to keep."""
@@ -288,10 +312,16 @@ class ReportPage(Page):
             context.opened.reports.write_workbook(report, file, progress)
 
         if target is not None:
-            self._with_report(lambda report: write_file(
-                context, target, partial(write, report, target), title=_("Writing the report"), owner=self,
-                said=lambda _nothing: _("“{name}” saved", name=target.name),
-            ))  # fmt: skip
+            self._with_report(
+                lambda report: write_file(
+                    context,
+                    target,
+                    partial(write, report, target),
+                    title=_("Writing the report"),
+                    owner=self,
+                    said=lambda _nothing: _("“{name}” saved", name=target.name),
+                )
+            )
 
 
 def _option(menu: QMenu, said: str, is_on: bool, call: Callable[[], object]) -> Any:

@@ -114,8 +114,9 @@ class SentenceBox(QWidget):
         set_prop(self.words, role="" if self._said.text else "faint")
         self.setVisible(bool(self.words.text()))
         is_old = is_outdated(report, self._card)
-        self.doubt.setText(_("To read over. The figures now say: {sentence}", sentence=proposed(report, self._card))
-                           if is_old else "")  # fmt: skip
+        self.doubt.setText(
+            _("To read over. The figures now say: {sentence}", sentence=proposed(report, self._card)) if is_old else ""
+        )
         self.doubt.setVisible(is_old)
         self.pencil.setVisible(not self.is_frozen and not self.is_open)
         if not self.is_open and not self.is_frozen and self._context.drafts.get(self._name()):
@@ -144,9 +145,14 @@ class SentenceBox(QWidget):
             return
         name = self._name()
         send(
-            self._context, field, command, service.save_sentence, owner=self,
-            on_done=lambda _nothing: self._recorded(name, command), on_refused=self._refused,
-        )  # fmt: skip
+            self._context,
+            field,
+            command,
+            service.save_sentence,
+            owner=self,
+            on_done=lambda _nothing: self._recorded(name, command),
+            on_refused=self._refused,
+        )
 
     def _leave(self) -> None:
         if self._seen == self._over:  # going elsewhere does not replace a colleague's sentence

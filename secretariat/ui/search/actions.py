@@ -114,39 +114,63 @@ def read_today(app: Application) -> Today:
     today = app.today
     debts = app.dues.debts_sheet(today)
     details: dict[Place, str] = {
-        place: ngettext("{count} member, {amount}", "{count} members, {amount}", len(rows),
-                        amount=money(sum((row.late for row in rows), ZERO), debts.currency)) if rows else nobody
+        place: ngettext(
+            "{count} member, {amount}",
+            "{count} members, {amount}",
+            len(rows),
+            amount=money(sum((row.late for row in rows), ZERO), debts.currency),
+        )
+        if rows
+        else nobody
         for place, rows, nobody in (
             (Reminding(), debts.to_write(is_notice=False), _("Nobody to remind today")),
             (LateDues(), [row for row in debts.rows if row.late], _("Nobody is late")),
         )
-    }  # fmt: skip
+    }
     offers = [
-        Offer(title=_("Convene: {title}", title=each.title), detail=day_month(each.held_on, today), about=each.title,
-              icon="send", place=OneMeeting(each.id, MeetingStep.CONVENE))
+        Offer(
+            title=_("Convene: {title}", title=each.title),
+            detail=day_month(each.held_on, today),
+            about=each.title,
+            icon="send",
+            place=OneMeeting(each.id, MeetingStep.CONVENE),
+        )
         for each in to_convene(app.meetings.meetings(), today)
-    ]  # fmt: skip
+    ]
     coming = [each for each in app.events.rows(today, today + _SOON) if each.state not in NOT_COUNTED]
     offers += [
-        Offer(title=_("Send a reminder to those registered"), about=each.title, icon="calendar",
-              detail=f"{each.title} · {day_month(each.starts_on, today)}",
-              place=WritingToGuests(each.id, REMINDER.name))
-        for each in coming if each.counts.registered
-    ][:1]  # fmt: skip
-    lists = (Offer(title=each.name, detail=_("Saved list"), icon="filter", place=OneList(each.id))
-             for each in app.members.saved_lists())  # fmt: skip
+        Offer(
+            title=_("Send a reminder to those registered"),
+            about=each.title,
+            icon="calendar",
+            detail=f"{each.title} · {day_month(each.starts_on, today)}",
+            place=WritingToGuests(each.id, REMINDER.name),
+        )
+        for each in coming
+        if each.counts.registered
+    ][:1]
+    lists = (
+        Offer(title=each.name, detail=_("Saved list"), icon="filter", place=OneList(each.id))
+        for each in app.members.saved_lists()
+    )
     return Today(details, tuple(offers), tuple(lists))
 
 
 def all_offers(menus: Menus, today: Today, in_hand: Sequence[Offer] = ()) -> Offers:
     """Those of today first; those of the record ``in_hand`` before what only tells the way to them."""
     known = [
-        Offer(title=_(each.title), words=_(each.words), icon=each.icon, key=each.title, place=each.place,
-              way=_(each.way) if each.way else "",
-              detail=_(each.way) if each.way else today.details.get(each.place) or _where(each.place),
-              about=_("meeting assembly board") if isinstance(each.place, Meetings) else _where(each.place))
+        Offer(
+            title=_(each.title),
+            words=_(each.words),
+            icon=each.icon,
+            key=each.title,
+            place=each.place,
+            way=_(each.way) if each.way else "",
+            detail=_(each.way) if each.way else today.details.get(each.place) or _where(each.place),
+            about=_("meeting assembly board") if isinstance(each.place, Meetings) else _where(each.place),
+        )
         for each in KNOWN
-    ]  # fmt: skip
+    ]
     ways = {each.title for each in KNOWN if each.way}
     found, hints = ([each for each in known if (each.key in ways) is is_way] for is_way in (False, True))
     worded, others = ([each for each in in_hand if bool(each.words) is has_words] for has_words in (True, False))
@@ -164,10 +188,12 @@ def _of_menus(menus: Menus) -> Iterator[Offer]:
         if action.isEnabled() and name != "find_everywhere":
             keys = key_text(action.shortcut().toString())
             yield Offer(
-                title=_plain(action.text()).lstrip("123456789 "), key=name, words=action.data() or "",
+                title=_plain(action.text()).lstrip("123456789 "),
+                key=name,
+                words=action.data() or "",
                 detail=" · ".join(filter(None, (_plain(menus.titles[name]), keys))),
                 action=menus.actions[entry.shown_by] if entry is not None and entry.shown_by else action,
-            )  # fmt: skip
+            )
     for title, action in menus.choices:
         said = _("{name}: {value}", name=_plain(title), value=_plain(action.text()))
         yield Offer(title=said, detail=_plain(_("&View")), words=_("mode display"), icon="settings", action=action)
@@ -180,8 +206,13 @@ def of_record(name: str, menu: QMenu, above: str = "") -> Iterator[Offer]:
         if isinstance(below := action.menu(), QMenu):
             yield from of_record(name, below, title)
         elif action.isEnabled() and not action.isSeparator():
-            yield Offer(title=title, detail=name, words=action.data() or "", action=action,
-                        menu=None if action.text().endswith("…") else menu)  # fmt: skip
+            yield Offer(
+                title=title,
+                detail=name,
+                words=action.data() or "",
+                action=action,
+                menu=None if action.text().endswith("…") else menu,
+            )
 
 
 def _plain(text: str) -> str:
@@ -198,8 +229,10 @@ def fitting(offers: Offers, question: Question) -> list[tuple[Offer, Fit]]:
     """The offers that hold the words, the best first. Beside others, « faire » and « changer » need not be held."""
     vague = _all_forms(_("make change see open send print create add want everybody all"))
     needed = [term for term in question.terms if term.words[0].text not in vague] or list(question.terms)
-    near = {term: [Term(tuple(Word(each) for each in phrase if each not in small_words())) for phrase in term.synonyms]
-            for term in question.terms}  # fmt: skip
+    near = {
+        term: [Term(tuple(Word(each) for each in phrase if each not in small_words())) for phrase in term.synonyms]
+        for term in question.terms
+    }
     # Nearly all offers lack the first word that is needed, and are not looked at more closely.
     begun = needed[0].words[0].text
     firsts = frozenset[str]().union(*(each.words[0].forms for each in (needed[0], *near[needed[0]]) if each.words))
@@ -219,8 +252,9 @@ def fitting(offers: Offers, question: Question) -> list[tuple[Offer, Fit]]:
         else:
             is_meant = not offer.about or any(
                 fit is Fit.NAMED or any(own.holds(each, _SUGGESTS_FROM) for each in (term, *near[term]))
-                for term, fit in fits.items() if term in needed
-            )  # fmt: skip
+                for term, fit in fits.items()
+                if term in needed
+            )
             if is_meant and fits:
                 fit = max(fits[term] for term in needed)
                 named = sum(each is Fit.NAMED for each in fits.values())
@@ -242,6 +276,8 @@ def meant(offers: Offers, question: Question) -> Question | None:
     words, known = [word.text for word in question.words], {word for each in offers for word in each.said[1].words}
     mended = (
         question_of(" ".join((*words[:at], other, *words[at + 1 :])))
-        for at, word in enumerate(words) if len(word) >= SLIPS_FROM for other in sorted(slips(word) & known)
-    )  # fmt: skip
+        for at, word in enumerate(words)
+        if len(word) >= SLIPS_FROM
+        for other in sorted(slips(word) & known)
+    )
     return next((each for each in mended if fitting(offers, each)), None)

@@ -89,14 +89,21 @@ class Finder(QObject):
         return Shown(Listing(parts, offers_all=group not in counts), counts, said)
 
     def _nothing(self, text: str) -> Shown:
-        said = _("Nothing for “{text}” among actions, members and their contacts, decisions, minutes, events, notes and"
-                 " documents.", text=text.strip())  # fmt: skip
+        said = _(
+            "Nothing for “{text}” among actions, members and their contacts, decisions, minutes, events, notes and"
+            " documents.",
+            text=text.strip(),
+        )
         typed = text.strip()
         known = NewMember(phone=typed) if question_of(text).dialled else NewMember(name=typed)
         offers = (
             Offer(title=_("Create a member"), detail=typed, icon="plus", place=known),
-            Offer(title=_("Create a prospect"), detail=_("Who only asks: neither called for dues nor convened"),
-                  icon="plus", place=replace(known, is_prospect=True)),
+            Offer(
+                title=_("Create a prospect"),
+                detail=_("Who only asks: neither called for dues nor convened"),
+                icon="plus",
+                place=replace(known, is_prospect=True),
+            ),
             Offer(title=_("Write a note"), detail=_("My tasks"), icon="note", place=NewTask(typed)),
         )
         hits = tuple(Hit(each, question_of(""), Fit.IS) for each in offers)

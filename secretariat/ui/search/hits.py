@@ -17,10 +17,16 @@ from secretariat.search.rules.questions import Question
 from secretariat.ui.search.actions import Offer
 
 _ICONS = {
-    Group.PHONES: "phone", Group.PEOPLE: "user", Group.DECISIONS: "checkcircle", Group.MINUTES: "file",
-    Group.OCCASIONS: "meeting", Group.NOTES: "note", Group.PAYMENTS: "euro", Group.DOCUMENTS: "folder",
+    Group.PHONES: "phone",
+    Group.PEOPLE: "user",
+    Group.DECISIONS: "checkcircle",
+    Group.MINUTES: "file",
+    Group.OCCASIONS: "meeting",
+    Group.NOTES: "note",
+    Group.PAYMENTS: "euro",
+    Group.DOCUMENTS: "folder",
     Group.WORKS: "star",
-}  # fmt: skip
+}
 
 
 @dataclass(frozen=True)
@@ -96,8 +102,9 @@ class Part:
 def parts_of(found: Answers, offers: Sequence[tuple[Offer, Fit]], most: int) -> list[Part]:
     """The groups of the index in their order, and the actions at their place among them."""
     parts = [
-        Part(_(one.group.label), tuple(Hit(each, each.question, each.fit) for each in one.answers), one.group,
-             one.count)
+        Part(
+            _(one.group.label), tuple(Hit(each, each.question, each.fit) for each in one.answers), one.group, one.count
+        )
         for one in found.sections
     ]
     if offers:

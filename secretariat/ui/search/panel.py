@@ -80,10 +80,18 @@ class Reading(Panel):
         for control in (self.text, self.note, self.open, self.copy, self.sequel):
             control.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         head = row(self._avatar, (column(self.title, self.subtitle, spacing=2), 1), (self.pill, _TOP), spacing=12)
-        self._whole = boxed(column(
-            head, self._reach, (self._card, 1_000), (self.to_know, 1_000), row(self.note, self.open, self.copy, None),
-            None, row(self.sequel, None), spacing=10,
-        ))  # fmt: skip
+        self._whole = boxed(
+            column(
+                head,
+                self._reach,
+                (self._card, 1_000),
+                (self.to_know, 1_000),
+                row(self.note, self.open, self.copy, None),
+                None,
+                row(self.sequel, None),
+                spacing=10,
+            )
+        )
         self.add(self._whole)
         self._whole.hide()
         self._live = Live(self, context)
@@ -94,8 +102,9 @@ class Reading(Panel):
         inner = self._whole.layout()
         if inner is None or self._whole.isHidden():
             return 0
-        more = sum(each.maximumHeight() - each.minimumHeight() for each in (self.text, self._known)
-                   if each.isVisibleTo(self))  # fmt: skip
+        more = sum(
+            each.maximumHeight() - each.minimumHeight() for each in (self.text, self._known) if each.isVisibleTo(self)
+        )
         return inner.minimumHeightForWidth(theme.current().px(WIDTH) - 2 * _MARGIN) + more + 32
 
     def resizeEvent(self, event: QResizeEvent) -> None:
@@ -133,8 +142,11 @@ class Reading(Panel):
         self._sequel = self._context.opened.search.sequel(answer) if answer is not None else None
         self.sequel.setVisible(self._sequel is not None)
         if self._sequel is not None and (day := self._sequel.passage.day) is not None:
-            said = _("What came of it: decision of {day}, {state}", day=day_month(day, self._context.today()),
-                     state=self._sequel.passage.state.lower())  # fmt: skip
+            said = _(
+                "What came of it: decision of {day}, {state}",
+                day=day_month(day, self._context.today()),
+                state=self._sequel.passage.state.lower(),
+            )
             self.sequel.setText(said)
         self.grown.emit()
 

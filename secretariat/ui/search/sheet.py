@@ -60,8 +60,13 @@ class SearchSheet(QWidget):
         self.field.setMaxLength(200)
         self.chips = ChipBar()
         self.chips.add_state(_ALL, _("All"))
-        short = {Group.PHONES: _("Telephones"), Group.PEOPLE: _("Members"), Group.MINUTES: pgettext("step", "Minutes"),
-                 Group.OCCASIONS: pgettext("events", "Gatherings"), Group.WORKS: _("Projects")}  # fmt: skip
+        short = {
+            Group.PHONES: _("Telephones"),
+            Group.PEOPLE: _("Members"),
+            Group.MINUTES: pgettext("step", "Minutes"),
+            Group.OCCASIONS: pgettext("events", "Gatherings"),
+            Group.WORKS: _("Projects"),
+        }
         for group in Group:
             self.chips.add_state(group, short.get(group) or _(group.label)).hide()
         for key in (_ALL, *Group):
@@ -212,12 +217,14 @@ class SearchSheet(QWidget):
         self.reading.show_hit(hit)
         is_somebody, is_found = hit is not None and hit.member is not None, hit is not None and hit.answer is not None
         keys = {
-            "choose": bool(self.lines.hits), "back": self._is_reading_panel,
+            "choose": bool(self.lines.hits),
+            "back": self._is_reading_panel,
             "know" if is_somebody else "read": is_narrow and is_found and not self._is_reading_panel,
             "record" if is_somebody else "open": hit is not None,
-            "call": is_somebody and self.reading.note.isVisibleTo(self.reading), "copy": is_found and not is_somebody,
+            "call": is_somebody and self.reading.note.isVisibleTo(self.reading),
+            "copy": is_found and not is_somebody,
             "empty" if self.field.text() else "leave": True,
-        }  # fmt: skip
+        }
         self.keys.show_keys([name for name, is_shown in keys.items() if is_shown])
         said = ", ".join(filter(None, (hit.title.text, hit.detail.text))) if hit is not None else ""
         self.field.setAccessibleDescription(" ".join(filter(None, (self._shown.said, said))))

@@ -166,10 +166,14 @@ class RepeatDialog(SheetDialog):
         self.rule.show_plan(plan)
         sign, tone, hint = words.hint(plan)
         if self._overtaken:
-            sign, tone, hint = "alert", "warn", ngettext(
-                "{count} date was taken by somebody else meanwhile: look at it again.",
-                "{count} dates were taken by somebody else meanwhile: look at them again.",
-                self._overtaken,
+            sign, tone, hint = (
+                "alert",
+                "warn",
+                ngettext(
+                    "{count} date was taken by somebody else meanwhile: look at it again.",
+                    "{count} dates were taken by somebody else meanwhile: look at them again.",
+                    self._overtaken,
+                ),
             )
         self._hint_sign.set_picture(sign, tone or "text2")
         self.hint.setText(hint)
@@ -264,9 +268,12 @@ class RepeatDialog(SheetDialog):
             self._say(refusal)
             return
         self._job = act(
-            self._context, lambda progress: app.seasons.repeat(command, progress), on_done=self._done,
-            on_refused=self._say, title=_("Creating the events"),
-        )  # fmt: skip
+            self._context,
+            lambda progress: app.seasons.repeat(command, progress),
+            on_done=self._done,
+            on_refused=self._say,
+            title=_("Creating the events"),
+        )
         self._job.ended.connect(self._ended)
 
     def _ended(self) -> None:

@@ -61,15 +61,40 @@ class DatesView(TickedRowsView):
     def _columns(self) -> tuple[Column, ...]:
         return (
             tick_column(_is_ticked),
-            Column(key="day", title=lambda: _("Date"), kind="strong", width=150, is_sortable=False,
-                   text=lambda line: NOTHING if line.wish.model.is_assembly else words.line_day(line.day),
-                   tone=lambda line: "" if line.is_ticked else "text3"),
-            Column(key="theme", title=lambda: words.theme_title(self.plan) if self.plan else "", text=self._said,
-                   tone=self._tone, tip=self._said, width=240, min_width=140, stretch=1, is_sortable=False),
-            Column(key="remark", title=lambda: _("That day"), kind="icon_text", text=in_short, tip=in_full,
-                   sign=lambda line: words.sign(line)[0], tone=lambda line: words.sign(line)[1],
-                   width=250, min_width=140, stretch=1, is_sortable=False),
-        )  # fmt: skip
+            Column(
+                key="day",
+                title=lambda: _("Date"),
+                kind="strong",
+                width=150,
+                is_sortable=False,
+                text=lambda line: NOTHING if line.wish.model.is_assembly else words.line_day(line.day),
+                tone=lambda line: "" if line.is_ticked else "text3",
+            ),
+            Column(
+                key="theme",
+                title=lambda: words.theme_title(self.plan) if self.plan else "",
+                text=self._said,
+                tone=self._tone,
+                tip=self._said,
+                width=240,
+                min_width=140,
+                stretch=1,
+                is_sortable=False,
+            ),
+            Column(
+                key="remark",
+                title=lambda: _("That day"),
+                kind="icon_text",
+                text=in_short,
+                tip=in_full,
+                sign=lambda line: words.sign(line)[0],
+                tone=lambda line: words.sign(line)[1],
+                width=250,
+                min_width=140,
+                stretch=1,
+                is_sortable=False,
+            ),
+        )
 
     def _said(self, line: Line) -> str:
         assert self.plan is not None
@@ -184,8 +209,12 @@ class DatesView(TickedRowsView):
         if self._field is None or at < 0:
             return
         field, said = self._field, self._beginning
-        field.setGeometry(self.columnViewportPosition(_THEME) - 2, self.rowViewportPosition(at),
-                          self.columnWidth(_THEME), self.rowHeight(at))  # fmt: skip
+        field.setGeometry(
+            self.columnViewportPosition(_THEME) - 2,
+            self.rowViewportPosition(at),
+            self.columnWidth(_THEME),
+            self.rowHeight(at),
+        )
         if beginning is not None:
             said.setAccessibleName(beginning)
         metrics = said.fontMetrics()

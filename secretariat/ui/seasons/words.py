@@ -123,8 +123,9 @@ def lacking(line: Line) -> str:
 def verb(count: int, named: int = 0) -> str:
     """What the button does with some lines, of which ``named`` give its theme to a draft."""
     if 0 < named < count:
-        return ngettext("Create {count} event, name {named}", "Create {count} events, name {named}", count - named,
-                        named=named)  # fmt: skip
+        return ngettext(
+            "Create {count} event, name {named}", "Create {count} events, name {named}", count - named, named=named
+        )
     if named:
         return ngettext("Name {count} event", "Name {count} events", named)
     if count > 1:
@@ -136,9 +137,12 @@ def promise(plan: Plan) -> str:
     """What creating does, and does not do."""
     drafts = sum(line.wish.lacks_theme for line in plan.ticked)
     left = (
-        ngettext("{count} has no theme: it stays “To prepare”.", "{count} have no theme: they stay “To prepare”.",
-                 drafts) if drafts else "",
+        ngettext(
+            "{count} has no theme: it stays “To prepare”.", "{count} have no theme: they stay “To prepare”.", drafts
+        )
+        if drafts
+        else "",
         _("No video link is taken over.") if any(line.wish.model.is_online for line in plan.ticked) else "",
-    )  # fmt: skip
+    )
     said = _("Place, seats, prices and text are taken over. Nobody is told.")
     return "\n".join(filter(None, (said, " ".join(filter(None, left)))))

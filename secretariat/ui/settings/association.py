@@ -34,9 +34,19 @@ if TYPE_CHECKING:
     from secretariat.application import Application
 
 ZONES = (
-    "Europe/Paris", "Pacific/Noumea", "Indian/Reunion", "Indian/Mayotte", "America/Guadeloupe", "America/Martinique",
-    "America/Cayenne", "America/Miquelon", "Pacific/Tahiti", "Pacific/Wallis", "Pacific/Marquesas", "Pacific/Gambier",
-)  # fmt: skip
+    "Europe/Paris",
+    "Pacific/Noumea",
+    "Indian/Reunion",
+    "Indian/Mayotte",
+    "America/Guadeloupe",
+    "America/Martinique",
+    "America/Cayenne",
+    "America/Miquelon",
+    "Pacific/Tahiti",
+    "Pacific/Wallis",
+    "Pacific/Marquesas",
+    "Pacific/Gambier",
+)
 
 
 class IdentitySection(FormSection):

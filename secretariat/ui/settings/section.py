@@ -82,9 +82,7 @@ class Section(QWidget):
 
         return act(self.context, run, on_done=self._done(then), on_refused=self.refuse, owner=self, title=title)
 
-    def send(
-        self, form: Form, command: C, perform: Callable[[Application, C], Any], then: Callable[[Any], Any]
-    ) -> Job:
+    def send(self, form: Form, command: C, perform: Callable[[Application, C], Any], then: Callable[[Any], Any]) -> Job:
         """Record what was typed in a form, then read the section again."""
         app = self.app
 

@@ -148,9 +148,12 @@ class SignatoriesSection(Section):
         size = self.logo.preview.image_size()
         self.too_small.setVisible(logo is not None and max(size.width(), size.height()) < _ENOUGH_PIXELS)
         self.too_small.setText(
-            _("The logo has only {wide} × {high} pixels: it will look blurred on paper.", wide=size.width(),
-              high=size.height())
-        )  # fmt: skip
+            _(
+                "The logo has only {wide} × {high} pixels: it will look blurred on paper.",
+                wide=size.width(),
+                high=size.height(),
+            )
+        )
         self.has_default = any(each.is_default for each in rows)
         self.list.show_rows(rows)
 

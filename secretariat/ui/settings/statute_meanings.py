@@ -28,9 +28,20 @@ from secretariat.directory.rows import DirectoryCounts
 
 QUORUM_FRACTIONS = tuple(Fraction(*pair) for pair in ((1, 10), (1, 5), (1, 4), (1, 3), (1, 2), (2, 3), (3, 4)))
 _COMPUTED = (
-    "quorum", "quorum_is_strict", "quorum_base", "notice_days", "notice_mode", "proxies_allowed", "max_proxies",
-    "second_gap_days", "majority", "majority_is_strict", "majority_base", "admissions_watch", "proxies_watch",
-)  # fmt: skip
+    "quorum",
+    "quorum_is_strict",
+    "quorum_base",
+    "notice_days",
+    "notice_mode",
+    "proxies_allowed",
+    "max_proxies",
+    "second_gap_days",
+    "majority",
+    "majority_is_strict",
+    "majority_base",
+    "admissions_watch",
+    "proxies_watch",
+)
 
 
 def value_text(parameter: Parameter, value: Any) -> str:

@@ -283,7 +283,8 @@ class RuleCard(Card):
         if form is None or parameter is None:
             return
         command = recorded_command(
-            form, lambda values: SetStatute(meeting_kind=self._kind, name=parameter.name, **values),
+            form,
+            lambda values: SetStatute(meeting_kind=self._kind, name=parameter.name, **values),
             on_refused=partial(point_at, form),
         )
         if command is None:

@@ -46,13 +46,17 @@ class SittingActions(VoteActions):
                 live.arrived(answer)
                 page.arrived()
                 givers = len(live.moment.givers_of(answer.party_id))
-                detail = _("{time}, {votes}", time=live.clock(answer.at),
-                           votes=words.in_hand(live.moment, answer.party_id, givers))  # fmt: skip
+                detail = _(
+                    "{time}, {votes}",
+                    time=live.clock(answer.at),
+                    votes=words.in_hand(live.moment, answer.party_id, givers),
+                )
                 entailed = words.arrival_entails(before, live.moment, answer.party_id)
                 detail = f"{detail}. {entailed}" if entailed else detail
                 ahead = words.voted_already(live, answer.party_id, page.points)
-                page.presence.door.say("warn" if ahead else "ok", answer.person or answer.name,
-                                       clauses((detail, ahead)), undoes=page.heard)  # fmt: skip
+                page.presence.door.say(
+                    "warn" if ahead else "ok", answer.person or answer.name, clauses((detail, ahead)), undoes=page.heard
+                )
 
         def refused(refusal: Refusal) -> None:
             page.presence.door.say("warn", str(refusal))
@@ -98,8 +102,13 @@ class SittingActions(VoteActions):
             door.begin_arrival()
             door.say("ok", some_names(names), _("added to the roll"), undoes=page.heard)
 
-        act(self._context, lambda _progress: self._app.sitting.add_newcomers(page.meeting_id), on_done=done,
-            on_refused=lambda refusal: door.say("warn", str(refusal)), owner=page)  # fmt: skip
+        act(
+            self._context,
+            lambda _progress: self._app.sitting.add_newcomers(page.meeting_id),
+            on_done=done,
+            on_refused=lambda refusal: door.say("warn", str(refusal)),
+            owner=page,
+        )
 
     def check_out(self, party_id: int, holder_id: int | None) -> None:
         page = self._page

@@ -45,9 +45,11 @@ class AddingEditor(Editor):
         form.add("part", _("Part of the meeting"), ComboField([(part, _(_PARTS[part])) for part in Part]), 6)
         form.add("fraction", _("Majority"), ComboField(majorities()), 6)
         form.add(
-            "base", _("Base of the majority"),
-            ComboField([(each, _(MAJORITY_BASE_LABELS[each])) for each in MajorityBase]), 6,
-        )  # fmt: skip
+            "base",
+            _("Base of the majority"),
+            ComboField([(each, _(MAJORITY_BASE_LABELS[each])) for each in MajorityBase]),
+            6,
+        )
         form.add_widget(self.proposed)
         super().__init__(form, self._command, title=_("Add a resolution"), verb=_("Add"), drafts=drafts, parent=parent)
         for key in ("item", "part", "fraction"):
@@ -69,11 +71,17 @@ class AddingEditor(Editor):
         part = next(iter(rules))
         self.begin(
             {
-                "title": "", "item": item_id, "text": "", "explanation": "", "part": part,
-                "method": VoteMethod.SHOW_OF_HANDS, "fraction": AS_STATUTES, "base": rules[part].base,
+                "title": "",
+                "item": item_id,
+                "text": "",
+                "explanation": "",
+                "part": part,
+                "method": VoteMethod.SHOW_OF_HANDS,
+                "fraction": AS_STATUTES,
+                "base": rules[part].base,
             },
             draft_name=f"sitting:new:{sheet.id}",
-        )  # fmt: skip
+        )
         self._follow()
 
     @property
@@ -95,12 +103,14 @@ class AddingEditor(Editor):
             base.set_value(rule.base)
         base.setEnabled(not as_statutes)
         self.proposed.setText(
-            clauses((
-                _("Proposed by the statutes: {rule}", rule=words.rule_text(rule).lower()),
-                _(MAJORITY_BASE_LABELS[rule.base]).lower(),
-                rule.article,
-            ))
-        )  # fmt: skip
+            clauses(
+                (
+                    _("Proposed by the statutes: {rule}", rule=words.rule_text(rule).lower()),
+                    _(MAJORITY_BASE_LABELS[rule.base]).lower(),
+                    rule.article,
+                )
+            )
+        )
 
     def _command(self, values: dict[str, Any]) -> SaveResolution:
         sheet = self._sheet
@@ -112,11 +122,19 @@ class AddingEditor(Editor):
         if values["fraction"] != AS_STATUTES:
             fraction, is_strict = rule_of(values["fraction"])
             rule = MajorityRule(
-                fraction=fraction, is_strict=is_strict, base=MajorityBase(values["base"]),
-                has_casting_vote=proposed.has_casting_vote, article="",
-            )  # fmt: skip
+                fraction=fraction,
+                is_strict=is_strict,
+                base=MajorityBase(values["base"]),
+                has_casting_vote=proposed.has_casting_vote,
+                article="",
+            )
         return SaveResolution(
-            meeting_id=sheet.id, title=values["title"], text=values["text"], part=part,
-            method=VoteMethod(values["method"]), rule=rule, agenda_item_id=values["item"] or None,
+            meeting_id=sheet.id,
+            title=values["title"],
+            text=values["text"],
+            part=part,
+            method=VoteMethod(values["method"]),
+            rule=rule,
+            agenda_item_id=values["item"] or None,
             explanation="" if values["item"] else values["explanation"],
-        )  # fmt: skip
+        )

@@ -245,8 +245,15 @@ class NotesCard(QFrame):
         self.text = label("", "small", wrap=True)
         self.field = NoteField()
         self.field.hide()
-        self.setLayout(column(row(self.add, None, KeyCap("Ctrl+N"), spacing=4), self.text, self.field, spacing=4,
-                              margins=(12, 8, 12, 10)))
+        self.setLayout(
+            column(
+                row(self.add, None, KeyCap("Ctrl+N"), spacing=4),
+                self.text,
+                self.field,
+                spacing=4,
+                margins=(12, 8, 12, 10),
+            )
+        )
         self.field.kept.connect(self._keep)
         self.field.given_up.connect(self._give_up)
 

@@ -106,9 +106,15 @@ class VoteBox(QFrame):
             count = self.figure, self.less, self.more
             self.setLayout(row(*head, (self.detail, 1), *count, *cap, margins=(14, 4, 12, 4)))
         else:
-            self.setLayout(column(row(*head, None, *cap, spacing=8),
-                                  row(self.figure, None, self.less, self.more, spacing=4), self.detail, spacing=0,
-                                  margins=(14, 8, 10, 10)))
+            self.setLayout(
+                column(
+                    row(*head, None, *cap, spacing=8),
+                    row(self.figure, None, self.less, self.more, spacing=4),
+                    self.detail,
+                    spacing=0,
+                    margins=(14, 8, 10, 10),
+                )
+            )
         self.set_value(0, "")
 
     @property
@@ -225,10 +231,12 @@ class CountsPanel(QWidget):
             if choice in _PAPERS:
                 box.setVisible(has_paper or bool(tally.blank_count or tally.null_count))
         self.counted.setText(
-            words.ballots_text(tally.total, present) if entry.is_veiled
-            else ngettext("{total} vote of {count} counted", "{total} votes of {count} counted", present,
-                          total=tally.total)
-        )  # fmt: skip
+            words.ballots_text(tally.total, present)
+            if entry.is_veiled
+            else ngettext(
+                "{total} vote of {count} counted", "{total} votes of {count} counted", present, total=tally.total
+            )
+        )
         needed, base = (told.needed, told.base_count) if told is not None else (0, 0)
         is_told = bool(needed and tally.total) and not entry.is_veiled
         self.needed.setText(words.needed_text(needed, base, resolution.rule) if is_told else "")
@@ -238,8 +246,9 @@ class CountsPanel(QWidget):
         sentence = counts_line(stage, tally) if stage.boxes else words.tally_sentence(tally)
         if entry.is_veiled:
             parts, sentence = [BarPart(value=tally.total, token="neutral_fill")], self.counted.text()
-        self.bar.set_parts(parts, total=max(present, tally.total, 1), mark=needed if is_told else None,
-                           sentence=sentence)  # fmt: skip
+        self.bar.set_parts(
+            parts, total=max(present, tally.total, 1), mark=needed if is_told else None, sentence=sentence
+        )
 
     def can_take(self, choice: Choice | str) -> bool:
         """Whether the box of a choice is there to be typed in."""

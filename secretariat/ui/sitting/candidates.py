@@ -44,8 +44,14 @@ class _Line(QWidget):
         self.drawn = boxed(column(None, *self.bars, None, spacing=3))
         result = _sized(boxed(row(self.state, None, spacing=0)), _RESULT)
         self.end = row(spacing=0)
-        inside = row((column(*said, spacing=0), 1), *self.fields, self.drawn, result, _sized(boxed(self.end), _LEAVE),
-                     margins=(20, 4, 8, 4))  # fmt: skip
+        inside = row(
+            (column(*said, spacing=0), 1),
+            *self.fields,
+            self.drawn,
+            result,
+            _sized(boxed(self.end), _LEAVE),
+            margins=(20, 4, 8, 4),
+        )
         self.setLayout(column(self.rule, inside, spacing=0))
 
 
@@ -139,8 +145,9 @@ class CandidatesCard(Card):
             if each.elected_in is not None and not keeps_seat(each):
                 own.state.set_state(_("Declines the seat"), "neutral")
             elif no and each.id in seated and (each.elected_in is not None or is_full):
-                own.state.set_state(pgettext("woman", "Elected") if is_woman else pgettext("man", "Elected"), "ok",
-                                    "done")  # fmt: skip
+                own.state.set_state(
+                    pgettext("woman", "Elected") if is_woman else pgettext("man", "Elected"), "ok", "done"
+                )
             elif each.elected_in is not None:
                 said = _("She is elected in round {number}") if is_woman else _("Elected in round {number}")
                 own.state.set_state(said.format(number=each.elected_in), "ok", "done")
@@ -151,8 +158,12 @@ class CandidatesCard(Card):
             elif is_told and yes[each.id] <= no[each.id]:
                 own.state.set_state(_("More no") if yes[each.id] < no[each.id] else _("As many no"), "bad", "none")
             elif is_told and is_sorted:
-                said = ngettext("No. {rank} for {count} seat", "No. {rank} for {count} seats", election.seats,
-                                rank=self.order.index(each.id) + 1)  # fmt: skip
+                said = ngettext(
+                    "No. {rank} for {count} seat",
+                    "No. {rank} for {count} seats",
+                    election.seats,
+                    rank=self.order.index(each.id) + 1,
+                )
                 own.state.set_state(said, "neutral", "none")
             else:
                 own.state.set_state("")

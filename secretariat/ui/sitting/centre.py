@@ -144,15 +144,25 @@ class Centre(QStackedWidget):
             is_done = read.vote.resolution.closed_at is not None or read.vote.has_ended
             moment = live.sheet.moment(read.vote.at) if is_done else live.moment
             self.vote.show_sheet(
-                read.vote, moment, count=len(read.resolutions), following=following, is_paused=live.is_paused,
-                statutes=live.sheet.statutes, whole=point.whole if point is not None else None,
-            )  # fmt: skip
+                read.vote,
+                moment,
+                count=len(read.resolutions),
+                following=following,
+                is_paused=live.is_paused,
+                statutes=live.sheet.statutes,
+                whole=point.whole if point is not None else None,
+            )
             self._show_asides(read.vote.resolution)
         if point is not None and point.election is not None:
             self.election.show_election(
-                point.election, live, is_paused=live.is_paused, following=following, preview=read.preview,
-                voters=read.round_voters, has_item=point.item is not None,
-            )  # fmt: skip
+                point.election,
+                live,
+                is_paused=live.is_paused,
+                following=following,
+                preview=read.preview,
+                voters=read.round_voters,
+                has_item=point.item is not None,
+            )
         elif point is not None and point.resolution is None:
             self.talk.show_point(point, following=following)
         self._pin()

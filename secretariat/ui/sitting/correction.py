@@ -28,8 +28,14 @@ class CorrectionPanel(QWidget):
         self.reason.setAccessibleName(_("Why the roll is corrected"))
         self.votes = CountField(_("Votes held"))
         self.record = button(_("Give a vote"), "primary", on=self._give)
-        self._asked = boxed(column(label(_("Why the roll is corrected"), "small"), self.reason,
-                                   row(label(_("Votes held")), self.votes, None, self.record), spacing=6))
+        self._asked = boxed(
+            column(
+                label(_("Why the roll is corrected"), "small"),
+                self.reason,
+                row(label(_("Votes held")), self.votes, None, self.record),
+                spacing=6,
+            )
+        )
         self.setLayout(column(self.why, row(self.offer, None), self._asked, spacing=4))
         self.reason.textChanged.connect(lambda _text: self._allow())
         self.votes.textChanged.connect(lambda _text: self._allow())

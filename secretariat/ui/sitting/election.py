@@ -79,18 +79,36 @@ class ElectionView(QWidget):
         self.card, self.place, self.secret = Card(margins=(20, 14, 20, 14), spacing=8), Pill(), Pill()
         self.way, self.ballot = way_tag(self.way_pressed.emit), ballot_link(self.print_asked.emit)
         self.stand = candidates_link(self.candidates_asked.emit)
-        self.whole = button(_("A seat for each: vote the whole list at once"), "link", icon="people", compact=True,
-                            on=self.whole_asked.emit)  # fmt: skip
+        self.whole = button(
+            _("A seat for each: vote the whole list at once"),
+            "link",
+            icon="people",
+            compact=True,
+            on=self.whole_asked.emit,
+        )
         self.bring = import_link(self.import_asked.emit)
         self.title = label("", "title", wrap=True)
         self.said = label("", "lead", wrap=True)
         self.card.add(row((flowing(self.place, self.secret, self.way), 1), self.ballot), self.title, self.said)
         self.ballots, self.blank, self.null = (
-            CountField(_("Ballots in the box")), CountField(_("Blank")), CountField(_("Null")),
-        )  # fmt: skip
+            CountField(_("Ballots in the box")),
+            CountField(_("Blank")),
+            CountField(_("Null")),
+        )
         self._totals = Card(margins=(20, 10, 20, 10), spacing=4)
-        self._totals.add(row(label(_("Ballots in the box"), "medium"), self.ballots, 16, label(_("Blank")), self.blank,
-                             16, label(_("Null")), self.null, None))
+        self._totals.add(
+            row(
+                label(_("Ballots in the box"), "medium"),
+                self.ballots,
+                16,
+                label(_("Blank")),
+                self.blank,
+                16,
+                label(_("Null")),
+                self.null,
+                None,
+            )
+        )
         self.expressed = label("", "small", wrap=True)
         self._totals.add(self.expressed)
         self.candidates = CandidatesCard()
@@ -109,8 +127,17 @@ class ElectionView(QWidget):
         self.voters, self._votes = VotersCard(), 0
         self.voters.hide()
         self.voters.marked.connect(self._mark)
-        self.setLayout(column(self.card, self._totals, self.candidates, self.seat,
-                              flowing(self.stand, self.whole, self.bring), self.voters, spacing=12))
+        self.setLayout(
+            column(
+                self.card,
+                self._totals,
+                self.candidates,
+                self.seat,
+                flowing(self.stand, self.whole, self.bring),
+                self.voters,
+                spacing=12,
+            )
+        )
         self._keep = pause(self, KEEP_MS, self._say_typed)
         for field in (self.ballots, self.blank, self.null):
             field.textEdited.connect(self._typed)

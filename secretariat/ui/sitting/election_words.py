@@ -16,9 +16,16 @@ from secretariat.ui.sitting.reading import Preview
 
 
 def judged(
-    ballots: int, expressed: int, votes: Sequence[int], *, present: int, marked: int, preview: Preview | None,
-    is_approved: bool = False, asks_age: bool = False,
-) -> tuple[bool, str, str, str]:  # fmt: skip
+    ballots: int,
+    expressed: int,
+    votes: Sequence[int],
+    *,
+    present: int,
+    marked: int,
+    preview: Preview | None,
+    is_approved: bool = False,
+    asks_age: bool = False,
+) -> tuple[bool, str, str, str]:
     """Whether an open round may be closed with its counts, the tone, what is said and its detail.
 
     ``votes`` are those of each candidate, yes and no together where each ``is_approved``; ``marked`` those on the
@@ -42,12 +49,18 @@ def judged(
             return True, "warn", _("A tie: draw lots, or vote again."), ""
         return False, "warn", _("As many votes for the last seat: draw lots."), ""
     if marked and ballots > marked:
-        text = _("{ballots} ballots for {marked} on the list of those who voted: count again.",
-                 ballots=ballots, marked=votes_text(marked))  # fmt: skip
+        text = _(
+            "{ballots} ballots for {marked} on the list of those who voted: count again.",
+            ballots=ballots,
+            marked=votes_text(marked),
+        )
         return True, "warn", text, _("The round can be closed all the same.")
     if sum(votes) < expressed and not is_approved:
-        text = _("The candidates have {total} in all, for {cast} cast: count again.",
-                 total=votes_text(sum(votes)), cast=expressed)  # fmt: skip
+        text = _(
+            "The candidates have {total} in all, for {cast} cast: count again.",
+            total=votes_text(sum(votes)),
+            cast=expressed,
+        )
         return True, "warn", text, _("The round can be closed all the same.")
     missing = present - ballots
     detail = ngettext("{count} vote present is not in the box.", "{count} votes present are not in the box.", missing)
@@ -65,8 +78,12 @@ def counted_text(election: ElectionRow, expressed: int, present: int, *, is_abso
     """What a running round is decided by."""
     values = {"votes": votes_text(expressed), "present": votes_text(present)}
     if election.kind is ElectionKind.APPROVAL:
-        return ngettext("{count} valid ballot. {present} present.", "{count} valid ballots. {present} present.",
-                        expressed, present=values["present"])  # fmt: skip
+        return ngettext(
+            "{count} valid ballot. {present} present.",
+            "{count} valid ballots. {present} present.",
+            expressed,
+            present=values["present"],
+        )
     if is_absolute:
         return _("{votes} cast; absolute majority: {needed}. {present} present.", needed=expressed // 2 + 1, **values)
     return _("{votes} cast; relative majority: the most votes win. {present} present.", **values)
@@ -76,8 +93,11 @@ def online_text(round_: RoundRow | None) -> str:
     """That an open round holds ballots before any is typed; else empty."""
     if round_ is None or not round_.online_ballots:
         return ""
-    return ngettext("Type the room alone: {count} ballot cast in advance is added.",
-                    "Type the room alone: {count} ballots cast in advance are added.", round_.online_ballots)
+    return ngettext(
+        "Type the room alone: {count} ballot cast in advance is added.",
+        "Type the room alone: {count} ballots cast in advance are added.",
+        round_.online_ballots,
+    )
 
 
 def seats_text(election: ElectionRow, filled: int) -> tuple[str, str, str]:
@@ -104,8 +124,9 @@ def elected_text(election: ElectionRow) -> str:
     if not names:
         return _("Nobody is elected yet") if election.needs_next else _("Nobody is elected")
     if all(each.gender is Gender.WOMAN for each in election.candidates if keeps_seat(each)):
-        return ngettext("Woman elected: {names}", "Women elected: {names} ({count})", len(names),
-                        names=", ".join(names))  # fmt: skip
+        return ngettext(
+            "Woman elected: {names}", "Women elected: {names} ({count})", len(names), names=", ".join(names)
+        )
     return ngettext("Elected: {names}", "Elected: {names} ({count})", len(names), names=", ".join(names))
 
 

@@ -22,8 +22,13 @@ from secretariat.ui.widgets.dates import DateEdit
 def ask_amendment(context: UiContext, parent: QWidget, resolution: ResolutionRow, known: Collection[str]) -> FactDialog:
     """Change the text that will be voted; the minutes give it beside the one that was presented."""
     dialog = FactDialog(context, parent, _("Text changed in the sitting"), resolution.title, height=380)
-    dialog.form.add("text", _("Text put to the vote"), QPlainTextEdit(), required=True,
-                    help=_("The minutes keep the text that was presented."))  # fmt: skip
+    dialog.form.add(
+        "text",
+        _("Text put to the vote"),
+        QPlainTextEdit(),
+        required=True,
+        help=_("The minutes keep the text that was presented."),
+    )
     author = QLineEdit()
     author.setCompleter(completion(sorted(known), author, _("Proposals")))
     author.editingFinished.connect(lambda: author.setText(whole_names(author.text(), known)))

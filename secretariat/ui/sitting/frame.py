@@ -63,9 +63,21 @@ class SittingHeader(QFrame):
         self.officers = icon_button("people", _("Officers of the sitting"), on=self.officers_asked.emit)
         mark = line(vertical=True)
         mark.setFixedHeight(24)
-        bar = row(self.leave, mark, (column(self.title, self.place, spacing=0), 1), self.pill,
-                  Picture("clock", "text2", 16), self.clock, self.officers, self.agenda, self.room, self.pause,
-                  self.end, spacing=10, margins=(12, 0, 16, 0))
+        bar = row(
+            self.leave,
+            mark,
+            (column(self.title, self.place, spacing=0), 1),
+            self.pill,
+            Picture("clock", "text2", 16),
+            self.clock,
+            self.officers,
+            self.agenda,
+            self.room,
+            self.pause,
+            self.end,
+            spacing=10,
+            margins=(12, 0, 16, 0),
+        )
         holder = QWidget()
         holder.setFixedHeight(HEIGHT)
         holder.setLayout(bar)

@@ -49,8 +49,10 @@ def strip_keys(live: LiveSitting, point: Point | None) -> tuple[tuple[str, str],
     stage = point.resolution.stage
     letters = f"{stage.letters[:1]} – {stage.letters[-1:]}" if stage.number == 1 else " ".join(stage.letters)
     counts: tuple[tuple[str, str], ...] = (
-        ("P", pgettext("key", "for")), ("C", pgettext("key", "against")), ("A", pgettext("key", "abstention")),
-    )  # fmt: skip
+        ("P", pgettext("key", "for")),
+        ("C", pgettext("key", "against")),
+        ("A", pgettext("key", "abstention")),
+    )
     if stage.way is Way.VERSIONS:
         counts = ((letters, pgettext("key", "version")), ("S", pgettext("key", "abstention")))
     elif stage.way is Way.MENTIONS:

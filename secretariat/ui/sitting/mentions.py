@@ -57,8 +57,13 @@ class ProfileBar(QWidget):
     def paintEvent(self, event: QPaintEvent) -> None:
         painter, look = QPainter(self), theme.current()
         top, is_counted = self.height() - _BAR - 4, any(part.value for part in self._parts)
-        draw.draw_stack_bar(painter, QRectF(0, top, self.width(), _BAR), self._parts, self._total,
-                            self._total / 2 if is_counted else None)  # fmt: skip
+        draw.draw_stack_bar(
+            painter,
+            QRectF(0, top, self.width(), _BAR),
+            self._parts,
+            self._total,
+            self._total / 2 if is_counted else None,
+        )
         painter.setFont(font := look.font("small", 600))
         painter.setPen(look.color("text"))
         shown = [part for part in self._parts if part.value]

@@ -65,8 +65,11 @@ class OpeningCard(Card):
         self.half_named.hide()
         grid.addWidget(self.half_named, 3, 0, 1, 2)
         self.strip = ResultStrip()
-        self.unsent = ResultStrip("warn", _("No sending of convocations is noted"),
-                                  _("What is decided without a convocation may be annulled."))  # fmt: skip
+        self.unsent = ResultStrip(
+            "warn",
+            _("No sending of convocations is noted"),
+            _("What is decided without a convocation may be annulled."),
+        )
         self.open = button(_("Open the sitting"), "primary", icon="play", large=True, on=self.act)
         self.failed = button(_("Record that the quorum fails"), icon="x", large=True, on=self._fail)
         self.keep = button(_("Record the officers"), "primary", large=True, on=self._give_officers)
@@ -113,8 +116,9 @@ class OpeningCard(Card):
             self.strip.set_result("warn", _("The quorum is not reached yet"), why.strip())
         self.strip.setVisible(not is_open)
         names = [live.name(each.party_id) for each in _noted(live)]
-        said = ngettext("{count} person was noted present beforehand", "{count} persons were noted present beforehand",
-                        len(names))  # fmt: skip
+        said = ngettext(
+            "{count} person was noted present beforehand", "{count} persons were noted present beforehand", len(names)
+        )
         self.noted.set_result("info", *((said, some_names(names)) if names else ("", "")))
         meeting = live.sheet.meeting
         self.unsent.setVisible(not is_open and (meeting.convened_on is None or bool(meeting.to_send_count)))
@@ -237,8 +241,11 @@ class OpeningCard(Card):
 
 
 def _noted(live: LiveSitting) -> list[CheckIn]:
-    return [CheckIn(meeting_id=live.sheet.meeting.id, party_id=party_id, mode=mode, person=person)
-            for party_id, mode, person in live.sheet.noted if not live.is_there(party_id)]  # fmt: skip
+    return [
+        CheckIn(meeting_id=live.sheet.meeting.id, party_id=party_id, mode=mode, person=person)
+        for party_id, mode, person in live.sheet.noted
+        if not live.is_there(party_id)
+    ]
 
 
 def _there(live: LiveSitting) -> dict[str, int | None]:
@@ -291,9 +298,10 @@ class ClosedCard(Card):
         has_failed = sheet.meeting.state is MeetingState.QUORUM_FAILED
         at = live.clock(sheet.closed_at)
         self.title.setText(
-            _("The quorum was not reached at {time}", time=at) if has_failed else _("The sitting was closed at {time}",
-                                                                                    time=at)
-        )  # fmt: skip
+            _("The quorum was not reached at {time}", time=at)
+            if has_failed
+            else _("The sitting was closed at {time}", time=at)
+        )
         said = words.missing_text(live.moment.quorum)
         self.text.setText(
             _("{figures} A second meeting is called on the same agenda.", figures=said)

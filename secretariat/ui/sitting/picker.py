@@ -194,8 +194,10 @@ class PersonPicker(QWidget):
     def _nobody_text(self, text: str) -> str:
         giver, code = self.form_of(text), self.finder.codes.read(text)
         if giver is not None:
-            return _("This is the proxy form of {name}: record it under “Proxies”. Scan a card or type a name here.",
-                     name=giver)  # fmt: skip
+            return _(
+                "This is the proxy form of {name}: record it under “Proxies”. Scan a card or type a name here.",
+                name=giver,
+            )
         if code is not None:
             if code.refusal is not None:
                 return str(code.refusal)

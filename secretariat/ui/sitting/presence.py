@@ -65,9 +65,10 @@ class QuorumPanel(Panel):
             threshold=quorum.threshold or 0,
             figure=f"{quorum.counted}",
             caption=caption,
-            sentence=_("Quorum: {figure} {caption}. {state}.", figure=quorum.counted, caption=caption,
-                       state=self.pill.text),
-        )  # fmt: skip
+            sentence=_(
+                "Quorum: {figure} {caption}. {state}.", figure=quorum.counted, caption=caption, state=self.pill.text
+            ),
+        )
         self.legend.set_parts(words.quorum_parts(quorum, with_proxies=statutes.proxies_allowed))
         self.sentence.setText(margin)
 
@@ -106,13 +107,26 @@ class DoorPanel(Panel):
         self.said = ResultStrip()
         self.undo = button(_("Undo"), "link", compact=True, on=lambda: self.undo_asked.emit(self._undoes))
         self.said.add_action(self.undo)
-        self.newcomers = button(_("A new member?"), "link", compact=True, on=self.newcomers_asked.emit,
-                                tip=_("Add who joined since the roll was frozen"))  # fmt: skip
+        self.newcomers = button(
+            _("A new member?"),
+            "link",
+            compact=True,
+            on=self.newcomers_asked.emit,
+            tip=_("Add who joined since the roll was frozen"),
+        )
         self._key = KeyCap("F2")
         self.back = button(_("Back"), "link", compact=True, on=self.end_departure)
         self._head = row(self.title, None, self.mode, self._key, self.back)
-        self.add(self._head, self.who, self.arrival, self.leaver, self.holder, self.correction,
-                 row(self.said, None, self.departure), row(self.newcomers, None))
+        self.add(
+            self._head,
+            self.who,
+            self.arrival,
+            self.leaver,
+            self.holder,
+            self.correction,
+            row(self.said, None, self.departure),
+            row(self.newcomers, None),
+        )
         self._connect()
         self.end_departure()
         self.say("ok", "")
@@ -258,15 +272,23 @@ class DoorPanel(Panel):
             if not elector.may_vote:
                 detail = no_vote_text(elector.reasons) or _("no vote")
             return PersonLine(
-                id=elector.party_id, icon="user" if elector.may_vote else "alert",
-                token="text2" if elector.may_vote else "warn", text=elector.name, detail=detail,
-            )  # fmt: skip
+                id=elector.party_id,
+                icon="user" if elector.may_vote else "alert",
+                token="text2" if elector.may_vote else "warn",
+                text=elector.name,
+                detail=detail,
+            )
         at = live.clock(last.at) if last is not None else ""
         picture, token = words.MODE_ICONS[last.mode if last is not None else Mode.ROOM]
         return PersonLine(
-            id=elector.party_id, icon=picture, token=token, text=elector.name, detail=detail, right=at,
+            id=elector.party_id,
+            icon=picture,
+            token=token,
+            text=elector.name,
+            detail=detail,
+            right=at,
             is_faint=self.arrival.isVisibleTo(self),
-        )  # fmt: skip
+        )
 
     def _arrive(self, party_id: int, with_control: bool) -> None:
         live, is_doubled = self._live, self._resting.isActive()
@@ -298,9 +320,12 @@ class DoorPanel(Panel):
         if party_id in live.moment.present and live.sheet.statutes.proxies_allowed:
             said = _("{name} leaves.", name=live.name(party_id))
             if givers := [live.name(each) for each in live.moment.givers_of(party_id)]:
-                said += " " + ngettext("The proxy of {names} will no longer be counted in these hands.",
-                                       "The proxies of {names} will no longer be counted in these hands.",
-                                       len(givers), names=enumeration(givers))
+                said += " " + ngettext(
+                    "The proxy of {names} will no longer be counted in these hands.",
+                    "The proxies of {names} will no longer be counted in these hands.",
+                    len(givers),
+                    names=enumeration(givers),
+                )
             self.who.setText(said)
             self._show(self.holder)
             self.holder.field.setFocus()

@@ -107,16 +107,23 @@ class ProxiesView(MeetingPart, TakesScans):
         fields = row(spacing=12)
         for text, control in ((_("Gives the proxy"), self.giver), (_("Votes with it"), self.holder)):
             fields.addLayout(column(label(text, "field"), control, None, spacing=4), 1)
-        fill(fields, column(label(_("Dated"), "field"), self.dated, None, spacing=4),
-             column(label("", "field"), self.record, None, spacing=4))
+        fill(
+            fields,
+            column(label(_("Dated"), "field"), self.dated, None, spacing=4),
+            column(label("", "field"), self.record, None, spacing=4),
+        )
         typed.add(fields, self.giver.answers, self.holder.answers, self.said)  # names are read whole
         table = framed(self.table)
         for picker in (self.giver, self.holder, self.target):
             picker.most_lines = 3
         self.withdraw = button(_("Withdraw"), icon="back", on=self._withdraw)
         self.remove = button(_("Typed by mistake: remove"), "quiet", icon="trash", on=self._remove)
-        foot = row((self.target, 1), (self.withdraw, Qt.AlignmentFlag.AlignTop),
-                   (self.remove, Qt.AlignmentFlag.AlignTop), spacing=8)
+        foot = row(
+            (self.target, 1),
+            (self.withdraw, Qt.AlignmentFlag.AlignTop),
+            (self.remove, Qt.AlignmentFlag.AlignTop),
+            spacing=8,
+        )
         table.setMinimumHeight(self._context.theme.px(_LOWEST_TABLE))
         page = Panel("window", margins=(24, 12, 24, 16), spacing=12)
         page.add(typed, self.watch, row(self.chips, None), (table, 1), foot)

@@ -36,9 +36,7 @@ def proxy_columns() -> tuple[Column, ...]:
             width=220,
             min_width=160,
             stretch=2,
-            second=lambda row: " · ".join(
-                part for part in (row.giver_number, votes_text(row.giver_votes)) if part
-            ),
+            second=lambda row: " · ".join(part for part in (row.giver_number, votes_text(row.giver_votes)) if part),
             sort=lambda row: row.sort_key,
         ),
         Column(

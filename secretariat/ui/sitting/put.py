@@ -77,8 +77,11 @@ class NobodyStands(ResultStrip):
         item, resolution = (point.item, point.resolution) if point is not None else (None, None)
         is_waiting = resolution is not None and resolution.state is ResolutionState.PENDING and not resolution.text
         is_bare = is_waiting and item is not None and item.subject is Subject.ELECTION
-        self.set_result("warn", _("No candidate is entered for this election") if is_bare else "",
-                        _("A vote for or against would give nobody a seat."))  # fmt: skip
+        self.set_result(
+            "warn",
+            _("No candidate is entered for this election") if is_bare else "",
+            _("A vote for or against would give nobody a seat."),
+        )
 
 
 class DoubtStrip(ResultStrip):
@@ -97,8 +100,10 @@ class DoubtStrip(ResultStrip):
         """Hidden without one."""
         self._doubt, detail = doubt, _("The chair decides, and the minutes say it.")
         if doubt is not None and doubt.set_aside > doubt.votes:
-            detail += " " + _("This choice cannot be told from the others: all {count} votes cast in advance would go.",
-                              count=doubt.set_aside)  # fmt: skip
+            detail += " " + _(
+                "This choice cannot be told from the others: all {count} votes cast in advance would go.",
+                count=doubt.set_aside,
+            )
         self.set_result("warn", doubt_sentence(doubt) if doubt is not None else "", detail)
 
     def act(self) -> bool:

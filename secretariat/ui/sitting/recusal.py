@@ -35,12 +35,15 @@ class RecusalPanel(Card):
         self.reason = named_line(_("Reason, then Enter"))
         self._names = column(spacing=2)
         self.add(
-            row(label(_("Takes no part in this vote"), "sub"), None, button(_("Close"), "link", compact=True,
-                                                                           on=self.leave)),
+            row(
+                label(_("Takes no part in this vote"), "sub"),
+                None,
+                button(_("Close"), "link", compact=True, on=self.leave),
+            ),
             self.picker,
             self.reason,
             self._names,
-        )  # fmt: skip
+        )
         self.picker.picked.connect(self._choose)
         self.picker.nobody.connect(self.picker.say)
         self.picker.field.left_out.connect(self.leave)
@@ -138,12 +141,15 @@ class SecrecyPanel(Card):
         self.refused = label("", "small", tone="bad", wrap=True)
         self.keep = button(_("Hold a secret ballot"), "primary", on=self.act)
         self.add(
-            row(label(_("Secret ballot asked for"), "sub"), None, button(_("Close"), "link", compact=True,
-                                                                        on=self.leave)),
+            row(
+                label(_("Secret ballot asked for"), "sub"),
+                None,
+                button(_("Close"), "link", compact=True, on=self.leave),
+            ),
             self.rule,
             row(label(_("How many voters ask for it?"), "medium"), self.count, self.keep, None),
             self.refused,
-        )  # fmt: skip
+        )
         self.count.moved.connect(lambda _field, by: self.act() if by > 0 else None)
         self.hide()
 

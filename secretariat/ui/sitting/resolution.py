@@ -145,9 +145,13 @@ class ResolutionCard(Card):
         self._versions = [_("{proposal}: {text}", proposal=each, text=stage.question.text_of(each)) for each in letters]
         names = ", ".join(row.name for row in resolution.recused)
         self.recused.setText(
-            ngettext("{names} takes no part in this vote.", "{names} take no part in this vote.",
-                     len(resolution.recused), names=names)
-        )  # fmt: skip
+            ngettext(
+                "{names} takes no part in this vote.",
+                "{names} take no part in this vote.",
+                len(resolution.recused),
+                names=names,
+            )
+        )
         self.recused.setVisible(bool(names))
         self._say_text()
 

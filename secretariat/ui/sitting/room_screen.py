@@ -66,8 +66,20 @@ class RoomScreen(QWidget):
         self.legend = Legend()
         said = column(None, self.state, self.progress, self.legend)
         foot = row((said, 1), (self.gauge, Qt.AlignmentFlag.AlignBottom), spacing=32)
-        self.setLayout(column(self.place, self.title, self.text, None, self._counts, self._lines, None, foot,
-                              spacing=16, margins=(56, 40, 56, 40)))
+        self.setLayout(
+            column(
+                self.place,
+                self.title,
+                self.text,
+                None,
+                self._counts,
+                self._lines,
+                None,
+                foot,
+                spacing=16,
+                margins=(56, 40, 56, 40),
+            )
+        )
         theme.current().changed.connect(self._restyle)
         self._restyle()
 

@@ -26,10 +26,13 @@ def with_online(room: RecordRound, round_: RoundRow, standing: set[int]) -> Reco
         return dict(found)
 
     return replace(
-        room, ballot_count=room.ballot_count + online.ballot_count, blank_count=room.blank_count + online.blank_count,
-        null_count=room.null_count + online.null_count, votes=added(room.votes, online.votes),
+        room,
+        ballot_count=room.ballot_count + online.ballot_count,
+        blank_count=room.blank_count + online.blank_count,
+        null_count=room.null_count + online.null_count,
+        votes=added(room.votes, online.votes),
         against=added(room.against, online.against),
-    )  # fmt: skip
+    )
 
 
 def fill_boxes(fields: Mapping[Any, CountField], shown: RoundRow, typed: RecordRound) -> None:

@@ -57,9 +57,12 @@ def state_words(
         return Said(tone="bad", text=_("The quorum is lost"), detail=detail, verb=_("Proclaim"), may_act=False)
     if is_paused:
         return Said(
-            tone="warn", text=_("The sitting is suspended"), detail=_("Resume it to go on."), verb=_("Proclaim"),
+            tone="warn",
+            text=_("The sitting is suspended"),
+            detail=_("Resume it to go on."),
+            verb=_("Proclaim"),
             may_act=False,
-        )  # fmt: skip
+        )
     if resolution.state is ResolutionState.PENDING:
         detail = words.present_text(outlook.present, outlook.ahead)
         return Said(tone="neutral", text=_("The vote is not open yet"), detail=detail, verb=_("Open the vote"))
@@ -114,8 +117,12 @@ def _decided(stage: Stage, told: Told, tally: Tally, whole: ElectionRow | None) 
         mention, others = mention_of(stage, ranking, ranking.retained), letters_text(ranking.order[1:])
         counts = _("Mention “{mention}”, ahead of {others}.", mention=mention, others=others)
     elif ranking is not None and ranking.retained and not ranking.level and not told.by_college:
-        counts = _("{votes} out of {base}; {needed} were needed.", votes=votes_text(tally.of(ranking.retained)),
-                   base=told.base_count, needed=told.needed)  # fmt: skip
+        counts = _(
+            "{votes} out of {base}; {needed} were needed.",
+            votes=votes_text(tally.of(ranking.retained)),
+            base=told.base_count,
+            needed=told.needed,
+        )
     return tone, outcome_title(stage, told), counts
 
 

@@ -85,9 +85,19 @@ class VoteView(QWidget):
         self.table = PlacesTable()
         self.voters = VotersCard()
         self._chosen_casting: Choice | None = None
-        self._parts = column(self.card, self.people, self.counts, self.explanation, self.casting_row, self.seat,
-                             self.versions, flowing(self.skip, *self.card.links), self.voters, self.table,
-                             spacing=12)  # fmt: skip
+        self._parts = column(
+            self.card,
+            self.people,
+            self.counts,
+            self.explanation,
+            self.casting_row,
+            self.seat,
+            self.versions,
+            flowing(self.skip, *self.card.links),
+            self.voters,
+            self.table,
+            spacing=12,
+        )
         self.setLayout(self._parts)
         self._keep = pause(self, KEEP_MS, self._say_typed)
         self._connect()
@@ -134,9 +144,16 @@ class VoteView(QWidget):
     # What is shown
 
     def show_sheet(
-        self, sheet: VoteSheet, moment: Moment, *, count: int, following: str, is_paused: bool, statutes: Statutes,
+        self,
+        sheet: VoteSheet,
+        moment: Moment,
+        *,
+        count: int,
+        following: str,
+        is_paused: bool,
+        statutes: Statutes,
         whole: ElectionRow | None = None,
-    ) -> None:  # fmt: skip
+    ) -> None:
         """Show a vote as it was read, on the ``whole`` list of an election; counts being typed stay as they are."""
         known, stage, focus = self.entry, sheet.resolution.stage, self.window().focusWidget()
         had_focus = self.isAncestorOf(focus) or self.strip.isAncestorOf(focus)
@@ -378,9 +395,14 @@ class VoteView(QWidget):
         is_typing_why = self.explanation.hasFocus() or bool(self.explanation.text())
         self.explanation.setVisible(not is_done and (needs_why or is_typing_why))
         said = state_words(
-            resolution, outlook, quorum, following=self._next, is_paused=self._is_paused,
-            has_reason=bool(self.explanation.text().strip()), whole=self.whole,
-        )  # fmt: skip
+            resolution,
+            outlook,
+            quorum,
+            following=self._next,
+            is_paused=self._is_paused,
+            has_reason=bool(self.explanation.text().strip()),
+            whole=self.whole,
+        )
         is_counted = not outlook.obstacle or (outlook.needs_explanation and bool(self.explanation.text().strip()))
         self.settle.setVisible(is_tie and outlook.awaits_tie and is_counted)
         self.settle.setText(_("The chair decides…") if may_cast else _("Draw lots"))

@@ -101,9 +101,12 @@ class VoteActions:
         resolution_id = point.resolution.id
         page.vote.keep_now()
         act(
-            self._context, lambda _p: self._app.voting.ask_secret(resolution_id, asked_by),
-            on_done=lambda _none: panel.leave(), on_refused=lambda refusal: panel.refuse(str(refusal)), owner=page,
-        )  # fmt: skip
+            self._context,
+            lambda _p: self._app.voting.ask_secret(resolution_id, asked_by),
+            on_done=lambda _none: panel.leave(),
+            on_refused=lambda refusal: panel.refuse(str(refusal)),
+            owner=page,
+        )
 
     def recuse(self, party_id: int, reason: str) -> None:
         point = self._page.point()
@@ -175,12 +178,17 @@ class VoteActions:
         if election is None or live is None or election.id != election_id:
             return
         is_said = election.kind is ElectionKind.APPROVAL  # its button says that seats are left vacant
-        if live.is_open and election.needs_next and not is_said and not self._context.ask(
-            page,
-            _("End the election without a further round?"),
-            vacant_text(election),
-            verb=_("End the election"),
-            is_final=False,
+        if (
+            live.is_open
+            and election.needs_next
+            and not is_said
+            and not self._context.ask(
+                page,
+                _("End the election without a further round?"),
+                vacant_text(election),
+                verb=_("End the election"),
+                is_final=False,
+            )
         ):
             return
         self._do(lambda: voting.close_election(election_id, leaves_vacant=True), then=self._focus_again)

@@ -120,11 +120,17 @@ class VotersCard(Card):
             self._ids = ids
             self.picker.finder = Finder(
                 Elector(
-                    party_id=each.party_id, number=each.number, name=each.name, sort_key=each.sort_key,
-                    representative=each.representative, college=each.college, votes=each.votes, may_vote=True,
+                    party_id=each.party_id,
+                    number=each.number,
+                    name=each.name,
+                    sort_key=each.sort_key,
+                    representative=each.representative,
+                    college=each.college,
+                    votes=each.votes,
+                    may_vote=True,
                 )
                 for each in self._rows
-            )  # fmt: skip
+            )
         self.picker.finder.codes = self.codes
 
     def _row(self, party_id: int) -> VoterRow | None:
@@ -151,9 +157,14 @@ class VotersCard(Card):
         elif voter.has_voted:
             picture, token, right = "checkcircle", "ok", _("has voted")
         return PersonLine(
-            id=voter.party_id, icon=picture, token=token, text=voter.name, detail=detail, right=right,
+            id=voter.party_id,
+            icon=picture,
+            token=token,
+            text=voter.name,
+            detail=detail,
+            right=right,
             is_faint=voter.has_voted and not self.is_calling,
-        )  # fmt: skip
+        )
 
     def _find(self, party_id: int, _with_control: bool) -> None:
         at = next((at for at, each in enumerate(self._rows) if each.party_id == party_id), None)

@@ -178,9 +178,11 @@ class WayActions:
             editor.close_recorded()
 
         editor.carry_out(
-            self._context, question, lambda each: voting.set_question(resolution_id, each, starts_again=is_lost),
+            self._context,
+            question,
+            lambda each: voting.set_question(resolution_id, each, starts_again=is_lost),
             recorded,
-        )  # fmt: skip
+        )
 
     def _set_question(self, resolution_id: int, question: Question) -> None:
         self._change(lambda again: self._app.voting.set_question(resolution_id, question, starts_again=again))
@@ -207,10 +209,12 @@ class WayActions:
 
     def _starts_again(self) -> bool:
         return self._context.ask(
-            self._page, _("Start this vote again?"),
+            self._page,
+            _("Start this vote again?"),
             _("The votes that were counted are dropped, those cast in advance too."),
-            verb=_("Start again"), is_final=False,
-        )  # fmt: skip
+            verb=_("Start again"),
+            is_final=False,
+        )
 
 
 def _is_whole(question: Question) -> bool:

@@ -68,8 +68,10 @@ class WayList(QFrame):
         self._rows.activate()
         self.resize(min(max(_WIDTH, self.sizeHint().width()), room.width()), self.sizeHint().height())
         below = tag.mapTo(room, QPoint(0, tag.height() + 4))
-        self.move(max(0, min(below.x(), room.width() - self.width() - 8)),
-                  max(0, min(below.y(), room.height() - self.height())))  # fmt: skip
+        self.move(
+            max(0, min(below.x(), room.width() - self.width() - 8)),
+            max(0, min(below.y(), room.height() - self.height())),
+        )
         self.raise_()
         self.rows[now if proposed in barred else proposed].setFocus()
 

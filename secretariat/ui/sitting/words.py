@@ -213,8 +213,9 @@ def missing_text(quorum: QuorumNow) -> str:
 def uncounted_text(moment: Moment) -> str:
     """Why there are more people in the room than the quorum counts; empty when there are not."""
     count = len(moment.guests)
-    said = ngettext("{count} present without a vote is not counted.", "{count} present without a vote are not counted.",
-                    count)  # fmt: skip
+    said = ngettext(
+        "{count} present without a vote is not counted.", "{count} present without a vote are not counted.", count
+    )
     return said if count else ""
 
 
@@ -236,8 +237,12 @@ def voted_already(live: LiveSitting, party_id: int, points: Sequence[Point]) -> 
         waiting = [each for each in points if each.poll and not each.is_done]
         own = list(dict.fromkeys(str(each.number) for each in waiting if each.poll in live.ahead[party_id]))
         if own and any(each.poll not in live.ahead[party_id] for each in waiting):
-            return ngettext("has voted on point {numbers} only", "has voted on points {numbers} only", len(own),
-                            numbers=enumeration(own))  # fmt: skip
+            return ngettext(
+                "has voted on point {numbers} only",
+                "has voted on points {numbers} only",
+                len(own),
+                numbers=enumeration(own),
+            )
         return _("has voted in advance, and does not vote again")
     names = [live.name(giver) for giver in live.moment.givers_of(party_id) if giver in live.ahead]
     return _("does not vote for {names}: voted in advance", names=enumeration(names)) if names else ""
@@ -246,9 +251,16 @@ def voted_already(live: LiveSitting, party_id: int, points: Sequence[Point]) -> 
 def hands_down(sheet: VoteSheet, moment: Moment) -> str:
     """Who is there and has voted in advance in this vote; empty when nobody has."""
     names = [each.name for each in sheet.voters if each.way in ADVANCE and each.party_id in moment.present]
-    return ngettext("{names} has voted in advance, and does not vote again.",
-                    "{names} have voted in advance, and do not vote again.", len(names),
-                    names=enumeration(names)) if names else ""  # fmt: skip
+    return (
+        ngettext(
+            "{names} has voted in advance, and does not vote again.",
+            "{names} have voted in advance, and do not vote again.",
+            len(names),
+            names=enumeration(names),
+        )
+        if names
+        else ""
+    )
 
 
 def present_text(votes: int, ahead: int) -> str:

@@ -49,9 +49,14 @@ class QuestionCard(Card):
     others_asked = Signal()
 
     def __init__(
-        self, question: Question, answer: Answer, board: Mapping[str, Any], passage: Passage | None, *,
+        self,
+        question: Question,
+        answer: Answer,
+        board: Mapping[str, Any],
+        passage: Passage | None,
+        *,
         was_read: bool = False,
-    ) -> None:  # fmt: skip
+    ) -> None:
         super().__init__(margins=(14, 10, 14, 12), spacing=10)
         self.setProperty("chosen", True)
         self.question, self._board = question, board
@@ -227,8 +232,11 @@ class QuestionCard(Card):
             self.silent.setFocus()
         main.setEnabled(not self.silent.isChecked())
         count = len(self.empty_fields())
-        said = ngettext("One blank was not found in your PDF: choose it with ↓.",
-                        "{count} blanks were not found in your PDF: choose them with ↓.", count)  # fmt: skip
+        said = ngettext(
+            "One blank was not found in your PDF: choose it with ↓.",
+            "{count} blanks were not found in your PDF: choose them with ↓.",
+            count,
+        )
         self.doubt.setText(said if count else "")
         set_shown(self.doubt, bool(count))
         for keys, link in self.links.items():

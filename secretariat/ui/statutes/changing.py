@@ -33,9 +33,14 @@ class ChangeFoot(QWidget):
     changed = Signal()
 
     def __init__(
-        self, interview: Interview, question: Question, meeting_id: int | None, *,
-        on_save: Callable[[], None], on_cancel: Callable[[], None],
-    ) -> None:  # fmt: skip
+        self,
+        interview: Interview,
+        question: Question,
+        meeting_id: int | None,
+        *,
+        on_save: Callable[[], None],
+        on_cancel: Callable[[], None],
+    ) -> None:
         super().__init__()
         self._interview, self._question = interview, question
         self._since = interview.answers[question.key].since

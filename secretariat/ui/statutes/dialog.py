@@ -263,9 +263,12 @@ class StatutesDialog(StatutesFrame):
         if self.card is not None:
             key, app = self.card.question.key, self._context.opened
             act(
-                self._context, lambda _progress: app.statutes.forget(key, day),
-                on_done=lambda _nothing: self.cancel(), on_refused=self.refuse, owner=self,
-            )  # fmt: skip
+                self._context,
+                lambda _progress: app.statutes.forget(key, day),
+                on_done=lambda _nothing: self.cancel(),
+                on_refused=self.refuse,
+                owner=self,
+            )
 
     def ask_again(self) -> None:
         """The questions that wait; where none does, all of them for statutes that were rewritten."""

@@ -155,8 +155,9 @@ class StatutesFrame(SheetDialog):
             rules = ngettext(
                 "{count} rule from your statutes, {law} from the law.",
                 "{count} rules from your statutes, {law} from the law.",
-                theirs, law=count - theirs,
-            )  # fmt: skip
+                theirs,
+                law=count - theirs,
+            )
             is_bare = is_narrow or self.is_read_only
             self.set_subtitle(rules if is_bare else rules + " " + _("Click a sentence to change it."))
             rewritten = _("Statutes rewritten as a whole? Take up the questions with the new day.")

@@ -27,9 +27,12 @@ def attach_statutes(context: UiContext, owner: QWidget, since: date, on_refused:
     chosen = context.ask_open(owner, _("The PDF of your statutes"), [(_("PDF document"), "*.pdf")])
     if chosen is not None:
         act(
-            context, lambda progress: app.statutes.attach(read_bytes(chosen, progress), chosen.name, since),
-            on_refused=on_refused, title=_("Reading the statutes"), owner=owner,
-        )  # fmt: skip
+            context,
+            lambda progress: app.statutes.attach(read_bytes(chosen, progress), chosen.name, since),
+            on_refused=on_refused,
+            title=_("Reading the statutes"),
+            owner=owner,
+        )
 
 
 def open_page(context: UiContext, owner: QWidget, file_name: str, page: int) -> None:

@@ -36,11 +36,17 @@ def _open(
 ) -> FormDialog:
     row = dossier.sheet.row
     dialog = FormDialog(
-        page, form, title=title, subtitle=f"{row.title} · {row.funder}", verb=_("Save"), over=over,
+        page,
+        form,
+        title=title,
+        subtitle=f"{row.title} · {row.funder}",
+        verb=_("Save"),
+        over=over,
         make=lambda values: SaveAnswers(subsidy_id=row.id, version=row.version, answers=values),
-        send=page.context.opened.subsidies.save_answers, size=QSize(720, min(640, 290 + 72 * len(form.fields))),
+        send=page.context.opened.subsidies.save_answers,
+        size=QSize(720, min(640, 290 + 72 * len(form.fields))),
         draft_name=f"subsidy-answers:{row.id}:{STORY if STORY in form.fields else dossier.step}",
-    )  # fmt: skip
+    )
     dialog.begin(dict(shown))
     return dialog
 
@@ -54,13 +60,21 @@ def _ask_gaps(form: Form, dossier: Dossier) -> None:
 def open_answers(page: Page, dossier: Dossier, over: SheetDialog | None = None) -> FormDialog:
     """The questions of a form; those that still lack an answer come first."""
     answers, today = dossier.sheet.answers, dossier.sheet.row.today
-    helps = {"full_time": _("A number, or the posts: “100 % + 80 % 6 months”"),
-             "notice": _("When and how: a notice on the premises, the web site…"),
-             f"{dossier.step}_form": _("If it is not {number}", number=form_number(dossier.step, today))}
+    helps = {
+        "full_time": _("A number, or the posts: “100 % + 80 % 6 months”"),
+        "notice": _("When and how: a notice on the premises, the web site…"),
+        f"{dossier.step}_form": _("If it is not {number}", number=form_number(dossier.step, today)),
+    }
     form = Form()
     for each in sorted(QUESTIONS[dossier.step], key=lambda one: not one.is_needed or bool(answers.get(one.key))):
-        form.add(each.key, _(each.label), QPlainTextEdit() if each.is_long else QLineEdit(), 12 if each.is_long else 6,
-                 check=_counted if each.key == "full_time" else None, help=helps.get(each.key, ""))
+        form.add(
+            each.key,
+            _(each.label),
+            QPlainTextEdit() if each.is_long else QLineEdit(),
+            12 if each.is_long else 6,
+            check=_counted if each.key == "full_time" else None,
+            help=helps.get(each.key, ""),
+        )
     if dossier.step is StepKind.REPORT:
         _ask_gaps(form, dossier)
     return _open(page, dossier, form, completing(dossier), answers, over)

@@ -57,8 +57,12 @@ def _paid(subsidy: SubsidyRow, kind: StepKind) -> Step:
     amount = sum(came) or awaited
     detail = phrases.sum_text(amount, subsidy.currency) if amount else ""
     is_done = len(came) == len(theirs) and bool(came or (subsidy.received and not subsidy.awaited + subsidy.unnoted))
-    return Step(key=kind, name=name, detail=_("{amount} came", amount=detail) if came else detail,
-                state=_state(subsidy, kind, is_done=is_done))  # fmt: skip
+    return Step(
+        key=kind,
+        name=name,
+        detail=_("{amount} came", amount=detail) if came else detail,
+        state=_state(subsidy, kind, is_done=is_done),
+    )
 
 
 def paper_pill(paper: PaperRow) -> draw.PillSpec:
@@ -69,8 +73,9 @@ def paper_pill(paper: PaperRow) -> draw.PillSpec:
 
 
 def _entry(paper: PaperRow) -> Entry:
-    return Entry(title=paper.title, detail=paper.detail, pills=(paper_pill(paper),), icon="file",
-                 tip="\n".join(paper.lacks))
+    return Entry(
+        title=paper.title, detail=paper.detail, pills=(paper_pill(paper),), icon="file", tip="\n".join(paper.lacks)
+    )
 
 
 class PayersCard(Card):
@@ -85,17 +90,22 @@ class PayersCard(Card):
         subsidy = sheet.row
         ours = subsidy.received + subsidy.awaited + subsidy.unnoted if subsidy.granted else subsidy.asked
         parts = [
-            draw.BarPart(value=float(amount), token=token,
-                         text=said.format(amount=phrases.sum_text(amount, subsidy.currency)))
+            draw.BarPart(
+                value=float(amount), token=token, text=said.format(amount=phrases.sum_text(amount, subsidy.currency))
+            )
             for amount, token, said in (
                 (subsidy.received, "ok_fill", _("{amount} came")),
                 (subsidy.unnoted, "warn_fill", _("{amount} not noted")),
-                (ours - subsidy.received - subsidy.unnoted, "info_fill", _("{amount} to come")
-                 if subsidy.granted else _("{amount} asked for")),
+                (
+                    ours - subsidy.received - subsidy.unnoted,
+                    "info_fill",
+                    _("{amount} to come") if subsidy.granted else _("{amount} asked for"),
+                ),
                 (sheet.from_others, "plum_fill", _("{amount} from others")),
                 (sheet.cost - ours - sheet.from_others, "neutral_fill", _("{amount} from our own funds")),
-            ) if amount > 0
-        ]  # fmt: skip
+            )
+            if amount > 0
+        ]
         self.bar.set_parts(parts, sentence=", ".join(each.text for each in parts))
         self.legend.set_parts(parts)
         self.sentence.setText(phrases.share_sentence(sheet))
@@ -147,8 +157,9 @@ class PapersCard(Card):
         self.sent_button = button(_("Sent on…"), "link", icon="send", on=sent, compact=True)
         self._papers: tuple[PaperRow, ...] = ()
         self.copy = label("", "small", wrap=True)
-        self.add(row(label(_("The dossier"), "sub"), None, self.count), self.entries, self.copy,
-                 row(self.sent_button, None))  # fmt: skip
+        self.add(
+            row(label(_("The dossier"), "sub"), None, self.count), self.entries, self.copy, row(self.sent_button, None)
+        )
 
     def show_dossier(self, dossier: Dossier, *, can_write: bool) -> None:
         self._papers, known = dossier.wanted, len(self.entries.lines())
@@ -159,8 +170,11 @@ class PapersCard(Card):
             made.clicked.connect(partial(self._choose, at))
         sent_on = dossier.sheet.row.step(dossier.step).done_on
         kept = [each.name for each in dossier.sheet.files if (each.step, each.paper) == (dossier.step, Paper.DOSSIER)]
-        self.copy.setText(_("“{name}” is kept as it left, among the files.", name=kept[-1]) if kept
-                          else _("It has left: there is nothing more to gather."))  # fmt: skip
+        self.copy.setText(
+            _("“{name}” is kept as it left, among the files.", name=kept[-1])
+            if kept
+            else _("It has left: there is nothing more to gather.")
+        )
         self.copy.setVisible(sent_on is not None)
         for part in (self.count, self.entries):
             part.setVisible(sent_on is None)

@@ -44,10 +44,24 @@ class _Total(QWidget):
         painter, header, cells = QPainter(self), self._table.horizontalHeader(), CellPainter()
         for at, column in enumerate(self._table.rows_model().columns):
             if column.key in self.texts and not header.isSectionHidden(at):
-                total = Column(key=column.key, title=column.title, text=lambda text: text, align=column.alignment,
-                               kind="muted" if column.key == "planned" else "strong")  # fmt: skip
-                cells.cell(painter, total, self.texts[column.key], header.sectionViewportPosition(at), 1,
-                           header.sectionSize(at), self.height(), self._table.lead(at), is_ticked=False)
+                total = Column(
+                    key=column.key,
+                    title=column.title,
+                    text=lambda text: text,
+                    align=column.alignment,
+                    kind="muted" if column.key == "planned" else "strong",
+                )
+                cells.cell(
+                    painter,
+                    total,
+                    self.texts[column.key],
+                    header.sectionViewportPosition(at),
+                    1,
+                    header.sectionSize(at),
+                    self.height(),
+                    self._table.lead(at),
+                    is_ticked=False,
+                )
         painter.end()
 
 
@@ -70,9 +84,13 @@ class CostsCard(Card):
         self.table = RowsView(self.model, row_height=_ROW, lead=_LEAD, name=_("Expenses of the action"))
         self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAsNeeded)
         self.total = _Total(self.table)
-        self.add(row(self.title, None, self.carry_button, self.import_button, self.add_button,
-                     margins=(_LEAD, 0, 8, 0)), self.hint,
-                 self.table, self.total, row(self.legend, margins=(_LEAD, 0, 8, 2)))  # fmt: skip
+        self.add(
+            row(self.title, None, self.carry_button, self.import_button, self.add_button, margins=(_LEAD, 0, 8, 0)),
+            self.hint,
+            self.table,
+            self.total,
+            row(self.legend, margins=(_LEAD, 0, 8, 2)),
+        )
         self.table.activated_row.connect(self.edit_asked)
         self.table.edit_asked.connect(self.edit_asked)
         self.table.clicked.connect(self._click)
@@ -101,33 +119,74 @@ class CostsCard(Card):
 
     def _columns(self) -> list[Column]:
         def amount(key: str, title: Callable[[], str], of: Callable[[CostRow], Decimal], **more: object) -> Column:
-            return Column(key=key, title=title, text=lambda each: self._sum(of(each)), value=of, align="right",
-                          width=self._amount_width(), min_width=104, **more)  # type: ignore[arg-type]
+            return Column(
+                key=key,
+                title=title,
+                text=lambda each: self._sum(of(each)),
+                value=of,
+                align="right",
+                width=self._amount_width(),
+                min_width=104,
+                **more,
+            )  # type: ignore[arg-type]
 
         return [
-            Column(key="label", title=lambda: _("Expense"), text=self._name, kind="strong", stretch=2, min_width=150,
-                   width=160),
+            Column(
+                key="label",
+                title=lambda: _("Expense"),
+                text=self._name,
+                kind="strong",
+                stretch=2,
+                min_width=150,
+                width=160,
+            ),
             amount("paid", lambda: _("Paid in all"), lambda each: each.paid, kind="muted"),
-            Column(key="shares", title=lambda: _("Shared between the actions"), text=_shares, tip=_shares,
-                   paint=self._paint_bar, stretch=3, min_width=110, width=180, sort=lambda each: each.own.percent),
-            amount("kept", lambda: _("Kept here"), lambda each: each.own.kept, kind="strong",
-                   tone=lambda each: "bad" if each.twice else ""),
-            amount("planned", lambda: _("Forecast"), lambda each: each.own.planned, kind="muted", tip=self._gap,
-                   tone=lambda each: "warn" if self._gap(each) else ""),
-        ]  # fmt: skip
+            Column(
+                key="shares",
+                title=lambda: _("Shared between the actions"),
+                text=_shares,
+                tip=_shares,
+                paint=self._paint_bar,
+                stretch=3,
+                min_width=110,
+                width=180,
+                sort=lambda each: each.own.percent,
+            ),
+            amount(
+                "kept",
+                lambda: _("Kept here"),
+                lambda each: each.own.kept,
+                kind="strong",
+                tone=lambda each: "bad" if each.twice else "",
+            ),
+            amount(
+                "planned",
+                lambda: _("Forecast"),
+                lambda each: each.own.planned,
+                kind="muted",
+                tip=self._gap,
+                tone=lambda each: "warn" if self._gap(each) else "",
+            ),
+        ]
 
     def _paint_bar(self, painter: QPainter, cost: CostRow, box: QRect) -> None:
         look, whole = theme.current(), sum(each.percent for each in cost.shares)
         others = (each for each in cost.shares if each is not cost.own)
-        parts = [_part(cost.own.percent, "accent"),
-                 *(_part(each.percent, self._tokens.get(each.action_id, _OTHERS[-1])) for each in others)]
+        parts = [
+            _part(cost.own.percent, "accent"),
+            *(_part(each.percent, self._tokens.get(each.action_id, _OTHERS[-1])) for each in others),
+        ]
         parts += [_part(100 - whole, "neutral_fill")] * (whole < 100)
         wide = look.px(48)
         bar = QRectF(box.left(), box.center().y() - 4, box.width() - wide, 10)
         draw.draw_stack_bar(painter, bar, parts, mark=100 if whole > 100 else None)
-        write_line(painter, look.font("small"), "bad" if whole > 100 else "text",
-                   phrases.percent_text(cost.own.percent),
-                   QRect(box.right() - wide + 10, box.top(), wide, box.height()))  # fmt: skip
+        write_line(
+            painter,
+            look.font("small"),
+            "bad" if whole > 100 else "text",
+            phrases.percent_text(cost.own.percent),
+            QRect(box.right() - wide + 10, box.top(), wide, box.height()),
+        )
 
     def _click(self, index: QModelIndex) -> None:
         if self.model.columns[index.column()].key == "shares":
@@ -136,8 +195,9 @@ class CostsCard(Card):
     def show_sheet(self, sheet: SubsidySheet, *, can_write: bool) -> None:
         """Show the costs of another subsidy, or as they are now."""
         self._sheet, look = sheet, theme.current()
-        names = {share.action_id: share.action for cost in sheet.costs for share in cost.shares
-                 if share is not cost.own}
+        names = {
+            share.action_id: share.action for cost in sheet.costs for share in cost.shares if share is not cost.own
+        }
         self._tokens = dict(zip(names, _OTHERS[:_NAMED], strict=False))
         parts = [_part(1, "accent", _("this action"))]
         parts += (_part(1, token, _short(names[id_])) for id_, token in self._tokens.items())

@@ -71,8 +71,9 @@ class DossierDialog(SheetDialog):
         self.count, self.remark, self.problem = label("", "sub"), label("", "small", wrap=True), ResultStrip("bad")
         self.adding = button(_("Add a paper"), "link", icon="plus", on=lambda: self._ask_file(()), compact=True)
         self.adding.setEnabled(self._can_write)
-        self.table = TickedRowsView(RowsModel(self._columns(), parent=self), lambda each: each.is_wanted,
-                                    row_height=_ROW, name=_("The dossier"))  # fmt: skip
+        self.table = TickedRowsView(
+            RowsModel(self._columns(), parent=self), lambda each: each.is_wanted, row_height=_ROW, name=_("The dossier")
+        )
         self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAsNeeded)
         self.table.ticked.connect(self._want)
         self.table.current_changed.connect(self._follow)
@@ -89,8 +90,10 @@ class DossierDialog(SheetDialog):
         self.supply = button(_("Choose its file…"), icon="upload", on=self._supply)
         self.absent = EmptyState("file", "", "", [self.supply])
         self._desk = stacked(self.preview, centred(self.absent, "sunken"))
-        turns = (icon_button(icon, name, on=partial(self._turn, by), steps=True, compact=True)
-                 for icon, name, by in (("left", _("Previous page"), -1), ("right", _("Next page"), 1)))  # fmt: skip
+        turns = (
+            icon_button(icon, name, on=partial(self._turn, by), steps=True, compact=True)
+            for icon, name, by in (("left", _("Previous page"), -1), ("right", _("Next page"), 1))
+        )
         right = column(row(label(_("Preview"), "strong"), (self.shown, 1), *turns), (self._desk, 1))
         self.body.addLayout(row((left, 5), (right, 3), spacing=18), 1)
         self.body.setContentsMargins(26, 0, 20, 10)
@@ -107,13 +110,26 @@ class DossierDialog(SheetDialog):
         fixed = partial(Column, is_sortable=False)  # their order is that of the dossier
         return [
             tick_column(lambda each: each.is_wanted),
-            fixed(key="title", title=lambda: pgettext("paper of a dossier", "Paper"), kind="two_lines", stretch=1,
-                  second=lambda each: each.detail, tip=lambda each: f"{each.title}\n{each.detail}"),
+            fixed(
+                key="title",
+                title=lambda: pgettext("paper of a dossier", "Paper"),
+                kind="two_lines",
+                stretch=1,
+                second=lambda each: each.detail,
+                tip=lambda each: f"{each.title}\n{each.detail}",
+            ),
             fixed(key="pages", title=lambda: _("Pages"), text=self._pages, kind="muted", align="right", width=60),
-            fixed(key="state", title=lambda: pgettext("paper of a dossier", "State"), kind="pill", width=138,
-                  text=lambda each: paper_pill(each).text * each.is_wanted, tone=lambda each: paper_pill(each).tone,
-                  sign=lambda each: paper_pill(each).sign, tip=lambda each: "\n".join(each.lacks)),
-        ]  # fmt: skip
+            fixed(
+                key="state",
+                title=lambda: pgettext("paper of a dossier", "State"),
+                kind="pill",
+                width=138,
+                text=lambda each: paper_pill(each).text * each.is_wanted,
+                tone=lambda each: paper_pill(each).tone,
+                sign=lambda each: paper_pill(each).sign,
+                tip=lambda each: "\n".join(each.lacks),
+            ),
+        ]
 
     def _pages(self, paper: PaperRow) -> str:
         count = sum(piece.pages for piece in self._of(paper.paper))
@@ -138,8 +154,14 @@ class DossierDialog(SheetDialog):
         if plain != self._gathered:
             self._stop()
             self._gathered, self.pieces, service = plain, None, self._context.opened.subsidies
-            self._gathering = act(self._context, lambda progress: service.gather(dossier, progress), lane="files",
-                                  on_done=self._show_pieces, on_refused=self._refuse, owner=self)  # fmt: skip
+            self._gathering = act(
+                self._context,
+                lambda progress: service.gather(dossier, progress),
+                lane="files",
+                on_done=self._show_pieces,
+                on_refused=self._refuse,
+                owner=self,
+            )
         self._list_papers()
         self._show_saved()
 
@@ -161,12 +183,19 @@ class DossierDialog(SheetDialog):
         self.table.rows_model().replace(dossier.papers)
         self._frame.setMaximumHeight(look.px(_HEAD) + look.px(_ROW) * max(2, len(dossier.papers)) + 4)
         ready = sum(each.readiness is Readiness.READY for each in dossier.wanted)
-        there = ngettext("{count} paper of {all} is there already", "{count} papers of {all} are there already",
-                         ready, all=len(dossier.wanted))  # fmt: skip
+        there = ngettext(
+            "{count} paper of {all} is there already",
+            "{count} papers of {all} are there already",
+            ready,
+            all=len(dossier.wanted),
+        )
         self.count.setText(there if ready else _("No paper is ready yet"))
         faults, own = printed_faults(dossier), list(phrases.faults(dossier.sheet))
-        self.caution.set_result(faults[0].tone if faults else "bad", "\n".join(each.text for each in faults),
-                                "\n".join(each.detail for each in faults))  # fmt: skip
+        self.caution.set_result(
+            faults[0].tone if faults else "bad",
+            "\n".join(each.text for each in faults),
+            "\n".join(each.detail for each in faults),
+        )
         cautions = (each.text for each in phrases.cautions(dossier.sheet) if each not in own)
         self.remark.setText("\n".join(filter(None, (*cautions, dossier.remark))))
         pieces = [piece for each in dossier.wanted for piece in self._of(each.paper)]
@@ -218,8 +247,12 @@ class DossierDialog(SheetDialog):
         service, dossier = self._context.opened.subsidies, self.dossier
         wishes = {each.paper: is_wanted for each in papers}
         if self._can_write:
-            act(self._context, lambda _progress: service.want_papers(dossier.sheet.row.id, dossier.step, wishes),
-                on_refused=self._refuse, owner=self)  # fmt: skip
+            act(
+                self._context,
+                lambda _progress: service.want_papers(dossier.sheet.row.id, dossier.step, wishes),
+                on_refused=self._refuse,
+                owner=self,
+            )
 
     def _ask_file(self, paths: Sequence[Path]) -> None:
         ask_what(self._context, self, self.dossier.sheet, self.dossier.step, below(self.adding), paths)
@@ -239,9 +272,13 @@ class DossierDialog(SheetDialog):
         service = self._context.opened.subsidies
         self.problem.set_result("bad", "")
         self._saving = act(
-            self._context, lambda progress: service.save_dossier(dossier.sheet.row.id, target, dossier.step, progress),
-            title=said, on_done=partial(self._say_saved, dossier, target), on_refused=self._refuse, owner=self,
-        )  # fmt: skip
+            self._context,
+            lambda progress: service.save_dossier(dossier.sheet.row.id, target, dossier.step, progress),
+            title=said,
+            on_done=partial(self._say_saved, dossier, target),
+            on_refused=self._refuse,
+            owner=self,
+        )
         self._saving.ended.connect(self._end_saving)
 
     def _end_saving(self) -> None:
@@ -261,8 +298,11 @@ class DossierDialog(SheetDialog):
             self.sent_button.hide()
             return
         said, subsidy = _("“{name}” saved", name=name), self.dossier.sheet.row
-        lacking = ngettext("{count} point is still to see to: it is named at the head of the dossier.",
-                           "{count} points are still to see to: they are named at the head of the dossier.", left)
+        lacking = ngettext(
+            "{count} point is still to see to: it is named at the head of the dossier.",
+            "{count} points are still to see to: they are named at the head of the dossier.",
+            left,
+        )
         self.saved.set_result("warn" if left else "ok", said, lacking if left else _("Send it to the funder yourself."))
         self.sent_button.setVisible(self._can_write and not subsidy.step(self.dossier.step).done_on)
 

@@ -45,8 +45,9 @@ def open_expense(page: Page, sheet: SubsidySheet, actions: Sequence[str], cost: 
     others, years = [each for each in actions if each != row.action], range(row.year_from, row.year_to + 1)
     form = Form()
     form.add("label", _("Expense"), QLineEdit(), 6, required=True, missing=_("Type what the expense is."))
-    natures = [(each, _(each.label) if each is Nature.INDIRECT else f"{each.value} · {_(each.label)}")
-               for each in Nature]
+    natures = [
+        (each, _(each.label) if each is Nature.INDIRECT else f"{each.value} · {_(each.label)}") for each in Nature
+    ]
     form.add("nature", _("Account of charges"), ComboField(natures), 6)
     if len(years) > 1:
         form.add("year", _("For the year"), ComboField([(each, str(each)) for each in years]))
@@ -54,20 +55,29 @@ def open_expense(page: Page, sheet: SubsidySheet, actions: Sequence[str], cost: 
     form.add("planned", _("Forecast for this action"), MoneyEdit(currency=row.currency), 4)
     form.add("percent", _("Share of this action, in %"), CountEdit(PERCENT), 4, required=True, missing=_(PERCENT))
     for at in range(count):
-        form.add(f"action{at}", _("Other action"), name_field(others, _("Other action"), takes_match=True), 8,
-                 check=newness(actions, _("A new action")))
+        form.add(
+            f"action{at}",
+            _("Other action"),
+            name_field(others, _("Other action"), takes_match=True),
+            8,
+            check=newness(actions, _("A new action")),
+        )
         form.add(f"percent{at}", _("Its share, in %"), CountEdit(PERCENT), 4)
     told = ResultStrip()
 
     def add_up(_key: str = "") -> None:
         percents = [form.value("percent") or 0, *(form.value(f"percent{at}") or 0 for at in range(count))]
         paid, whole = form.value("paid") or Decimal(0), sum(percents)
-        kept = _("Kept here: {amount}", amount=phrases.sum_text(figures.shared(paid, percents, row.currency)[0],
-                                                                row.currency))
+        kept = _(
+            "Kept here: {amount}",
+            amount=phrases.sum_text(figures.shared(paid, percents, row.currency)[0], row.currency),
+        )
         if whole > 100:
             twice = phrases.sum_text(figures.over_shared(paid, percents, row.currency), row.currency)
-            told.set_result("bad", _("{share} in all: {amount} are asked for twice", share=phrases.percent_text(whole),
-                                     amount=twice))  # fmt: skip
+            told.set_result(
+                "bad",
+                _("{share} in all: {amount} are asked for twice", share=phrases.percent_text(whole), amount=twice),
+            )
         else:
             rest = _("{share} are left to no action", share=phrases.percent_text(100 - whole)) if whole < 100 else ""
             told.set_result("neutral", " · ".join(filter(None, (kept, rest))))
@@ -86,26 +96,48 @@ def open_expense(page: Page, sheet: SubsidySheet, actions: Sequence[str], cost: 
                 raise Invalid({f"percent{at}" if name else f"action{at}": said})
             shares += [(name, percent)] * bool(name)
         return SaveExpense(
-            subsidy_id=row.id, id=cost.id if cost else None, version=cost.version if cost else None,
-            year=values.get("year", row.year_from), shares=tuple(shares),
-            label=values["label"], nature=values["nature"], paid=values["paid"], planned=values["planned"],
-        )  # fmt: skip
+            subsidy_id=row.id,
+            id=cost.id if cost else None,
+            version=cost.version if cost else None,
+            year=values.get("year", row.year_from),
+            shares=tuple(shares),
+            label=values["label"],
+            nature=values["nature"],
+            paid=values["paid"],
+            planned=values["planned"],
+        )
 
     form.changed.connect(add_up)
     dialog = FormDialog(
-        page, form, title=_("Change the expense") if cost else _("Add an expense"), subtitle=row.title, verb=_("Save"),
-        make=make, send=service.save_expense, size=QSize(720, 350 + 84 * (count + (len(years) > 1))),
+        page,
+        form,
+        title=_("Change the expense") if cost else _("Add an expense"),
+        subtitle=row.title,
+        verb=_("Save"),
+        make=make,
+        send=service.save_expense,
+        size=QSize(720, 350 + 84 * (count + (len(years) > 1))),
         draft_name=f"subsidy-expense:{row.id}:{cost.id if cost else 'new'}",
-    )  # fmt: skip
+    )
     dialog.body.insertWidget(1, told)
     if salaries is not None:
         told.add_action(button(_("Take the key of the salaries"), "link", on=take_key, compact=True))
     if cost is not None and cost.own.percent:
         add_removal(page, dialog, _("Take off this action"), lambda: service.remove_expense(row.id, cost.id))
-    dialog.begin(_key(cost, count) | ({"nature": Nature.PURCHASES, "year": row.year_from} if cost is None else {
-        "label": cost.label, "nature": cost.nature, "year": cost.year, "paid": cost.paid or None,
-        "planned": cost.own.planned or None,
-    }))  # fmt: skip
+    dialog.begin(
+        _key(cost, count)
+        | (
+            {"nature": Nature.PURCHASES, "year": row.year_from}
+            if cost is None
+            else {
+                "label": cost.label,
+                "nature": cost.nature,
+                "year": cost.year,
+                "paid": cost.paid or None,
+                "planned": cost.own.planned or None,
+            }
+        )
+    )
     add_up()
     form.focus("label" if cost is None else "percent" if cost.paid else "paid")
     return dialog

@@ -34,9 +34,14 @@ from secretariat.ui.widgets.rows_view import RowsView
 
 
 def add_files(
-    context: UiContext, owner: QWidget, sheet: SubsidySheet, step: StepKind, paper: Paper,
-    expense_id: int | None = None, paths: Sequence[Path] = (),
-) -> None:  # fmt: skip
+    context: UiContext,
+    owner: QWidget,
+    sheet: SubsidySheet,
+    step: StepKind,
+    paper: Paper,
+    expense_id: int | None = None,
+    paths: Sequence[Path] = (),
+) -> None:
     """Keep these files as a paper, or one that is asked for; a refusal is said in the ``problem`` of the owner."""
     if not paths and (chosen := context.ask_open(owner, _(paper.label))):
         paths = [chosen]
@@ -45,9 +50,13 @@ def add_files(
         service = context.opened.subsidies
         if problem is not None:
             problem.set_result("bad", "")
-        act(context, lambda progress: service.keep_files(sheet.row.id, step, paper, paths, expense_id, progress),
+        act(
+            context,
+            lambda progress: service.keep_files(sheet.row.id, step, paper, paths, expense_id, progress),
             on_refused=(lambda refusal: problem.set_result("bad", str(refusal))) if problem else None,
-            title=_("Keeping the files"), owner=owner)  # fmt: skip
+            title=_("Keeping the files"),
+            owner=owner,
+        )
 
 
 def ask_what(
@@ -80,12 +89,20 @@ class FilesDialog(SheetDialog):
     def __init__(self, parent: QWidget, context: UiContext, sheet: SubsidySheet) -> None:
         super().__init__(parent, _("Files of the subsidy"), sheet.row.title, size=QSize(820, 480))
         self._context, self._sheet, can_write = context, sheet, not context.opened.store.is_read_only
-        self.model = RowsModel([
-            Column(key="name", title=lambda: _("Name"), kind="strong", stretch=1, width=240),
-            Column(key="paper", title=lambda: _("Kind"), text=self._kind, stretch=1, width=240),
-            Column(key="day", title=lambda: _("Day"), text=lambda each: short_date(each.added_on),
-                   value=lambda each: each.added_on, width=110),
-        ], parent=self)  # fmt: skip
+        self.model = RowsModel(
+            [
+                Column(key="name", title=lambda: _("Name"), kind="strong", stretch=1, width=240),
+                Column(key="paper", title=lambda: _("Kind"), text=self._kind, stretch=1, width=240),
+                Column(
+                    key="day",
+                    title=lambda: _("Day"),
+                    text=lambda each: short_date(each.added_on),
+                    value=lambda each: each.added_on,
+                    width=110,
+                ),
+            ],
+            parent=self,
+        )
         self.table, self.problem = RowsView(self.model, name=_("Files of the subsidy")), ResultStrip("bad")
         self.body.addWidget(framed(self.table), 1)
         self.body.addWidget(label(_("Files may be dropped here, many at once."), "small"))
@@ -125,8 +142,12 @@ class FilesDialog(SheetDialog):
     def _remove(self) -> None:
         if (file := self.table.current_row()) is not None and self.adding.isEnabled():
             service = self._context.opened.subsidies
-            act(self._context, lambda _progress: service.remove_file(file.id), owner=self,
-                on_refused=lambda refusal: self.problem.set_result("bad", str(refusal)))  # fmt: skip
+            act(
+                self._context,
+                lambda _progress: service.remove_file(file.id),
+                owner=self,
+                on_refused=lambda refusal: self.problem.set_result("bad", str(refusal)),
+            )
 
     def _open(self) -> None:
         if (file := self.table.current_row()) is None:

@@ -55,8 +55,13 @@ def add_removal(page: Page, dialog: FormDialog, text: str, remove: Callable[[], 
     """A button at the left of the foot that removes what the form shows."""
 
     def do() -> None:
-        act(page.context, lambda _progress: remove(), on_done=dialog.finish, on_refused=dialog.show_refusal,
-            owner=dialog)
+        act(
+            page.context,
+            lambda _progress: remove(),
+            on_done=dialog.finish,
+            on_refused=dialog.show_refusal,
+            owner=dialog,
+        )
 
     dialog.footer.insertWidget(0, button(text, "danger", icon="trash", on=do))
 
@@ -65,27 +70,57 @@ def open_subsidy(page: Page, overview: Overview, row: SubsidyRow | None, then: C
     """Begin a request with four fields, or change one; ``then`` is given its id."""
     service, saved = page.context.opened.subsidies, []
     form = Form()
-    form.add("funder", _("Funder"), name_field(overview.funders, _("Funder")), required=True,
-             check=newness(overview.funders, _("A new funder")), missing=_("Type who is asked for the money."))
-    form.add("action", _("Action that is funded"), name_field(overview.actions, _("Action that is funded")),
-             required=True, check=newness(overview.actions, _("A new action")),
-             missing=_("Type the action that the money is for."))
-    form.add("asked", _("Amount asked for"), MoneyEdit(currency=overview.currency), 6, required=True,
-             missing=_("Type the amount that is asked for."))
+    form.add(
+        "funder",
+        _("Funder"),
+        name_field(overview.funders, _("Funder")),
+        required=True,
+        check=newness(overview.funders, _("A new funder")),
+        missing=_("Type who is asked for the money."),
+    )
+    form.add(
+        "action",
+        _("Action that is funded"),
+        name_field(overview.actions, _("Action that is funded")),
+        required=True,
+        check=newness(overview.actions, _("A new action")),
+        missing=_("Type the action that the money is for."),
+    )
+    form.add(
+        "asked",
+        _("Amount asked for"),
+        MoneyEdit(currency=overview.currency),
+        6,
+        required=True,
+        missing=_("Type the amount that is asked for."),
+    )
     form.add("year_from", _("For the year"), CountEdit(_YEAR, least=1000, figures=4), 3, required=True)
     form.add("year_to", _("Until the year"), CountEdit(_YEAR, least=1000, figures=4), 3)
     if row is not None:
         form.add("aid", _("Kind of aid"), ComboField([(each, _(each.label)) for each in Aid]))
     dialog = FormDialog(
-        page, form, title=_("Change the subsidy") if row else _("New request for a subsidy"), verb=_("Save"),
+        page,
+        form,
+        title=_("Change the subsidy") if row else _("New request for a subsidy"),
+        verb=_("Save"),
         make=lambda values: SaveSubsidy(id=row.id if row else None, version=row.version if row else None, **values),
-        send=lambda command: saved.append(service.save_subsidy(command)), then=lambda: then(saved[-1]),
-        size=QSize(600, 440 if row else 380), draft_name=f"subsidy:{row.id if row else 'new'}",
-    )  # fmt: skip
-    dialog.begin({"year_from": overview.year} if row is None else {
-        "funder": row.funder, "action": row.action, "asked": row.asked, "year_from": row.year_from, "aid": row.aid,
-        "year_to": row.year_to if row.year_to != row.year_from else None,
-    })  # fmt: skip
+        send=lambda command: saved.append(service.save_subsidy(command)),
+        then=lambda: then(saved[-1]),
+        size=QSize(600, 440 if row else 380),
+        draft_name=f"subsidy:{row.id if row else 'new'}",
+    )
+    dialog.begin(
+        {"year_from": overview.year}
+        if row is None
+        else {
+            "funder": row.funder,
+            "action": row.action,
+            "asked": row.asked,
+            "year_from": row.year_from,
+            "aid": row.aid,
+            "year_to": row.year_to if row.year_to != row.year_from else None,
+        }
+    )
     return dialog
 
 
@@ -104,8 +139,13 @@ def open_step(page: Page, row: SubsidyRow, kind: StepKind, *, is_sent: bool = Fa
     if kind is StepKind.DECISION:
         make, send = RecordDecision, service.record_decision
         form.add("done_on", _("Notified on"), _day(row, Tense.PAST), 6)
-        form.add("granted", _("Amount granted"), MoneyEdit(currency=row.currency), 6,
-                 help=_("{amount} asked for", amount=sum_text(row.asked, row.currency)))
+        form.add(
+            "granted",
+            _("Amount granted"),
+            MoneyEdit(currency=row.currency),
+            6,
+            help=_("{amount} asked for", amount=sum_text(row.asked, row.currency)),
+        )
         form.add("refusal", _("If it is refused, why"), QLineEdit())
         form.add("due_on", _("Answer expected on"), _day(row, Tense.COMING), 6)
         values |= {"granted": row.granted, "refusal": row.refusal}
@@ -124,10 +164,16 @@ def open_step(page: Page, row: SubsidyRow, kind: StepKind, *, is_sent: bool = Fa
         form.add("done_on", _("Dossier sent on"), _day(row, Tense.PAST), 6)
         form.add("due_on", _("To send by"), _day(row, Tense.COMING), 6, help=law)
     dialog = FormDialog(
-        page, form, title=_(kind.label), subtitle=f"{row.title} · {row.funder}", verb=_("Save"),
-        make=lambda typed: make(**named, **typed), send=send, draft_name=f"subsidy-step:{row.id}:{kind}",
+        page,
+        form,
+        title=_(kind.label),
+        subtitle=f"{row.title} · {row.funder}",
+        verb=_("Save"),
+        make=lambda typed: make(**named, **typed),
+        send=send,
+        draft_name=f"subsidy-step:{row.id}:{kind}",
         size=QSize(640, {2: 280, 4: 410}.get(len(form.fields), 320)),
-    )  # fmt: skip
+    )
     dialog.begin(values)
     form.focus("done_on")
     return dialog
@@ -140,21 +186,31 @@ def open_instalment(
     service, lines = page.context.opened.subsidies, {each.id: each for each in loose}
     if step.line_id and step.done_on and step.amount:
         lines[step.line_id] = GrantLine(id=step.line_id, on=step.done_on, amount=step.amount, text="")
-    choices = [(each.id,
-                " · ".join(filter(None, (short_date(each.on), sum_text(each.amount, row.currency), each.text))))
-               for each in lines.values()]
+    choices = [
+        (each.id, " · ".join(filter(None, (short_date(each.on), sum_text(each.amount, row.currency), each.text))))
+        for each in lines.values()
+    ]
     notified_on = row.step(StepKind.DECISION).done_on
     law = ""
     if notified_on and not row.instalments:
         law = _("Unless agreed otherwise, {day}", day=short_date(payment_due(notified_on)))
     form = Form()
-    form.add("amount", _("Amount"), MoneyEdit(currency=row.currency), 6,
-             help=_("{amount} to come", amount=sum_text(row.awaited, row.currency)))
+    form.add(
+        "amount",
+        _("Amount"),
+        MoneyEdit(currency=row.currency),
+        6,
+        help=_("{amount} to come", amount=sum_text(row.awaited, row.currency)),
+    )
     form.add("kind", _("Kind"), ComboField([(each, _(each.label)) for each in PAID]), 6)
     form.add("due_on", _("Payment expected on"), _day(row, Tense.COMING), 6, help=law)
     form.add("done_on", _("Money came on"), _day(row, Tense.PAST), 6)
-    form.add("line_id", _("Line of the bank"), ComboField([(None, NOTHING), *choices]),
-             help=_("Class the line as a grant in “Bank”: it finds the payment of its amount by itself."))
+    form.add(
+        "line_id",
+        _("Line of the bank"),
+        ComboField([(None, NOTHING), *choices]),
+        help=_("Class the line as a grant in “Bank”: it finds the payment of its amount by itself."),
+    )
 
     def follow(key: str = "line_id") -> None:
         line = lines.get(form.value("line_id"))
@@ -165,11 +221,16 @@ def open_instalment(
 
     form.changed.connect(follow)
     dialog = FormDialog(
-        page, form, title=_("Payment of the subsidy"), subtitle=f"{row.title} · {row.funder}", verb=_("Save"),
+        page,
+        form,
+        title=_("Payment of the subsidy"),
+        subtitle=f"{row.title} · {row.funder}",
+        verb=_("Save"),
         make=lambda typed: SaveInstalment(subsidy_id=row.id, id=step.id, version=step.version, **typed),
-        send=service.save_instalment, size=QSize(640, 410),
+        send=service.save_instalment,
+        size=QSize(640, 410),
         draft_name=f"subsidy-payment:{row.id}:{step.id or step.kind}",
-    )  # fmt: skip
+    )
     if (step_id := step.id) is not None:
         add_removal(page, dialog, _("Delete"), lambda: service.remove_instalment(step_id))
     rest = row.awaited if step.kind is StepKind.BALANCE and row.awaited else None

@@ -32,12 +32,22 @@ def _paint(painter: QPainter, subsidy: SubsidyRow, box: QRect) -> None:
     top, small = box.center().y() - high // 2 + 1, look.font("small")
     wide = QFontMetrics(small).horizontalAdvance(amount) + 4
     is_refused = subsidy.standing is Standing.REFUSED
-    write_line(painter, look.font("bodym"), "text3" if is_refused else "text", subsidy.title,
-               QRect(box.left(), top - high - 2, box.width(), high + 2))  # fmt: skip
+    write_line(
+        painter,
+        look.font("bodym"),
+        "text3" if is_refused else "text",
+        subsidy.title,
+        QRect(box.left(), top - high - 2, box.width(), high + 2),
+    )
     write_line(painter, small, "text2", subsidy.funder, QRect(box.left(), top, box.width() - wide - 6, high))
     write_line(painter, small, "text3" if is_refused else "text", amount, QRect(box.right() - wide, top, wide, high))
-    write_line(painter, look.font("small", 600 if tone == "bad" else 0), "text2" if tone == "neutral" else tone, said,
-               QRect(box.left(), top + high, box.width(), high))  # fmt: skip
+    write_line(
+        painter,
+        look.font("small", 600 if tone == "bad" else 0),
+        "text2" if tone == "neutral" else tone,
+        said,
+        QRect(box.left(), top + high, box.width(), high),
+    )
 
 
 def _group(subsidy: SubsidyRow) -> tuple[int, str]:
@@ -54,17 +64,28 @@ def _written() -> tuple[Column, ...]:
     """What an export of the list hold."""
 
     def amount(key: str, title: Callable[[], str]) -> Column:
-        return Column(key=key, title=title, kind="amount", text=lambda each: money(getattr(each, key), each.currency),
-                      value=lambda each: getattr(each, key))  # fmt: skip
+        return Column(
+            key=key,
+            title=title,
+            kind="amount",
+            text=lambda each: money(getattr(each, key), each.currency),
+            value=lambda each: getattr(each, key),
+        )
 
     return (
-        Column(key="title", title=lambda: _("Title"), width=240), Column(key="funder", title=lambda: _("Funder")),
-        amount("asked", lambda: _("Amount asked for")), amount("granted", lambda: _("Amount granted")),
+        Column(key="title", title=lambda: _("Title"), width=240),
+        Column(key="funder", title=lambda: _("Funder")),
+        amount("asked", lambda: _("Amount asked for")),
+        amount("granted", lambda: _("Amount granted")),
         amount("received", lambda: _("Amount that came")),
-        Column(key="due", title=lambda: _("Final account"), text=lambda each: short_date(each.report_due_on),
-               value=lambda each: each.report_due_on),
+        Column(
+            key="due",
+            title=lambda: _("Final account"),
+            text=lambda each: short_date(each.report_due_on),
+            value=lambda each: each.report_due_on,
+        ),
         Column(key="state", title=lambda: _("State"), text=lambda each: phrases.state(each)[0], width=160),
-    )  # fmt: skip
+    )
 
 
 class SubsidyList(QFrame):
@@ -74,13 +95,26 @@ class SubsidyList(QFrame):
         super().__init__()
         self.setProperty("panel", "surface")
         self.search = SearchField(_("Funder, action…"))
-        self.create_button = icon_button("plus", _("New request for a subsidy"), on=create, kind="secondary",
-                                         key="Ctrl+N")
+        self.create_button = icon_button(
+            "plus", _("New request for a subsidy"), on=create, kind="secondary", key="Ctrl+N"
+        )
         self.model = RowsModel(
-            [Column(key="title", title=lambda: _("Subsidies"), text=_told, tip=_told, paint=_paint, stretch=1,
-                    is_sortable=False, written=_written())],
-            search=lambda each: search_key(each.title, each.funder, each.reference), group=_group, parent=self,
-        )  # fmt: skip
+            [
+                Column(
+                    key="title",
+                    title=lambda: _("Subsidies"),
+                    text=_told,
+                    tip=_told,
+                    paint=_paint,
+                    stretch=1,
+                    is_sortable=False,
+                    written=_written(),
+                )
+            ],
+            search=lambda each: search_key(each.title, each.funder, each.reference),
+            group=_group,
+            parent=self,
+        )
         self.table = RowsView(self.model, row_height=61, name=_("Subsidies"))
         self.table.horizontalHeader().hide()
         self.table.setVerticalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAsNeeded)
@@ -91,8 +125,9 @@ class SubsidyList(QFrame):
         foot = Panel("surface", margins=(16, 8, 12, 10), spacing=1)
         foot.add(self.total, self.rules)
         top = row((self.search, 1), self.create_button, margins=(12,))
-        self.setLayout(row((column(top, (self._middle, 1), line(), foot, spacing=0), 1), line(vertical=True),
-                           spacing=0))
+        self.setLayout(
+            row((column(top, (self._middle, 1), line(), foot, spacing=0), 1), line(vertical=True), spacing=0)
+        )
         self.model.shown_changed.connect(self._show_middle)
 
     def _show_middle(self) -> None:
@@ -101,8 +136,9 @@ class SubsidyList(QFrame):
     def show_overview(self, overview: Overview) -> None:
         """The foot tells of this year, unless only the last passed a threshold or had money."""
         self.model.replace(overview.rows)
-        year = max(overview.totals,
-                   key=lambda each: (each.needs_auditor, each.tells_salaries, each.received > 0, each.year))
+        year = max(
+            overview.totals, key=lambda each: (each.needs_auditor, each.tells_salaries, each.received > 0, each.year)
+        )
         first, *rules = phrases.total_sentences(year, overview.currency)
         self.total.setText(first)
         self.rules.setText(" ".join(rules))

@@ -75,8 +75,9 @@ class SubsidiesView(Page):
         self.costs.edit_asked.connect(self.edit_expense)
         self.papers.chosen.connect(self._see_to)
         for keys in ("Ctrl+Return", "Ctrl+Enter"):
-            QShortcut(QKeySequence(keys), self, self.open_dossier,
-                      context=Qt.ShortcutContext.WidgetWithChildrenShortcut).setAutoRepeat(False)  # fmt: skip
+            QShortcut(
+                QKeySequence(keys), self, self.open_dossier, context=Qt.ShortcutContext.WidgetWithChildrenShortcut
+            ).setAutoRepeat(False)
         DropVeil(self.detail, lambda: self.row.title if self.row and self._can_write else "", self._take_files)
         self.live = Live(self, context, lambda app: app.subsidies.overview(), self._show_overview)
         self.one = Live(self, context)
@@ -85,8 +86,13 @@ class SubsidiesView(Page):
         self.back = icon_button("back", _("Back to the list"), on=self.step_back)
         self.title, self.about, self.pill = ElidedLabel("", "title"), ElidedLabel("", "small"), Pill()
         self.files = button("", icon="folder", on=self.open_files)
-        self.prepare = button(_("Prepare the dossier"), "primary", icon="folder", on=self.open_dossier,
-                              tip=shortcut_hint(_("Prepare the dossier"), "Ctrl+Return"))  # fmt: skip
+        self.prepare = button(
+            _("Prepare the dossier"),
+            "primary",
+            icon="folder",
+            on=self.open_dossier,
+            tip=shortcut_hint(_("Prepare the dossier"), "Ctrl+Return"),
+        )
         self.more, self.steps = icon_button("more", _("More actions"), on=self._show_more), StepsRail()
         head = Panel("surface", margins=(24, 8, 16, 8), spacing=8)
         words = column(row(self.title, self.pill, None, spacing=10), self.about, spacing=0)
@@ -105,9 +111,9 @@ class SubsidiesView(Page):
         self.papers = cards.PapersCard(self.say_sent)
         self._side = boxed(column(self.deadline, self.papers, None, spacing=12))
         self._side.setFixedWidth(theme.current().px(_SIDE))
-        self._main = column(self._cautions, self.loose, row(self.again, None), self.costs, self.payers, self.story,
-                            None,
-                            spacing=12)  # fmt: skip
+        self._main = column(
+            self._cautions, self.loose, row(self.again, None), self.costs, self.payers, self.story, None, spacing=12
+        )
         self._columns = row((self._main, 1), self._side, spacing=12)
         body = Panel("window", margins=(24, 12, 16, 12))
         body.add(self._columns)
@@ -215,15 +221,19 @@ class SubsidiesView(Page):
         if (subsidy := self.row) is None or self.overview is None or not self._can_write:
             return None
         since = subsidy.step(StepKind.DECISION).done_on or subsidy.today
-        return next((each for each in self.overview.loose[::-1]
-                     if each.amount <= subsidy.awaited and each.on >= since), None)
+        return next(
+            (each for each in self.overview.loose[::-1] if each.amount <= subsidy.awaited and each.on >= since), None
+        )
 
     def _show_loose(self) -> None:
         if (found := self._loose_line()) is None or self.row is None:
             self.loose.set_result("info", "")
         else:
-            said = _("{amount} came to the bank on {day}, for no subsidy yet", day=date_text(found.on),
-                     amount=phrases.sum_text(found.amount, self.row.currency))  # fmt: skip
+            said = _(
+                "{amount} came to the bank on {day}, for no subsidy yet",
+                day=date_text(found.on),
+                amount=phrases.sum_text(found.amount, self.row.currency),
+            )
             self.loose.set_result("info", said, found.text)
 
     # What the page of Cotisations asks
@@ -313,8 +323,9 @@ class SubsidiesView(Page):
         elif kind is StepKind.BALANCE or not subsidy.advances:
             self._open_instalment(subsidy.step(kind))
         else:
-            offers = [(_instalment_text(subsidy, each), partial(self._open_instalment, each))
-                      for each in subsidy.advances]
+            offers = [
+                (_instalment_text(subsidy, each), partial(self._open_instalment, each)) for each in subsidy.advances
+            ]
             offers.append((_("Another advance…"), partial(self._open_instalment, StepRow(kind=kind))))
             self._menu(below(self.steps) + QPoint(self.steps.width() // 2, 0), offers)
 
@@ -338,9 +349,10 @@ class SubsidiesView(Page):
         if self.dossier is None or not self.dossier.sheet.spare:
             self.edit_expense(None)
             return
-        offers = [(_("A share of “{label}”, {year}", label=each.label, year=str(each.year)),
-                   partial(self.edit_expense, each))
-                  for each in self.dossier.sheet.spare]
+        offers = [
+            (_("A share of “{label}”, {year}", label=each.label, year=str(each.year)), partial(self.edit_expense, each))
+            for each in self.dossier.sheet.spare
+        ]
         self._menu(below(self.costs.add_button), [(_("A new expense…"), partial(self.edit_expense, None)), *offers])
 
     def edit_expense(self, cost: CostRow | None) -> None:

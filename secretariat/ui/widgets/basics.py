@@ -113,8 +113,14 @@ def button(
 
 
 def icon_button(
-    icon: str, name: str, *, on: Callable[..., Any] | None = None, kind: str = "quiet", key: str = "",
-    compact: bool = False, steps: bool = False
+    icon: str,
+    name: str,
+    *,
+    on: Callable[..., Any] | None = None,
+    kind: str = "quiet",
+    key: str = "",
+    compact: bool = False,
+    steps: bool = False,
 ) -> QPushButton:
     """A square button with a pictogram only; ``name`` is its tooltip and what screen readers say.
 
@@ -222,9 +228,16 @@ def add_page(stack: QStackedWidget, page: QWidget) -> None:
 def key_text(key: str) -> str:
     """A shortcut in the words printed on French keyboards: « Ctrl Z », « Échap », « Suppr »."""
     names = {
-        "esc": pgettext("key", "Esc"), "escape": pgettext("key", "Esc"), "del": pgettext("key", "Del"),
-        "delete": pgettext("key", "Del"), "return": "↵", "enter": "↵", "shift": pgettext("key", "Shift"),
-        "space": pgettext("key", "Space"), "up": "↑", "down": "↓",
+        "esc": pgettext("key", "Esc"),
+        "escape": pgettext("key", "Esc"),
+        "del": pgettext("key", "Del"),
+        "delete": pgettext("key", "Del"),
+        "return": "↵",
+        "enter": "↵",
+        "shift": pgettext("key", "Shift"),
+        "space": pgettext("key", "Space"),
+        "up": "↑",
+        "down": "↓",
     }
     return " ".join(names.get(part.strip().lower(), part.strip()) for part in key.split("+"))
 
@@ -261,8 +274,15 @@ class KeyCap(QWidget):
 class Pill(QWidget):
     """A state in colour, sign and word."""
 
-    def __init__(self, text: str = "", tone: str = "neutral", sign: str = "", *, small: bool = False,
-                 parent: QWidget | None = None) -> None:
+    def __init__(
+        self,
+        text: str = "",
+        tone: str = "neutral",
+        sign: str = "",
+        *,
+        small: bool = False,
+        parent: QWidget | None = None,
+    ) -> None:
         super().__init__(parent)
         self._small = small
         self.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)

@@ -28,15 +28,24 @@ class _Painted(QWidget):
 class StackBar(_Painted):
     """A bar of parts — good, waiting, bad — with an optional mark."""
 
-    def __init__(self, parts: Sequence[BarPart] = (), *, total: float | None = None, mark: float | None = None,
-                 thickness: int = 12, sentence: str = "", parent: QWidget | None = None) -> None:
+    def __init__(
+        self,
+        parts: Sequence[BarPart] = (),
+        *,
+        total: float | None = None,
+        mark: float | None = None,
+        thickness: int = 12,
+        sentence: str = "",
+        parent: QWidget | None = None,
+    ) -> None:
         super().__init__(sentence, parent)
         self._thickness = thickness
         self.set_parts(parts, total=total, mark=mark)
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
 
-    def set_parts(self, parts: Sequence[BarPart], *, total: float | None = None, mark: float | None = None,
-                  sentence: str = "") -> None:
+    def set_parts(
+        self, parts: Sequence[BarPart], *, total: float | None = None, mark: float | None = None, sentence: str = ""
+    ) -> None:
         """Show other parts."""
         self._parts, self._total, self._mark = tuple(parts), total, mark
         if sentence:
@@ -90,8 +99,9 @@ class Legend(QWidget):
             painter.drawRoundedRect(QRectF(left, (self.height() - 10) / 2, 10, 10), 2, 2)
             painter.setPen(look.color("text"))
             width = metrics.horizontalAdvance(part.text)
-            painter.drawText(QRectF(left + 16, 0, width + 4, self.height()), int(Qt.AlignmentFlag.AlignVCenter),
-                             part.text)
+            painter.drawText(
+                QRectF(left + 16, 0, width + 4, self.height()), int(Qt.AlignmentFlag.AlignVCenter), part.text
+            )
             left += width + 32
         painter.end()
 
@@ -107,8 +117,9 @@ class Gauge(_Painted):
         self._figure = self._caption = ""
         self.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
 
-    def set_gauge(self, parts: Sequence[BarPart], *, total: float, threshold: float, figure: str, caption: str,
-                  sentence: str) -> None:
+    def set_gauge(
+        self, parts: Sequence[BarPart], *, total: float, threshold: float, figure: str, caption: str, sentence: str
+    ) -> None:
         """``figure`` is shown big; ``sentence`` says the whole, for example « Quorum : 56 voix sur 45 requises »."""
         self._parts, self._total, self._threshold = tuple(parts), total, threshold
         self._figure, self._caption = figure, caption
@@ -140,8 +151,9 @@ class Gauge(_Painted):
         painter.drawText(box.adjusted(0, 0, 0, 4), centre, self._figure)
         painter.setPen(look.color("text2"))
         painter.setFont(look.font("small"))
-        painter.drawText(QRectF(0, box.bottom() + 4, self.width(), look.px(18)),
-                         int(Qt.AlignmentFlag.AlignCenter), self._caption)
+        painter.drawText(
+            QRectF(0, box.bottom() + 4, self.width(), look.px(18)), int(Qt.AlignmentFlag.AlignCenter), self._caption
+        )
         painter.end()
 
 
@@ -168,8 +180,14 @@ class Sparkline(_Painted):
 class MiniBars(_Painted):
     """Small columns with a letter below each, those gone by in colour."""
 
-    def __init__(self, values: Sequence[float] = (), labels: Sequence[str] = (), past: int = 0, sentence: str = "",
-                 parent: QWidget | None = None) -> None:
+    def __init__(
+        self,
+        values: Sequence[float] = (),
+        labels: Sequence[str] = (),
+        past: int = 0,
+        sentence: str = "",
+        parent: QWidget | None = None,
+    ) -> None:
         super().__init__(sentence, parent)
         self._values, self._labels, self._past = tuple(values), tuple(labels), past
         self.setFixedHeight(44)
@@ -189,16 +207,27 @@ class MiniBars(_Painted):
 class FigureCard(QPushButton):
     """A key figure with its sentence and graph; the whole card is a link to the list it counts."""
 
-    def __init__(self, title: str, figure: str = "", sentence: str = "", graph: QWidget | None = None,
-                 parent: QWidget | None = None) -> None:
+    def __init__(
+        self,
+        title: str,
+        figure: str = "",
+        sentence: str = "",
+        graph: QWidget | None = None,
+        parent: QWidget | None = None,
+    ) -> None:
         super().__init__(parent)
         self.setProperty("kind", "card")
         self.setAutoDefault(False)
         self.title = label(title, "small")
         self.figure = label("", "fig")
         self.sentence = label("", "small")
-        layout = column(row(self.title, None, Picture("right", "text2", 14)), self.figure, self.sentence, spacing=2,
-                        margins=(16, 14, 12, 12))
+        layout = column(
+            row(self.title, None, Picture("right", "text2", 14)),
+            self.figure,
+            self.sentence,
+            spacing=2,
+            margins=(16, 14, 12, 12),
+        )
         self.setLayout(layout)
         if graph is not None:
             fill(layout, 4, graph)

@@ -20,8 +20,9 @@ class Chip(QPushButton):
 
     removed = Signal()
 
-    def __init__(self, text: str, *, key: str = "", count: int | None = None, kind: str = "state",
-                 parent: QWidget | None = None) -> None:
+    def __init__(
+        self, text: str, *, key: str = "", count: int | None = None, kind: str = "state", parent: QWidget | None = None
+    ) -> None:
         super().__init__(parent)
         self.key = key
         self._label, self._count, self._kind, self._value = text, count, kind, ""
@@ -160,8 +161,14 @@ class Segment(QFrame):
 
     chosen = Signal(str)
 
-    def __init__(self, options: Sequence[tuple[str, str] | tuple[str, str, str]], *, name: str = "",
-                 stretch: bool = False, parent: QWidget | None = None) -> None:
+    def __init__(
+        self,
+        options: Sequence[tuple[str, str] | tuple[str, str, str]],
+        *,
+        name: str = "",
+        stretch: bool = False,
+        parent: QWidget | None = None,
+    ) -> None:
         """``options`` are (key, text) or (key, text, pictogram)."""
         super().__init__(parent)
         self.setProperty("segment", True)
@@ -218,5 +225,3 @@ class Segment(QFrame):
         at = (keys.index(self.current()) + step) % len(keys)
         self._buttons[keys[at]].setFocus()
         self.choose(keys[at])
-
-

@@ -64,14 +64,16 @@ class Column:
         """Its second line as a column at the end of a file, unless it is ``written`` otherwise."""
         if self.written or self.second is None:
             return ()
-        return (Column(key=f"{self.key}_second", title=lambda: _("{title}, detail", title=self.title()),
-                       text=self.second),)  # fmt: skip
+        return (
+            Column(key=f"{self.key}_second", title=lambda: _("{title}, detail", title=self.title()), text=self.second),
+        )
 
 
 def tick_column(is_ticked: Callable[[Any], bool] | None = None) -> Column:
     """The narrow first column whose boxes are the selection itself, unless told what is ticked."""
-    return Column(key="tick", title=lambda: "", text=lambda row: "", kind="tick", width=40, is_sortable=False,
-                  value=is_ticked)
+    return Column(
+        key="tick", title=lambda: "", text=lambda row: "", kind="tick", width=40, is_sortable=False, value=is_ticked
+    )
 
 
 class KeysOfTexts(dict[str, Any]):

@@ -24,8 +24,9 @@ class DateEdit(ValueEdit[date]):
     Ctrl+; puts today, ↑ ↓ change the day, Alt+↓ opens the calendar.
     """
 
-    def __init__(self, tense: Tense, day: date | None = None, *, today: Callable[[], date],
-                 parent: QWidget | None = None) -> None:
+    def __init__(
+        self, tense: Tense, day: date | None = None, *, today: Callable[[], date], parent: QWidget | None = None
+    ) -> None:
         super().__init__(parent)
         self._tense, self._today = tense, today
         self.setPlaceholderText(_("dd/mm/yyyy"))

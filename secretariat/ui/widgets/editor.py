@@ -97,31 +97,58 @@ class Editor(QFrame):
     recorded = Signal(object)
     closed = Signal()
 
-    def __init__(self, form: Form, make: Callable[[dict[str, Any]], Any], *, title: str, verb: str, subtitle: str = "",
-                 drafts: Drafts | None = None, draft_name: str = "", parent: QWidget | None = None) -> None:
+    def __init__(
+        self,
+        form: Form,
+        make: Callable[[dict[str, Any]], Any],
+        *,
+        title: str,
+        verb: str,
+        subtitle: str = "",
+        drafts: Drafts | None = None,
+        draft_name: str = "",
+        parent: QWidget | None = None,
+    ) -> None:
         super().__init__(parent)
         self.setProperty("panel", "surface")
         self.form, self._make, self._drafts, self._draft_name = form, make, drafts, draft_name
         self.title, self.subtitle = label(title, "title"), label(subtitle, "small")
         self.subtitle.setVisible(bool(subtitle))
         self.draft_pill = Pill(_("Draft kept"), "neutral", "none")
-        self.drop = button(_("Forget it"), "quiet", compact=True, on=self.give_up,
-                             tip=_("Close and forget what was typed"))
+        self.drop = button(
+            _("Forget it"), "quiet", compact=True, on=self.give_up, tip=_("Close and forget what was typed")
+        )
         self._show_draft(False)
-        head = row(column(self.title, self.subtitle, spacing=0), None, self.draft_pill, self.drop, 8,
-                   icon_button("x", _("Close; what was typed is kept"), on=self.close_keeping, key="Esc"),
-                   margins=(24, 12, 16, 12))
+        head = row(
+            column(self.title, self.subtitle, spacing=0),
+            None,
+            self.draft_pill,
+            self.drop,
+            8,
+            icon_button("x", _("Close; what was typed is kept"), on=self.close_keeping, key="Esc"),
+            margins=(24, 12, 16, 12),
+        )
         body = Panel("surface", margins=(24, 14, 24, 16))
         body.add(form)
         form.finish()
         self.problems = Problems()
         self.cancel = button(_("Close"), on=self.close_keeping, tip=_("Close; what was typed is kept"))
         self.record = button(verb, "primary", icon="check", on=self.submit)
-        self.foot = row(None, self.cancel, KeyCap("Esc"), 4, self.record, KeyCap("Ctrl+Return"),
-                        margins=(24, 12, 24, 12))
+        self.foot = row(
+            None, self.cancel, KeyCap("Esc"), 4, self.record, KeyCap("Ctrl+Return"), margins=(24, 12, 24, 12)
+        )
         self.scroller = ScrollColumn(body)
-        self.setLayout(column(head, line(), (self.scroller, 1), line(), row(self.problems, margins=(24, 12, 24, 0)),
-                              self.foot, spacing=0))
+        self.setLayout(
+            column(
+                head,
+                line(),
+                (self.scroller, 1),
+                line(),
+                row(self.problems, margins=(24, 12, 24, 0)),
+                self.foot,
+                spacing=0,
+            )
+        )
         self._pause = pause(self, _DRAFT_PAUSE_MS, self.keep_draft)
         self._connect()
 
@@ -153,18 +180,24 @@ class Editor(QFrame):
 
     def submit(self) -> None:
         """Check everything; go to the first error, or hand over the command."""
-        command = recorded_command(
-            self.form, self._make, on_wrong=self._show_points, on_refused=self.show_refusal
-        )
+        command = recorded_command(self.form, self._make, on_wrong=self._show_points, on_refused=self.show_refusal)
         if command is not None:
             self.problems.show_points({})
             self.recorded.emit(command)
 
-    def carry_out(self, context: UiContext, command: Any, call: Callable[[Any], Any],
-                  on_done: Callable[[Any], Any] | None = None) -> None:
+    def carry_out(
+        self, context: UiContext, command: Any, call: Callable[[Any], Any], on_done: Callable[[Any], Any] | None = None
+    ) -> None:
         """Have ``call`` record what was typed, then close; or say why it was refused."""
-        send(context, self.form, command, call, on_done=on_done or (lambda _result: self.close_recorded()),
-             on_refused=self.show_refusal, owner=self)
+        send(
+            context,
+            self.form,
+            command,
+            call,
+            on_done=on_done or (lambda _result: self.close_recorded()),
+            on_refused=self.show_refusal,
+            owner=self,
+        )
 
     def show_refusal(self, refusal: Refusal) -> None:
         """Say why the command was refused: beside its fields when they are named, else in one sentence."""

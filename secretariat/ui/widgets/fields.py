@@ -26,8 +26,9 @@ _AROUND_HINT = 46  # the lens and the edges of a search field
 class FieldRow(QWidget):
     """A label above, the control, and at most one message below it."""
 
-    def __init__(self, text: str, control: QWidget, *, required: bool = False, help: str = "",
-                 parent: QWidget | None = None) -> None:
+    def __init__(
+        self, text: str, control: QWidget, *, required: bool = False, help: str = "", parent: QWidget | None = None
+    ) -> None:
         super().__init__(parent)
         self.control = control
         self._help = help
@@ -109,8 +110,17 @@ class SearchField(QLineEdit):
     left_down = Signal()
     entered = Signal()  # after ``left_down``, for Entrée alone
 
-    def __init__(self, hint: str, *, key: str = "", delay: int = 0, quiet: bool = False, scope: QWidget | None = None,
-                 widths: tuple[int, int] | None = None, parent: QWidget | None = None) -> None:
+    def __init__(
+        self,
+        hint: str,
+        *,
+        key: str = "",
+        delay: int = 0,
+        quiet: bool = False,
+        scope: QWidget | None = None,
+        widths: tuple[int, int] | None = None,
+        parent: QWidget | None = None,
+    ) -> None:
         """``widths`` are the least and the most it takes."""
         super().__init__(parent)
         self.set_hint(hint)
@@ -163,8 +173,9 @@ class SearchField(QLineEdit):
         super().resizeEvent(event)
         if self._cap is not None:
             size = self._cap.sizeHint()
-            self._cap.setGeometry(self.width() - size.width() - 8, (self.height() - size.height()) // 2,
-                                  size.width(), size.height())
+            self._cap.setGeometry(
+                self.width() - size.width() - 8, (self.height() - size.height()) // 2, size.width(), size.height()
+            )
             self._show_key()
 
     def _show_key(self) -> None:

@@ -120,8 +120,18 @@ class Form(QWidget):
         self._grid.addWidget(label(title, "sub"), self._line, 0, 1, COLUMNS)
         self._line += 1
 
-    def add(self, key: str, text: str, control: QWidget, span: int = COLUMNS, *, required: bool = False,
-            check: Check | None = None, help: str = "", missing: str = "") -> FieldRow:
+    def add(
+        self,
+        key: str,
+        text: str,
+        control: QWidget,
+        span: int = COLUMNS,
+        *,
+        required: bool = False,
+        check: Check | None = None,
+        help: str = "",
+        missing: str = "",
+    ) -> FieldRow:
         """Add a field over ``span`` of the twelve columns; ``key`` is the name of the command's field, ``missing`` what
         is said when it is needed and empty."""
         field = FieldRow(text, control, required=required, help=help)

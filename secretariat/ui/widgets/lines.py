@@ -145,8 +145,13 @@ class EntryLine(QAbstractButton):
         first = look.px(19)
         token = "accent_text" if self.underMouse() else "text"
         half = first if entry.detail else height
-        write_line(painter, look.font("bodym" if entry.avatar or entry.detail else "body"), token, entry.title,
-                   QRect(left, 0, right - left - 4, half))
+        write_line(
+            painter,
+            look.font("bodym" if entry.avatar or entry.detail else "body"),
+            token,
+            entry.title,
+            QRect(left, 0, right - left - 4, half),
+        )
         if entry.detail:
             below = QRect(left, first - 2, (end if are_raised else right) - left - 4, height - first + 2)
             write_line(painter, look.font("small"), "text2", entry.detail, below)
@@ -187,8 +192,10 @@ class WrappedLine(EntryLine):
             painter.drawPixmap(QPoint(left, _AIR), draw.pill_pixmap(pill, ratio, small=True))
             left += draw.pill_size(pill, small=True).width() + 4
         title, detail = self._places(self.width())
-        for role, token, text, place in (("bodym", "accent_text" if self.underMouse() else "text", entry.title, title),
-                                         ("small", "text2", entry.detail, detail)):  # fmt: skip
+        for role, token, text, place in (
+            ("bodym", "accent_text" if self.underMouse() else "text", entry.title, title),
+            ("small", "text2", entry.detail, detail),
+        ):
             painter.setFont(look.font(role))
             painter.setPen(look.color(token))
             painter.drawText(place, _WRAPPED, text)
@@ -215,7 +222,7 @@ class EntryList(QWidget):
         for line, entry in zip(self._lines, entries, strict=False):
             line.set_entry(entry)
             line.show()
-        for line in self._lines[len(entries):]:
+        for line in self._lines[len(entries) :]:
             line.hide()
 
     def lines(self) -> tuple[EntryLine, ...]:

@@ -62,8 +62,18 @@ class NoticeBar(QFrame):
         self._cap = KeyCap("Ctrl+Z", inverse=True)
         self._close = icon_button("x", _("Close the notice"), on=self.dismiss, kind="inverse", compact=True)
         self._key = boxed(row(self._cap, 8, spacing=0))
-        self.setLayout(row(self._sign, (self.text, 1), self.action, self.folder, self._key, self._close, spacing=10,
-                           margins=(16, 6, 8, 6)))
+        self.setLayout(
+            row(
+                self._sign,
+                (self.text, 1),
+                self.action,
+                self.folder,
+                self._key,
+                self._close,
+                spacing=10,
+                margins=(16, 6, 8, 6),
+            )
+        )
         self._clock = pause(self, NOTICE_MS, self._leave)
         self._seconds, self._text_at = 0, str
         self._newer: Any = None
@@ -80,8 +90,14 @@ class NoticeBar(QFrame):
             self._cap.setVisible(not notice.is_undoable)
             self._say_seconds()
             return
-        self.say(notice.text, kind=notice.kind, undo=notice.is_undoable, action=notice.action,
-                 on_action=notice.on_action, written=notice.written)
+        self.say(
+            notice.text,
+            kind=notice.kind,
+            undo=notice.is_undoable,
+            action=notice.action,
+            on_action=notice.on_action,
+            written=notice.written,
+        )
         if notice.text_at is not None:
             self._stays = True
             self._clock.stop()
@@ -120,8 +136,16 @@ class NoticeBar(QFrame):
         said = self._text_at(self._seconds)
         self._say(f"{self._newer.text} · {said}" if self._newer is not None else said)
 
-    def say(self, text: str, *, kind: str = "done", undo: bool = False, action: str = "",
-            on_action: Callable[[], Any] | None = None, written: Path | None = None) -> None:
+    def say(
+        self,
+        text: str,
+        *,
+        kind: str = "done",
+        undo: bool = False,
+        action: str = "",
+        on_action: Callable[[], Any] | None = None,
+        written: Path | None = None,
+    ) -> None:
         """Show a sentence; ``action`` names what can be done about it, ``written`` a file whose folder can be seen."""
         self._second.stop()
         self._on_action, self._written, self._newer = on_action, written, None
@@ -235,8 +259,12 @@ class BulkBar(QFrame):
 
     clear_asked = Signal()
 
-    def __init__(self, actions: Sequence[tuple[str, str, Callable[[], Any]]],
-                 others: Sequence[tuple[str, str, Callable[[], Any]]] = (), parent: QWidget | None = None) -> None:
+    def __init__(
+        self,
+        actions: Sequence[tuple[str, str, Callable[[], Any]]],
+        others: Sequence[tuple[str, str, Callable[[], Any]]] = (),
+        parent: QWidget | None = None,
+    ) -> None:
         """``actions`` and ``others`` are (text, pictogram, what to call)."""
         super().__init__(parent)
         self.setProperty("panel", "inverse")
@@ -316,8 +344,14 @@ class ResultStrip(QFrame):
         self._sign = Picture("info", "info", 18)
         self.text = label("", "strong", wrap=True)
         self.detail = label("", "small", wrap=True)
-        self.setLayout(row((self._sign, Qt.AlignmentFlag.AlignVCenter), (column(self.text, self.detail, spacing=1), 1),
-                           spacing=12, margins=(14, 8, 10, 8)))
+        self.setLayout(
+            row(
+                (self._sign, Qt.AlignmentFlag.AlignVCenter),
+                (column(self.text, self.detail, spacing=1), 1),
+                spacing=12,
+                margins=(14, 8, 10, 8),
+            )
+        )
         self.set_result(tone, text, detail)
 
     def set_result(self, tone: str, text: str, detail: str = "") -> None:

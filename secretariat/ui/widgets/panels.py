@@ -39,8 +39,14 @@ from secretariat.ui.widgets.basics import (
 class Panel(QFrame):
     """One background — ``surface``, ``window``, ``sunken``, ``card`` or ``soft`` — with a vertical layout."""
 
-    def __init__(self, kind: str = "surface", *, margins: tuple[int, ...] = (16,), spacing: int = 12,
-                 parent: QWidget | None = None) -> None:
+    def __init__(
+        self,
+        kind: str = "surface",
+        *,
+        margins: tuple[int, ...] = (16,),
+        spacing: int = 12,
+        parent: QWidget | None = None,
+    ) -> None:
         super().__init__(parent)
         self.setProperty("panel", kind)
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
@@ -62,8 +68,17 @@ def centred(thing: QWidget, kind: str = "surface") -> Panel:
 class Card(Panel):
     """A white sheet with an edge, and a title with a link at the right if wanted."""
 
-    def __init__(self, title: str = "", *, link: str = "", on_link: Callable[[], Any] | None = None, icon: str = "",
-                 margins: tuple[int, ...] = (16,), spacing: int = 12, parent: QWidget | None = None) -> None:
+    def __init__(
+        self,
+        title: str = "",
+        *,
+        link: str = "",
+        on_link: Callable[[], Any] | None = None,
+        icon: str = "",
+        margins: tuple[int, ...] = (16,),
+        spacing: int = 12,
+        parent: QWidget | None = None,
+    ) -> None:
         super().__init__("card", margins=margins, spacing=spacing, parent=parent)
         if title:
             self.content.addWidget(SectionTitle(title, link=link, on_link=on_link, icon=icon, role="sub"))
@@ -79,8 +94,16 @@ def framed(thing: QWidget) -> Card:
 class SectionTitle(QWidget):
     """The title of a part, with what can be done about it at the right."""
 
-    def __init__(self, text: str, *, link: str = "", on_link: Callable[[], Any] | None = None, icon: str = "",
-                 role: str = "strong", parent: QWidget | None = None) -> None:
+    def __init__(
+        self,
+        text: str,
+        *,
+        link: str = "",
+        on_link: Callable[[], Any] | None = None,
+        icon: str = "",
+        role: str = "strong",
+        parent: QWidget | None = None,
+    ) -> None:
         super().__init__(parent)
         self.text = label(text, role)
         self.link: QPushButton | None = None
@@ -103,8 +126,15 @@ class SectionTitle(QWidget):
 class Section(Panel):
     """A part of a side panel: a title, its content, a hairline below the whole."""
 
-    def __init__(self, title: str = "", *, link: str = "", on_link: Callable[[], Any] | None = None, icon: str = "",
-                 parent: QWidget | None = None) -> None:
+    def __init__(
+        self,
+        title: str = "",
+        *,
+        link: str = "",
+        on_link: Callable[[], Any] | None = None,
+        icon: str = "",
+        parent: QWidget | None = None,
+    ) -> None:
         super().__init__("surface", margins=(16, 10, 16, 10), spacing=6, parent=parent)
         if title:
             self.content.addWidget(SectionTitle(title, link=link, on_link=on_link, icon=icon))
@@ -259,8 +289,16 @@ class Inspector(QStackedWidget):
 class EmptyState(QWidget):
     """Instead of a blank list: what happened, why, and up to two things to do."""
 
-    def __init__(self, icon: str, title: str, text: str = "", actions: Sequence[QPushButton] = (), *,
-                 tone: str = "neutral", parent: QWidget | None = None) -> None:
+    def __init__(
+        self,
+        icon: str,
+        title: str,
+        text: str = "",
+        actions: Sequence[QPushButton] = (),
+        *,
+        tone: str = "neutral",
+        parent: QWidget | None = None,
+    ) -> None:
         super().__init__(parent)
         self.title = label(title, "strong", wrap=True)
         self.text = label(text, "small", wrap=True)
@@ -269,8 +307,18 @@ class EmptyState(QWidget):
         self.buttons = row(margins=(0, 6, 0, 0))
         self.set_actions(actions)
         self.near = column(spacing=2)
-        self.setLayout(column((Tile(icon, tone, 48), Qt.AlignmentFlag.AlignHCenter), 4, self.title, self.text,
-                              self.near, self.buttons, spacing=6, margins=(16,)))
+        self.setLayout(
+            column(
+                (Tile(icon, tone, 48), Qt.AlignmentFlag.AlignHCenter),
+                4,
+                self.title,
+                self.text,
+                self.near,
+                self.buttons,
+                spacing=6,
+                margins=(16,),
+            )
+        )
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
 
     def set_texts(self, title: str, text: str = "") -> None:

@@ -77,10 +77,19 @@ class PdfPreview(QWidget):
         self.where = label("", "small")
         self._previous = icon_button("left", _("Previous page"), on=lambda: self.turn(-1), steps=True)
         self._next = icon_button("right", _("Next page"), on=lambda: self.turn(1), steps=True)
-        self._bar = boxed(row(self.where, None, self._previous, self._next,
-                              icon_button("minus", _("Smaller"), on=lambda: self.step_zoom(-1), steps=True),
-                              icon_button("plus", _("Larger"), on=lambda: self.step_zoom(1), steps=True),
-                              icon_button("expand", _("Fit the page"), on=self.fit), spacing=4, margins=(12, 6, 12, 6)))
+        self._bar = boxed(
+            row(
+                self.where,
+                None,
+                self._previous,
+                self._next,
+                icon_button("minus", _("Smaller"), on=lambda: self.step_zoom(-1), steps=True),
+                icon_button("plus", _("Larger"), on=lambda: self.step_zoom(1), steps=True),
+                icon_button("expand", _("Fit the page"), on=self.fit),
+                spacing=4,
+                margins=(12, 6, 12, 6),
+            )
+        )
         layout = column(spacing=0)
         self.setLayout(layout)
         if has_bar:

@@ -36,7 +36,8 @@ class ColumnLayout(QObject):
         """The visible columns from left to right, ticks left out."""
         order = (self._header.logicalIndex(visual) for visual in range(self._header.count()))
         return tuple(
-            self._columns[logical] for logical in order
+            self._columns[logical]
+            for logical in order
             if not self._header.isSectionHidden(logical) and self._columns[logical].kind != "tick"
         )
 

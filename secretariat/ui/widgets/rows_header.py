@@ -107,8 +107,11 @@ class RowsHeader(QHeaderView):
         look = theme.current()
         if column.kind == "tick":
             if self._view.has_ticks():
-                painter.drawPixmap(rect.left() + 12, (rect.height() - 16) // 2,
-                                   draw.tick_pixmap(self._view.is_all_selected(), self.devicePixelRatioF()))
+                painter.drawPixmap(
+                    rect.left() + 12,
+                    (rect.height() - 16) // 2,
+                    draw.tick_pixmap(self._view.is_all_selected(), self.devicePixelRatioF()),
+                )
             return
         font = look.font("small", 500)
         sort = model.sorted_by

@@ -36,7 +36,10 @@ class CellPainter:
         self._texts.clear()
         self._pills.clear()
         self._fonts: tuple[QFont, ...] = (
-            look.font("body"), look.font("bodym"), look.font("small"), look.font("small", 600)
+            look.font("body"),
+            look.font("bodym"),
+            look.font("small"),
+            look.font("small", 600),
         )
         self._figures = tuple(with_equal_figures(font) for font in self._fonts)
         self._metrics = tuple(QFontMetrics(font) for font in self._fonts)
@@ -51,13 +54,24 @@ class CellPainter:
         painter.fillRect(rect, look.color("window"))
         left = rect.left() + lead
         if is_folded:
-            painter.drawPixmap(left, rect.top() + (rect.height() - 12) // 2,
-                               icon_pixmap("right", "text2", 12, self.ratio))
+            painter.drawPixmap(
+                left, rect.top() + (rect.height() - 12) // 2, icon_pixmap("right", "text2", 12, self.ratio)
+            )
             left += 18
         self._write(painter, 3, self._muted, title, left, rect.top(), rect.width() - lead, rect.height(), "left")
 
-    def cell(self, painter: QPainter, column: Column, row: Any, left: int, top: int, width: int, height: int,
-             lead: int, is_ticked: bool) -> None:
+    def cell(
+        self,
+        painter: QPainter,
+        column: Column,
+        row: Any,
+        left: int,
+        top: int,
+        width: int,
+        height: int,
+        lead: int,
+        is_ticked: bool,
+    ) -> None:
         """One cell; ``lead`` is the padding at the left."""
         kind = column.kind
         if kind == "tick":
@@ -90,8 +104,17 @@ class CellPainter:
                 first_height, second_height = self._heights[1], self._heights[2]
                 start = top + (height - first_height - second_height - 1) // 2
                 self._write(painter, 1, self._text, text, left + lead, start, room, first_height, column.alignment)
-                self._write(painter, 2, self._muted, second, left + lead, start + first_height + 1, room,
-                            second_height, column.alignment)
+                self._write(
+                    painter,
+                    2,
+                    self._muted,
+                    second,
+                    left + lead,
+                    start + first_height + 1,
+                    room,
+                    second_height,
+                    column.alignment,
+                )
                 return
             self._write(painter, 1, self._text, text, left + lead, top, room, height, column.alignment)
             return
@@ -103,8 +126,9 @@ class CellPainter:
         if not text and kind in ("amount", "number"):
             text, colour = _EMPTY, self._faint
         if text:
-            self._write(painter, 1 if kind == "strong" else 0, colour, text, left + lead, top, room, height,
-                        column.alignment)
+            self._write(
+                painter, 1 if kind == "strong" else 0, colour, text, left + lead, top, room, height, column.alignment
+            )
 
     def _pill(self, painter: QPainter, column: Column, row: Any, text: str, left: int, top: int, height: int) -> None:
         key = (text, column.tone(row) if column.tone else "neutral", column.sign(row) if column.sign else "")
@@ -114,8 +138,18 @@ class CellPainter:
         pixmap = draw.pill_pixmap(spec, self.ratio)
         painter.drawPixmap(left, top + (height - round(pixmap.height() / self.ratio)) // 2, pixmap)
 
-    def _write(self, painter: QPainter, font: int, colour: QColor, text: str, left: int, top: int, width: int,
-               height: int, align: str) -> None:
+    def _write(
+        self,
+        painter: QPainter,
+        font: int,
+        colour: QColor,
+        text: str,
+        left: int,
+        top: int,
+        width: int,
+        height: int,
+        align: str,
+    ) -> None:
         key = (text, font, width)
         found = self._texts.get(key)
         if found is None:
@@ -183,9 +217,14 @@ class LinesPainter:
         painter = QPainter(view.viewport())
         painter.fillRect(clip, look.color("surface"))
         spans = [
-            (model.columns[logical], header.sectionViewportPosition(logical), header.sectionSize(logical),
-             view.lead(logical))
-            for logical in range(header.count()) if not header.isSectionHidden(logical)
+            (
+                model.columns[logical],
+                header.sectionViewportPosition(logical),
+                header.sectionSize(logical),
+                view.lead(logical),
+            )
+            for logical in range(header.count())
+            if not header.isSectionHidden(logical)
         ]
         width = view.viewport().width()
         line = view.rowAt(max(clip.top(), 0))
@@ -225,6 +264,10 @@ class LinesPainter:
 
     def _focus(self, painter: QPainter, width: int, tall: int) -> None:
         colour = theme.current().color("focus")
-        for edge in ((0, 0, width, _FOCUS), (0, tall - _FOCUS, width, _FOCUS), (0, 0, _FOCUS, tall),
-                     (width - _FOCUS, 0, _FOCUS, tall)):  # fmt: skip
+        for edge in (
+            (0, 0, width, _FOCUS),
+            (0, tall - _FOCUS, width, _FOCUS),
+            (0, 0, _FOCUS, tall),
+            (width - _FOCUS, 0, _FOCUS, tall),
+        ):
             painter.fillRect(*edge, colour)

@@ -297,9 +297,7 @@ class RowsModel(QAbstractTableModel):
             return " ".join(part for part in (column.title(), text, second) if part)
         return text
 
-    def headerData(
-        self, section: int, orientation: Qt.Orientation, role: int = Qt.ItemDataRole.DisplayRole
-    ) -> Any:
+    def headerData(self, section: int, orientation: Qt.Orientation, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
         if orientation != Qt.Orientation.Horizontal or not 0 <= section < len(self.columns):
             return None
         if role == Qt.ItemDataRole.DisplayRole:
@@ -355,6 +353,6 @@ def exchanged(before: Sequence[Any], after: Sequence[Any]) -> list[int] | None:
     return places if 0 < len(places) <= _FEW and all(before[at].id == after[at].id for at in places) else None
 
 
-_ANSWERED = frozenset({
-    int(Qt.ItemDataRole.DisplayRole), int(Qt.ItemDataRole.ToolTipRole), int(Qt.ItemDataRole.AccessibleTextRole)
-})
+_ANSWERED = frozenset(
+    {int(Qt.ItemDataRole.DisplayRole), int(Qt.ItemDataRole.ToolTipRole), int(Qt.ItemDataRole.AccessibleTextRole)}
+)

@@ -18,8 +18,9 @@ class TickedRowsView(RowsView):
 
     ticked = Signal(object, bool)
 
-    def __init__(self, model: RowsModel, is_ticked: Callable[[Any], bool], *, row_height: int, name: str,
-                 lead: int = 16) -> None:  # fmt: skip
+    def __init__(
+        self, model: RowsModel, is_ticked: Callable[[Any], bool], *, row_height: int, name: str, lead: int = 16
+    ) -> None:
         super().__init__(model, row_height=row_height, name=name, lead=lead)
         self._is_ticked = is_ticked
         self.setSelectionMode(QAbstractItemView.SelectionMode.SingleSelection)

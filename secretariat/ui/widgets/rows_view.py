@@ -51,8 +51,17 @@ class RowsView(QTableView):
     selection_count = Signal(int)
     columns_changed = Signal()
 
-    def __init__(self, model: RowsModel, *, row_height: int = 36, lead: int = 16, name: str = "",
-                 keeps_ticks: bool = False, several: bool = False, parent: QWidget | None = None) -> None:
+    def __init__(
+        self,
+        model: RowsModel,
+        *,
+        row_height: int = 36,
+        lead: int = 16,
+        name: str = "",
+        keeps_ticks: bool = False,
+        several: bool = False,
+        parent: QWidget | None = None,
+    ) -> None:
         super().__init__(parent)
         self._lead, self._keeps_ticks, self._several = lead, keeps_ticks, several
         self._row_height = row_height

@@ -154,8 +154,10 @@ class StepsRail(QWidget):
         metrics = QFontMetrics(theme.current().font("bodym"))
         needed = [_NAME_AT + metrics.horizontalAdvance(step.name) + _NAME_GAP for step in self._steps]
         small = QFontMetrics(theme.current().font("small"))
-        whole = [max(name, _DETAIL_AROUND + small.horizontalAdvance(step.detail) + 2)
-                 for name, step in zip(needed, self._steps, strict=True)]  # fmt: skip
+        whole = [
+            max(name, _DETAIL_AROUND + small.horizontalAdvance(step.detail) + 2)
+            for name, step in zip(needed, self._steps, strict=True)
+        ]
         if count * _DETAILED_FROM <= self.width() >= sum(whole):
             needed = whole
         if not needed or max(needed) <= self.width() // count:
@@ -207,12 +209,18 @@ class _TimelinePaint(QWidget):
             room = self.width() - 94
             painter.setFont(body)
             painter.setPen(look.color("text"))
-            painter.drawText(QRect(94, top, room, first), int(Qt.AlignmentFlag.AlignVCenter),
-                             bodies.elidedText(item.title, Qt.TextElideMode.ElideRight, room))
+            painter.drawText(
+                QRect(94, top, room, first),
+                int(Qt.AlignmentFlag.AlignVCenter),
+                bodies.elidedText(item.title, Qt.TextElideMode.ElideRight, room),
+            )
             painter.setFont(small)
             painter.setPen(look.color("text2"))
-            painter.drawText(QRect(94, top + first - 1, room, look.px(17)), int(Qt.AlignmentFlag.AlignVCenter),
-                             smalls.elidedText(item.detail, Qt.TextElideMode.ElideRight, room))
+            painter.drawText(
+                QRect(94, top + first - 1, room, look.px(17)),
+                int(Qt.AlignmentFlag.AlignVCenter),
+                smalls.elidedText(item.detail, Qt.TextElideMode.ElideRight, room),
+            )
         painter.end()
 
 

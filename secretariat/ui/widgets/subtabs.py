@@ -27,9 +27,7 @@ class SubTabs(QFrame):
     chosen = Signal(str)
     pointed = Signal()
 
-    def __init__(
-        self, options: Sequence[tuple[str, str]], *beside: QWidget, parent: QWidget | None = None
-    ) -> None:
+    def __init__(self, options: Sequence[tuple[str, str]], *beside: QWidget, parent: QWidget | None = None) -> None:
         """``options`` are (key, text); what stands ``beside`` them is at the right end."""
         super().__init__(parent)
         self.setProperty("panel", "surface")

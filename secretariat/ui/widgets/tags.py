@@ -101,8 +101,9 @@ class TagsEdit(QFrame):
 
     value_changed = Signal(object)
 
-    def __init__(self, tags: Sequence[str] = (), *, known: Sequence[str] = (), name: str = "",
-                 parent: QWidget | None = None) -> None:
+    def __init__(
+        self, tags: Sequence[str] = (), *, known: Sequence[str] = (), name: str = "", parent: QWidget | None = None
+    ) -> None:
         super().__init__(parent)
         self.setProperty("tags", True)
         self._tags: list[str] = []

@@ -89,8 +89,9 @@ class CountEdit(ValueEdit[int]):
 class MoneyEdit(ValueEdit[Decimal]):
     """An amount in the association's currency; « 300 », « 300,5 » and « 1 250,00 € » are understood."""
 
-    def __init__(self, amount: Decimal | None = None, *, currency: Currency = EUR,
-                 parent: QWidget | None = None) -> None:
+    def __init__(
+        self, amount: Decimal | None = None, *, currency: Currency = EUR, parent: QWidget | None = None
+    ) -> None:
         super().__init__(parent)
         self._currency = currency
         self.setAlignment(Qt.AlignmentFlag.AlignLeft)

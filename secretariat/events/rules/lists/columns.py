@@ -82,9 +82,7 @@ _CALLED = {
     "tax paid, affiliate, id, heure debut, civilite, prefix, suffix, numero adherent, "
     "prix payer, reste, reste payer, inscrit par, attestation, recu, numero recu",
 }
-_MEANT = {
-    name: (held, rank) for held, names in _CALLED.items() for rank, name in enumerate(names.split(", "))
-}  # fmt: skip
+_MEANT = {name: (held, rank) for held, names in _CALLED.items() for rank, name in enumerate(names.split(", "))}
 _OF_SITE = ("home ", "billing ", "shipping ", "work ", "purchaser ", "seating ", "event ", "eventbrite ")
 _KINDS_OF_TICKET = frozenset(("ticket type", "type billet"))
 _SMALL_TEXT = "a de du d l la le et votre vos vous je quel quelle est your the champ additionnel"

@@ -9,12 +9,17 @@ from secretariat.base.text import fold
 _ENDS = re.compile(r"(?<!\bM)[.;!?](?:\s|$)|\bmais\b")
 _NOT = r"n(?:e |['’])(?:{verbs})\w* (?:\w+ )?(?:pas|plus)"
 _BEHIND = re.compile(
-    "(?P<no>" + _NOT.format(verbs="vien|particip|assist")
-    + "|" + _NOT.format(verbs="pourr|peu") + r" (?:venir|etre|participer|assister|se liberer)"
-    + "|" + _NOT.format(verbs="ser|est|sont") + r" (?:la|present|disponible|des notres)"
+    "(?P<no>"
+    + _NOT.format(verbs="vien|particip|assist")
+    + "|"
+    + _NOT.format(verbs="pourr|peu")
+    + r" (?:venir|etre|participer|assister|se liberer)"
+    + "|"
+    + _NOT.format(verbs="ser|est|sont")
+    + r" (?:la|present|disponible|des notres)"
     + r"|\b(?:absent|excuse)e?s?\b(?! ?:)|\bse desiste|\bannule\b)"
     + r"|\b(?:vien[dtn]\w*|particip\w*|presente?s?|remplac\w*|(?:des)?inscri\w*|ser(?:a|ont) la)\b"
-)  # fmt: skip
+)
 _BEFORE = re.compile(r"\b(?:(?P<no>desinscri\w*|excuser|(?:absent|excuse)e?s? ?:)|inscri\w*|presente?s? ?:)")
 
 

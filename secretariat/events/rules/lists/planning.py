@@ -123,10 +123,11 @@ class _Planner:
             return step, None
         step = replace(step, who=who, by=By.CHOSEN if chosen else found.by)
         namesakes = [
-            each for each in self._seats(self.by_name[who.name])
+            each
+            for each in self._seats(self.by_name[who.name])
             if may_be_one_firm(who.organisation_name, each.who.organisation_name)
             and (each.who.person_id is None or (who.person_id is None and chosen is None))
-        ]  # fmt: skip
+        ]
         return step, next(iter((self._seats(self.by_person[who.person_id]) if who.person_id else []) + namesakes), None)
 
     def _seats(self, keys: Sequence[object]) -> list[Seat]:
@@ -137,13 +138,22 @@ class _Planner:
         price, tariff = self.ground.price(line, footing)
         email = line.own_email or next(filter(None, who.emails), "") or line.email
         seat = Seat(
-            key=line.id, who=who, email=email, is_payers_email=email == line.email and line.is_payers_email,
-            state=RegistrationState.REGISTERED, price=price, tariff=tariff, ticket=line.ticket, options=line.options,
-            note=line.note, channel=RegistrationChannel.FILE if line.number else RegistrationChannel.PASTED,
-        )  # fmt: skip
+            key=line.id,
+            who=who,
+            email=email,
+            is_payers_email=email == line.email and line.is_payers_email,
+            state=RegistrationState.REGISTERED,
+            price=price,
+            tariff=tariff,
+            ticket=line.ticket,
+            options=line.options,
+            note=line.note,
+            channel=RegistrationChannel.FILE if line.number else RegistrationChannel.PASTED,
+        )
         if before is not None:
-            seat = replace(seat, key=before.key, id=before.id, paid=before.paid, by_ticket=before.by_ticket,
-                           by_hand=before.by_hand)  # fmt: skip
+            seat = replace(
+                seat, key=before.key, id=before.id, paid=before.paid, by_ticket=before.by_ticket, by_hand=before.by_hand
+            )
         is_present = self.ground.is_over and line.came is not False
         step = replace(step, who=who, deed=Deed.PRESENT if is_present else Deed.REGISTER, before=before)
         step = replace(step, is_late=footing is Footing.LATE)
@@ -235,9 +245,11 @@ def _reduced(step: Step, seat: Seat, back: Decimal) -> Step:
     """The place stays; what is given back comes off its price, unless it was due back anyway."""
     ticket, too_much = step.line.ticket, seat.paid if seat.state is _GONE else max(ZERO, seat.paid - seat.price)
     after = replace(
-        seat, paid=seat.paid - back, price=seat.price - max(ZERO, back - too_much),
+        seat,
+        paid=seat.paid - back,
+        price=seat.price - max(ZERO, back - too_much),
         by_ticket={**seat.by_ticket, ticket: seat.by_ticket[ticket] - back},
-    )  # fmt: skip
+    )
     return replace(step, deed=Deed.UPDATE if back else Deed.ALREADY, seat=after, before=seat, money=-back)
 
 

@@ -14,10 +14,25 @@ from secretariat.events.rules.lists.lines import ListLine
 from secretariat.events.rules.lists.recognising import By, Recognised, Who
 from secretariat.events.rules.tickets import ZERO, Footing, Money, Prices, RegistrationChannel
 
-_USUAL = frozenset((
-    "tarif", "billet", "place", "non", "e", "s", "adherent", "adherents", "membre", "membres", "invite", "invites",
-    "member", "guest", "ticket",
-))  # fmt: skip
+_USUAL = frozenset(
+    (
+        "tarif",
+        "billet",
+        "place",
+        "non",
+        "e",
+        "s",
+        "adherent",
+        "adherents",
+        "membre",
+        "membres",
+        "invite",
+        "invites",
+        "member",
+        "guest",
+        "ticket",
+    )
+)
 
 
 class Deed(enum.StrEnum):

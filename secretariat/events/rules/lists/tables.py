@@ -26,14 +26,30 @@ _MOST_PLACES = 50
 _LONGEST = 200
 _UNNAMED = "inforequested"  # what Eventbrite writes for the name of somebody whom the buyer did not name
 _METHODS = {
-    "carte": PaymentMethod.CARD, "cb": PaymentMethod.CARD, "card": PaymentMethod.CARD,
-    "cheque": PaymentMethod.CHEQUE, "check": PaymentMethod.CHEQUE,
-    "especes": PaymentMethod.CASH, "espece": PaymentMethod.CASH, "cash": PaymentMethod.CASH,
-    "virement": PaymentMethod.TRANSFER, "transfer": PaymentMethod.TRANSFER,
-}  # fmt: skip
+    "carte": PaymentMethod.CARD,
+    "cb": PaymentMethod.CARD,
+    "card": PaymentMethod.CARD,
+    "cheque": PaymentMethod.CHEQUE,
+    "check": PaymentMethod.CHEQUE,
+    "especes": PaymentMethod.CASH,
+    "espece": PaymentMethod.CASH,
+    "cash": PaymentMethod.CASH,
+    "virement": PaymentMethod.TRANSFER,
+    "transfer": PaymentMethod.TRANSFER,
+}
 _CANCELLED = (
-    "annul", "cancel", "refus", "abandon", "echec", "echou", "expir", "delet", "supprim", "transferred", "desinscri",
-)  # fmt: skip
+    "annul",
+    "cancel",
+    "refus",
+    "abandon",
+    "echec",
+    "echou",
+    "expir",
+    "delet",
+    "supprim",
+    "transferred",
+    "desinscri",
+)
 _UNPAID = ("attente", "pending", "unpaid", "impaye", "door", "invoice", "payer", "regler")
 _DISPUTED = ("contest", "litige", "disput", "chargeback")
 _PAID = ("pay", "regl", "paid", "encaiss", "recu", "valid")
@@ -163,27 +179,36 @@ class _Reader:
         is_unpaid = is_disputed or _says(f"{status} {means}", _UNPAID) or _denies(f"{status} {means}", _PAID)
         is_unpaid = is_unpaid or _says(said_paid, _UNPAID) or (bool(said_paid) and not is_taken(said_paid))
         return ListLine(
-            id=str(row.line), number=row.line, name=name, last_name=tidy_name(last), email=email,
-            organisation=cell(Held.ORGANISATION), payer_email=cell(Held.PAYER_EMAIL) or email,
+            id=str(row.line),
+            number=row.line,
+            name=name,
+            last_name=tidy_name(last),
+            email=email,
+            organisation=cell(Held.ORGANISATION),
+            payer_email=cell(Held.PAYER_EMAIL) or email,
             is_payers_email=not own and bool(payer) and not is_same_name(payer, name),
             note=" · ".join(filter(None, (cell(Held.NOTE), unusable, status if is_part or is_disputed else ""))),
-            ticket=cell(Held.TICKET) or (cell(Held.ORDER) and f"{cell(Held.ORDER)}/"), reference=cell(Held.ORDER),
-            ordered_on=day_of(cell(Held.DAY), self._days), status=status, tariff=cell(Held.TARIFF), amount=amount,
+            ticket=cell(Held.TICKET) or (cell(Held.ORDER) and f"{cell(Held.ORDER)}/"),
+            reference=cell(Held.ORDER),
+            ordered_on=day_of(cell(Held.DAY), self._days),
+            status=status,
+            tariff=cell(Held.TARIFF),
+            amount=amount,
             order=Order.REFUNDED if is_back else Order.STANDS if is_part else _order(status, cell(Held.ATTENDS)),
             is_given_back=is_back,
             extras={
                 self._question(asked): -price if self._has_minus(row, at) and not is_back else price
-                for at, asked in self._priced.items() if (price := self._amount(row, at))
+                for at, asked in self._priced.items()
+                if (price := self._amount(row, at))
             },
             discount=self._amount(row, self._at.get(Held.DISCOUNT)) or ZERO,
             is_paid=amount is not None and (is_told or bool(said_paid)) and not is_unpaid,
             is_settled=amount is None and " ".join(words(said_paid)) in _SETTLED | _METHODS.keys(),
-            method=method or (PaymentMethod.CARD if is_online else PaymentMethod.UNKNOWN), is_online=is_online,
-            options={
-                self._question(at): squeeze(row.cells[at])[:_LONGEST] for at in self._questions if row.cells[at]
-            },
+            method=method or (PaymentMethod.CARD if is_online else PaymentMethod.UNKNOWN),
+            is_online=is_online,
+            options={self._question(at): squeeze(row.cells[at])[:_LONGEST] for at in self._questions if row.cells[at]},
             came=_says(status, _CAME) if self._tells_who_came else None,
-        )  # fmt: skip
+        )
 
     def _question(self, at: int) -> str:
         return squeeze(self._headers[at]).removeprefix("Champ additionnel:").strip()[:_LONGEST]
@@ -202,8 +227,10 @@ class _Reader:
             pass
         raise WrongList(
             N_("Line {line}: “{text}” below “{column}” is no amount. Correct it, or leave this column out."),
-            line=row.line, text=cell[:40], column=self._headers[at],
-        )  # fmt: skip
+            line=row.line,
+            text=cell[:40],
+            column=self._headers[at],
+        )
 
 
 def _says(cell: str, beginnings: tuple[str, ...]) -> bool:

@@ -52,9 +52,17 @@ def table_of(text: str) -> Table | None:
         return None
     width = len(headers.cells)
     return Table(
-        headers=headers.cells, has_header=True, encoding="", delimiter="\t", format="csv", sheet="", sheets=(),
-        rows=[Row(line, (cells + ("",) * width)[:width]) for line, cells in rows], preamble_count=0, warnings=(),
-    )  # fmt: skip
+        headers=headers.cells,
+        has_header=True,
+        encoding="",
+        delimiter="\t",
+        format="csv",
+        sheet="",
+        sheets=(),
+        rows=[Row(line, (cells + ("",) * width)[:width]) for line, cells in rows],
+        preamble_count=0,
+        warnings=(),
+    )
 
 
 def lines_of_text(text: str, directory: Directory) -> list[ListLine]:

@@ -101,36 +101,50 @@ def retro_planning(meeting: Preparation) -> tuple[Deadline, ...]:
     if meeting.has_accounts:
         found.append(
             _counted(
-                meeting, Step.AUDITORS, AUDITORS_DAYS, AUDITORS_ARTICLE, is_clear=False, is_advisory=True,
+                meeting,
+                Step.AUDITORS,
+                AUDITORS_DAYS,
+                AUDITORS_ARTICLE,
+                is_clear=False,
+                is_advisory=True,
                 is_done=any(subject_of(title) is Subject.ACCOUNTS for title in meeting.attached),
             )
-        )  # fmt: skip
+        )
     if meeting.kind in ASSEMBLIES:
         if meeting.attached or meeting.expected or meeting.has_accounts:
             found.append(
                 _counted(
-                    meeting, Step.DOCUMENTS, statutes.documents_days, statutes.articles.get("documents_days", ""),
+                    meeting,
+                    Step.DOCUMENTS,
+                    statutes.documents_days,
+                    statutes.articles.get("documents_days", ""),
                     is_clear=statutes.says_clear_days,
                     is_cautious=statutes.counts_cautiously,
                     is_done=bool(meeting.attached) and not meeting.expected,
                     is_advisory=not statutes.says("documents_days"),
                 )
-            )  # fmt: skip
+            )
         closing = statutes.candidacies_before(meeting.held_on)
         if meeting.has_election and (closing or meeting.candidacies_due_on):
             found.append(
                 _counted(
-                    meeting, Step.CANDIDACIES, closing,
-                    statutes.articles.get("candidacies_days", ""), chosen_on=meeting.candidacies_due_on,
+                    meeting,
+                    Step.CANDIDACIES,
+                    closing,
+                    statutes.articles.get("candidacies_days", ""),
+                    chosen_on=meeting.candidacies_due_on,
                 )
-            )  # fmt: skip
+            )
     if statutes.proxies_allowed and (meeting.proxies_due_on is not None or statutes.proxies_days):
         found.append(
             _counted(
-                meeting, Step.PROXIES, statutes.proxies_days, statutes.articles.get("proxies_days", ""),
+                meeting,
+                Step.PROXIES,
+                statutes.proxies_days,
+                statutes.articles.get("proxies_days", ""),
                 chosen_on=meeting.proxies_due_on,
             )
-        )  # fmt: skip
+        )
     found.append(_counted(meeting, Step.MEETING, 0, ""))
     order = list(Step)
     return tuple(sorted(found, key=lambda each: (each.on, order.index(each.step))))

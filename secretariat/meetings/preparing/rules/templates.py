@@ -83,4 +83,4 @@ TEMPLATES: dict[MeetingKind, tuple[TypicalItem, ...]] = {
     MeetingKind.COMMISSION: _items(
         Part.ORDINARY, (N_("Progress of the work"), "", Ballot.NONE, Subject.OTHER), _OTHER_BUSINESS
     ),
-}  # fmt: skip
+}

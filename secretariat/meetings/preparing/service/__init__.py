@@ -102,8 +102,9 @@ class PreparingService(Actions):
                 raise NothingOffered(N_("These items are on the agenda already: look at it again."))
             unit.label(
                 N_("Agenda item “{title}” added") if len(chosen) == 1 else N_("{count} agenda items added"),
-                title=chosen[0].title, count=len(chosen),
-            )  # fmt: skip
+                title=chosen[0].title,
+                count=len(chosen),
+            )
             _insert(unit, meeting, chosen, every)
             return len(chosen)
 
@@ -134,8 +135,9 @@ class PreparingService(Actions):
                     N_("The second meeting is held from {date} on ({article}): choose that day or a later one.")
                     if call.article
                     else N_("The second meeting is held from {date} on: choose that day or a later one."),
-                    date=long_date(call.earliest_on), article=article_text(call.article),
-                )  # fmt: skip
+                    date=long_date(call.earliest_on),
+                    article=article_text(call.article),
+                )
             year = command.held_on.year
             number = unit.take_number(f"meeting-{year}-{SERIES[first.kind]}")
             reference = reference_of(first.kind, year, number)

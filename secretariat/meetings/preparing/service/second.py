@@ -55,10 +55,20 @@ def second_meeting(unit: WriteUnit, first: Meeting, reference: str, held_on: dat
     for resolution in _of(unit, Resolution, first.id):
         if resolution.state is not ResolutionState.WITHDRAWN and resolution.election_id in lists:
             _copy(
-                unit, resolution, meeting_id=made.id, agenda_item_id=items.get(resolution.agenda_item_id),
-                state=ResolutionState.PENDING, opened_at=None, closed_at=None, figures=None, explanation="",
-                is_late=False, earlier=None, settled="", election_id=lists[resolution.election_id],
-            )  # fmt: skip
+                unit,
+                resolution,
+                meeting_id=made.id,
+                agenda_item_id=items.get(resolution.agenda_item_id),
+                state=ResolutionState.PENDING,
+                opened_at=None,
+                closed_at=None,
+                figures=None,
+                explanation="",
+                is_late=False,
+                earlier=None,
+                settled="",
+                election_id=lists[resolution.election_id],
+            )
     return made
 
 

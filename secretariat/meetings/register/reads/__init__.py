@@ -59,21 +59,26 @@ def paper_rows(session: Session, meeting: Meeting) -> tuple[PaperRow, ...]:
     seals = {each.pdf_digest: each for each in seal_rows(session, meeting.id)}
     signed = [
         made_from(
-            PaperRow, each, reference=meeting.reference, name=signed_name(each.kind, meeting.reference, each.signed_on),
+            PaperRow,
+            each,
+            reference=meeting.reference,
+            name=signed_name(each.kind, meeting.reference, each.signed_on),
             number=seals.pop(each.pdf_digest).number if each.pdf_digest in seals else None,
         )
         for each in signed_records(session, meeting.id)
-    ]  # fmt: skip
+    ]
     signed_on = session.scalar(select(Minutes.signed_on).where(Minutes.meeting_id == meeting.id))
     former = [
         made_from(
-            PaperRow, each, name=sealed_name(each.number),
+            PaperRow,
+            each,
+            name=sealed_name(each.number),
             signed_on=signed_on
             if signed_on and each.kind is SealKind.MINUTES
             else each.sealed_at.astimezone(ZoneInfo(meeting.time_zone)).date(),
         )
         for each in seals.values()
-    ]  # fmt: skip
+    ]
     return (*former, *signed)
 
 

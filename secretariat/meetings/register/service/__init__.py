@@ -182,9 +182,12 @@ class RegisterService(AfterwardsActions, ProvingActions):
         with self._store.read() as unit:
             session, sheet = unit.session, association_reads.association_sheet(unit.session)
             listing = register_listing(
-                sheet, association_reads.logo(session), reads.seal_rows(session), ZoneInfo(sheet.time_zone),
+                sheet,
+                association_reads.logo(session),
+                reads.seal_rows(session),
+                ZoneInfo(sheet.time_zone),
                 reads.latest_mark(session),
-            )  # fmt: skip
+            )
         return write_listing(target, listing)
 
 

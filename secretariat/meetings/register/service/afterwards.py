@@ -81,9 +81,16 @@ class AfterwardsActions(MeetingsPart, WritingActions):
         return page_count(content)
 
     def print_extract(
-        self, meeting_id: int, numbers: Sequence[int], target: Target, *, with_elections: bool = False,
-        name: str = "", quality: str = "", progress: Progress | None = None,
-    ) -> int:  # fmt: skip
+        self,
+        meeting_id: int,
+        numbers: Sequence[int],
+        target: Target,
+        *,
+        with_elections: bool = False,
+        name: str = "",
+        quality: str = "",
+        progress: Progress | None = None,
+    ) -> int:
         """Print the chosen resolutions in full, and the elections if asked, certified true (AG-35); how many pages.
 
         Without a name the default signatory certifies, or who kept the minutes. Raises ``NoSuchResolution``.
@@ -189,21 +196,35 @@ class AfterwardsActions(MeetingsPart, WritingActions):
             for rank, each in enumerate(reads.paper_rows(session, meeting)[1:], start=1)
         ]
         found += [
-            (_("Annex {number}: {title}", number=each.number, title=each.title), Path(each.file_name).suffix,
-             content_of(session, each.digest))
+            (
+                _("Annex {number}: {title}", number=each.number, title=each.title),
+                Path(each.file_name).suffix,
+                content_of(session, each.digest),
+            )
             for each in annexes(session, meeting.id)
             if each.digest
-        ]  # fmt: skip
+        ]
         return [
-            (label, File(name=safe_file_name(label + ending), content=content,
-                         media_type=guess_type(f"a{ending}")[0] or "application/octet-stream"))
+            (
+                label,
+                File(
+                    name=safe_file_name(label + ending),
+                    content=content,
+                    media_type=guess_type(f"a{ending}")[0] or "application/octet-stream",
+                ),
+            )
             for label, ending, content in found
-        ]  # fmt: skip
+        ]
 
     def _extract(
-        self, unit: ReadUnit, meeting: Meeting, numbers: Sequence[int], with_elections: bool, name: str = "",
+        self,
+        unit: ReadUnit,
+        meeting: Meeting,
+        numbers: Sequence[int],
+        with_elections: bool,
+        name: str = "",
         quality: str = "",
-    ) -> Minutes | None:  # fmt: skip
+    ) -> Minutes | None:
         draft, facts = minutes_draft(unit.session, meeting, self._today(unit)), self._facts(unit, meeting)
         resolutions = chosen_resolutions(facts, numbers)
         elections = [each for item in facts.all_items for each in item.elections if each.rounds and with_elections]

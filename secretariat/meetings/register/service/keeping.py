@@ -60,10 +60,16 @@ def archive(unit: WriteUnit, meeting: Meeting, signed_on: date, today: date, *, 
     digest = keep(session, pdf.getvalue(), file_name=f"{meeting.reference}.pdf", media_type="application/pdf")
     return unit.add(
         SignedPaper(
-            meeting_id=meeting.id, kind=kind, signed_on=signed_on, after_seal=after_seal, content=text,
-            previous=previous, fingerprint=fingerprint, pdf_digest=digest,
+            meeting_id=meeting.id,
+            kind=kind,
+            signed_on=signed_on,
+            after_seal=after_seal,
+            content=text,
+            previous=previous,
+            fingerprint=fingerprint,
+            pdf_digest=digest,
         )
-    )  # fmt: skip
+    )
 
 
 def enter(unit: WriteUnit, meeting: Meeting, paper: SignedPaper, today: date) -> Seal:
@@ -88,10 +94,17 @@ def enter(unit: WriteUnit, meeting: Meeting, paper: SignedPaper, today: date) ->
     unit.countered_by(KEEP_SEAL, number=number)
     return unit.add(
         Seal(
-            number=number, meeting_id=meeting.id, kind=paper.kind, title=title, content=text, previous=previous,
-            fingerprint=fingerprint_of(previous, text), pdf_digest=paper.pdf_digest, sealed_at=unit.now,
+            number=number,
+            meeting_id=meeting.id,
+            kind=paper.kind,
+            title=title,
+            content=text,
+            previous=previous,
+            fingerprint=fingerprint_of(previous, text),
+            pdf_digest=paper.pdf_digest,
+            sealed_at=unit.now,
         )
-    )  # fmt: skip
+    )
 
 
 def _content(unit: WriteUnit, meeting: Meeting, kind: SealKind, last: Seal | SignedPaper | None) -> dict[str, Any]:

@@ -106,8 +106,11 @@ def _testimony(
             if link.pdf_digest not in archived:
                 archived[link.pdf_digest] = open_paper(content_of(session, link.pdf_digest), progress).pages
             if not any(same_words(each.page, page) for page in archived[link.pdf_digest]):
-                said = _("{paper}: {witness} bears its fingerprint, and does not have the words of the archived PDF.",
-                         paper=link.name, witness=witness)  # fmt: skip
+                said = _(
+                    "{paper}: {witness} bears its fingerprint, and does not have the words of the archived PDF.",
+                    paper=link.name,
+                    witness=witness,
+                )
                 return Testimony(agrees=False, text=said)
         found.append(link)
     said = _("{witness} agrees with this file, up to: {meeting}.", witness=witness, meeting=found[-1].meeting)

@@ -150,6 +150,7 @@ class SittingService(DoorActions, NoteActions):
         refuse_signed(meeting)
         return meeting
 
+
 def _running_pause(unit: WriteUnit, meeting_id: int) -> SittingPause | None:
     query = select(SittingPause).where(SittingPause.meeting_id == meeting_id, SittingPause.to_at.is_(None))
     return unit.session.scalar(query)

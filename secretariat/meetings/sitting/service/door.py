@@ -85,10 +85,7 @@ class DoorActions(SittingPart):
                 raise NotFound(N_("No member has the number “{number}”: look for the name."), number=numbers[0])
             if code is not None and code.meeting and not takes_forms:
                 raise CodeRefused(
-                    N_(
-                        "This is the proxy form of {name}: record it under “Proxies”."
-                        " Scan a card or type a name here."
-                    ),
+                    N_("This is the proxy form of {name}: record it under “Proxies”. Scan a card or type a name here."),
                     name=unit.get(Party, party_id).name,
                 )
             return party_id
@@ -159,8 +156,9 @@ class DoorActions(SittingPart):
                 raise NotExpected(N_("Every member is on the roll. Record a new one under “Members” first."))
             unit.label(
                 N_("{name} added to the roll") if len(found) == 1 else N_("{count} members added to the roll"),
-                name=found[0].name, count=len(found),
-            )  # fmt: skip
+                name=found[0].name,
+                count=len(found),
+            )
             keep_lines(unit, roll.id, found, _("Added after the roll was frozen"))
             return tuple(each.name for each in found)
 

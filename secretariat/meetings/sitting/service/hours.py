@@ -35,16 +35,30 @@ class PresenceHoursService(Actions):
         with self._store.write("") as unit:
             unit.take_number("hours from presences")  # two seats take turns: the second finds them noted
             found = occasions(unit.session, year, unit.now, lengths(unit.session))
-            chosen = [replace(each, minutes=each.minutes or length) for each in found
-                      if each.key in keys and (each.minutes or length > 0)]  # fmt: skip
+            chosen = [
+                replace(each, minutes=each.minutes or length)
+                for each in found
+                if each.key in keys and (each.minutes or length > 0)
+            ]
             if not chosen:
                 raise NothingToNote(N_("These hours are noted already, or their sitting has no hour of end."))
-            unit.insert_rows(HoursGiven, [
-                {"person_id": person_id, "organisation_id": organisation_id, "body_id": each.body_id,
-                 "event_id": each.event_id, "given_on": each.on, "minutes": each.minutes, "task": "",
-                 "is_from_presence": True}
-                for each in chosen for person_id, organisation_id in each.people
-            ])  # fmt: skip
+            unit.insert_rows(
+                HoursGiven,
+                [
+                    {
+                        "person_id": person_id,
+                        "organisation_id": organisation_id,
+                        "body_id": each.body_id,
+                        "event_id": each.event_id,
+                        "given_on": each.on,
+                        "minutes": each.minutes,
+                        "task": "",
+                        "is_from_presence": True,
+                    }
+                    for each in chosen
+                    for person_id, organisation_id in each.people
+                ],
+            )
             minutes = sum(each.total_minutes for each in chosen)
             unit.label(N_("{time} noted from presences"), time=duration(minutes))
             return minutes

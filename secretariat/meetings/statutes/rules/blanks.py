@@ -19,10 +19,16 @@ _LETTERS = {
     60: "soixante", 100: "cent", 200: "deux.cents?",
 }  # fmt: skip
 _SHARES = {
-    "1/20": r"vingtieme|(?:5|cinq) ?(?:%|pour cent)", "1/10": r"dixieme|(?:10|dix) ?(?:%|pour cent)",
-    "1/5": r"cinquieme|20 ?%", "1/4": r"quart|25 ?%", "1/3": "tiers", "1/2": r"moitie|50 ?%",
-    "3/5": r"trois.cinquiemes|60 ?%", "2/3": "deux.tiers", "3/4": r"trois.quarts|75 ?%",
-}  # fmt: skip
+    "1/20": r"vingtieme|(?:5|cinq) ?(?:%|pour cent)",
+    "1/10": r"dixieme|(?:10|dix) ?(?:%|pour cent)",
+    "1/5": r"cinquieme|20 ?%",
+    "1/4": r"quart|25 ?%",
+    "1/3": "tiers",
+    "1/2": r"moitie|50 ?%",
+    "3/5": r"trois.cinquiemes|60 ?%",
+    "2/3": "deux.tiers",
+    "3/4": r"trois.quarts|75 ?%",
+}
 _USUAL_SHARES = ("1/20", "1/10", "1/5", "1/4", "1/3", "1/2")
 _DAYS = (*range(1, 61), 90)
 _PEOPLE = (*range(1, 101), *range(105, 501, 5), 1000)
@@ -32,18 +38,25 @@ def choice(names: str, options: Mapping[Any, tuple[str, str]]) -> Blank:
     """A blank with a few values, the usual one first, each with its words and its cue; ``names`` are spaced."""
     known = {value if isinstance(value, tuple) else (value,): said for value, said in options.items()}
     return Blank(
-        names=tuple(names.split()), options=tuple(known), usual=next(iter(known)), is_closed=True,
-        word=lambda value: _(known[value][0]), cue=lambda value: known[value][1],
-    )  # fmt: skip
+        names=tuple(names.split()),
+        options=tuple(known),
+        usual=next(iter(known)),
+        is_closed=True,
+        word=lambda value: _(known[value][0]),
+        cue=lambda value: known[value][1],
+    )
 
 
 def _open(
     names: str, options: Iterable[Value], usual: Value, word: Callable[..., str], cue: Callable[..., str]
 ) -> Blank:
     return Blank(
-        names=tuple(names.split()), options=tuple(options), usual=usual,
-        word=lambda value: word(*value), cue=lambda value: cue(*value),
-    )  # fmt: skip
+        names=tuple(names.split()),
+        options=tuple(options),
+        usual=usual,
+        word=lambda value: word(*value),
+        cue=lambda value: cue(*value),
+    )
 
 
 def _number(count: Any, unit: str = "") -> str:
@@ -80,10 +93,12 @@ def _months(count: int) -> str:
 def delay(names: str, usual: int) -> Blank:
     """Days or months: the rules of both."""
     return _open(
-        names, (*((days, 0) for days in _DAYS), *((0, months) for months in (1, 2, 3))), (usual, 0),
+        names,
+        (*((days, 0) for days in _DAYS), *((0, months) for months in (1, 2, 3))),
+        (usual, 0),
         lambda days, months: _months(months) if months else _days(days),
         lambda days, months: _number(months, "mois") if months else _days_cue(days),
-    )  # fmt: skip
+    )
 
 
 def days(name: str, usual: int) -> Blank:
@@ -98,9 +113,12 @@ def months(name: str) -> Blank:
 
 
 AGE = _open(
-    "standing_age", ((each,) for each in range(12, 26)), (18,),
-    lambda count: ngettext("{count} year", "{count} years", count), lambda _count: "",
-)  # fmt: skip
+    "standing_age",
+    ((each,) for each in range(12, 26)),
+    (18,),
+    lambda count: ngettext("{count} year", "{count} years", count),
+    lambda _count: "",
+)
 WITHIN = _open("held_within_months", ((each,) for each in range(1, 13)), (6,), _months, lambda _count: "")
 
 
@@ -146,9 +164,12 @@ def share(names: str, usual: str) -> Blank:
     """A share of the members, or half of them plus one."""
     options = ((each, is_plus_one) for each, is_strict, is_plus_one in _QUORUMS if each and is_strict == is_plus_one)
     return _open(
-        names, options, (usual, False),
-        lambda each, is_plus_one: _("half plus one") if is_plus_one else _the(each), lambda *_value: "",
-    )  # fmt: skip
+        names,
+        options,
+        (usual, False),
+        lambda each, is_plus_one: _("half plus one") if is_plus_one else _the(each),
+        lambda *_value: "",
+    )
 
 
 def _majority_word(share: str | None, is_strict: bool) -> str:
@@ -183,17 +204,21 @@ def majority(names: str, usual: Value, *, may_be_simple: bool = True) -> Blank:
 
 
 def majority_base(name: str) -> Blank:
-    return choice(name, {
-        "expressed": (N_("votes cast"), "(?:suffrages|votes|voix) (?:valablement )?exprimee?s"),
-        "present_and_represented": (
-            N_("members present or represented"), "(?:presents|participants) (?:ou|et) representes",
-        ),
-        "present": (N_("members present"), "membres presents"),
-        "voters": (N_("voters, abstentions included"), "votants"),
-        "ballots": (N_("ballots, blank and null ones included"), ""),
-        "roll": (N_("members on the roll"), "inscrits"),
-        "consent": (N_("voters, with less than this share against"), ""),
-    })  # fmt: skip
+    return choice(
+        name,
+        {
+            "expressed": (N_("votes cast"), "(?:suffrages|votes|voix) (?:valablement )?exprimee?s"),
+            "present_and_represented": (
+                N_("members present or represented"),
+                "(?:presents|participants) (?:ou|et) representes",
+            ),
+            "present": (N_("members present"), "membres presents"),
+            "voters": (N_("voters, abstentions included"), "votants"),
+            "ballots": (N_("ballots, blank and null ones included"), ""),
+            "roll": (N_("members on the roll"), "inscrits"),
+            "consent": (N_("voters, with less than this share against"), ""),
+        },
+    )
 
 
 def _gap_word(gap: int, within: int | None) -> str:
@@ -204,10 +229,11 @@ def _gap_word(gap: int, within: int | None) -> str:
 
 GAP = _open(
     "second_gap_days second_within_days",
-    ((0, None), *((each, None) for each in _DAYS), *((0, each) for each in _DAYS)), (15, None),
+    ((0, None), *((each, None) for each in _DAYS), *((0, each) for each in _DAYS)),
+    (15, None),
     _gap_word,
     lambda gap, within: f"dans (?:les|un delai de) {_days_cue(within)}" if within else _days_cue(gap),
-)  # fmt: skip
+)
 
 
 def _second_word(is_free: bool, share: str | None) -> str:
@@ -219,13 +245,17 @@ def _second_word(is_free: bool, share: str | None) -> str:
 SECOND = _open(
     "second_without_quorum second_quorum",
     ((True, None), *((False, each) for each in (*_USUAL_SHARES, None))),
-    (True, None), _second_word, lambda is_free, each: _quorum_cue(None, False, False) if is_free else _share_cue(each),
-)  # fmt: skip
+    (True, None),
+    _second_word,
+    lambda is_free, each: _quorum_cue(None, False, False) if is_free else _share_cue(each),
+)
 PROXIES = _open(
-    "max_proxies", ((each,) for each in (*range(1, 21), None)), (2,),
+    "max_proxies",
+    ((each,) for each in (*range(1, 21), None)),
+    (2,),
     lambda count: _("without limit") if count is None else ngettext("{count} proxy", "{count} proxies", count),
     lambda count: _number(count, "(?:pouvoirs?|procurations?|mandats?)"),
-)  # fmt: skip
+)
 
 
 def _askers_word(count: int | None, share: str | None) -> str:
@@ -246,21 +276,31 @@ NOBODY = (None, None)
 ASKERS = _open(
     "secret_if_asked_by secret_if_asked_share",
     (*((each, None) for each in range(1, 11)), *((None, each) for each in (*_USUAL_SHARES, None))),
-    (1, None), _askers_word, _askers_cue,
-)  # fmt: skip
+    (1, None),
+    _askers_word,
+    _askers_cue,
+)
 PROPOSERS = _open(
-    "agenda_share", ((each,) for each in (None, *_USUAL_SHARES)), (None,),
-    lambda each: _("any member") if each is None else _("{share} of the members", share=_the(each)), lambda _each: "",
-)  # fmt: skip
+    "agenda_share",
+    ((each,) for each in (None, *_USUAL_SHARES)),
+    (None,),
+    lambda each: _("any member") if each is None else _("{share} of the members", share=_the(each)),
+    lambda _each: "",
+)
 UNTIL = _open(
-    "agenda_days", ((each,) for each in range(31)), (7,),
-    lambda count: _("until {days} before", days=_days(count)) if count else _("with no time set"), lambda _count: "",
-)  # fmt: skip
+    "agenda_days",
+    ((each,) for each in range(31)),
+    (7,),
+    lambda count: _("until {days} before", days=_days(count)) if count else _("with no time set"),
+    lambda _count: "",
+)
 BOARD_NOTICE = _open(
-    "notice_days", ((each,) for each in (UNSAID, *range(1, 31))), (8,),
+    "notice_days",
+    ((each,) for each in (UNSAID, *range(1, 31))),
+    (8,),
     lambda count: _("with no time set") if count is UNSAID else _("{days} after it is convened", days=_days(count)),
     _days_cue,
-)  # fmt: skip
+)
 
 
 def _seats_cue(count: int | None, ways: str) -> str:
@@ -268,15 +308,19 @@ def _seats_cue(count: int | None, ways: str) -> str:
 
 
 LEAST = _open(
-    "min_seats", ((each,) for each in (None, *range(1, 61))), (3,),
+    "min_seats",
+    ((each,) for each in (None, *range(1, 61))),
+    (3,),
     lambda n: ngettext("{count} member at least", "{count} members at least", n) if n else _("some members"),
     lambda count: _seats_cue(count, "(?<=de ){0}(?= a )|{0}(?: membres)? au moins|au moins {0}"),
-)  # fmt: skip
+)
 MOST = _open(
-    "seats", ((each,) for each in (None, *range(1, 61))), (None,),
+    "seats",
+    ((each,) for each in (None, *range(1, 61))),
+    (None,),
     lambda count: _("{count} at most", count=count) if count else _("with no maximum"),
     lambda count: _seats_cue(count, "(?<= a ){0}|{0}(?: membres)? au plus|au plus {0}"),
-)  # fmt: skip
+)
 
 
 def _term_word(count: int | None) -> str:
@@ -287,13 +331,18 @@ def _term_word(count: int | None) -> str:
 
 
 TERM = _open(
-    "term_months", ((each,) for each in (12, 24, 36, 48, 60, 72, None)), (36,), _term_word,
+    "term_months",
+    ((each,) for each in (12, 24, 36, 48, 60, 72, None)),
+    (36,),
+    _term_word,
     lambda count: _number(count // 12, "(?:ans?|annees?)") if count else "",
-)  # fmt: skip
+)
 _LOTS = {2: N_("by halves"), 3: N_("by thirds"), 4: N_("by quarters"), None: N_("all at once")}
 LOTS = _open(
-    "lots", ((each,) for each in (None, 2, 3, 4)), (None,),
+    "lots",
+    ((each,) for each in (None, 2, 3, 4)),
+    (None,),
     lambda count: _(_LOTS[count]) if count in _LOTS else _("in {count} lots", count=count),
     lambda count: {2: "par moitie", 3: "par tiers", 4: "par quart"}.get(count, ""),
-)  # fmt: skip
+)
 CLAUSE = Blank(names=("own_clause",), options=(), usual=("",), word=lambda value: str(value[0]))

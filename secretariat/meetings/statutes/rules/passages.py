@@ -131,10 +131,12 @@ def _on_request(found: Sequence[Passage]) -> list[Passage]:
 def _joined(first: Passage, second: Passage) -> Passage:
     before = f"{first.text} […] "
     return replace(
-        first, text=before + second.text, blanks={**second.blanks, **first.blanks},
+        first,
+        text=before + second.text,
+        blanks={**second.blanks, **first.blanks},
         added={**second.added, **first.added},
         marks=(*first.marks, *((start + len(before), end + len(before)) for start, end in second.marks)),
-    )  # fmt: skip
+    )
 
 
 def _is_grave(sentence: Sentence) -> bool:

@@ -123,8 +123,9 @@ def _of_pouvoirs(unit: WriteUnit) -> Iterator[str]:
 def _of_secrecy(unit: WriteUnit) -> None:
     """A vote that becomes secret leaves no choice behind in a file that was taken in openly, then taken back."""
     changed: list[tuple[type[Resolution | Election], str, object]] = [
-        (Resolution, Resolution.method.key, VoteMethod.SECRET), (Election, Election.is_secret.key, True),
-    ]  # fmt: skip
+        (Resolution, Resolution.method.key, VoteMethod.SECRET),
+        (Election, Election.is_secret.key, True),
+    ]
     for kind, column, secret in changed if unit.kind == "do" else ():
         for id_, (before, after) in unit.changed(kind, column).items():
             if before and after[column] == secret:

@@ -97,18 +97,25 @@ def doubt_sentence(doubt: Doubt) -> str:
     votes = ngettext("one vote cast in advance", "{count} votes cast in advance", doubt.votes)
     if doubt.giver_id is None:
         return _("The text of “{title}” was changed after {votes}.", title=doubt.title, votes=votes)
-    return _("On “{title}”, the proxy given by {name} fell after {votes} with it.", title=doubt.title,
-             name=doubt.giver, votes=votes)  # fmt: skip
+    return _(
+        "On “{title}”, the proxy given by {name} fell after {votes} with it.",
+        title=doubt.title,
+        name=doubt.giver,
+        votes=votes,
+    )
 
 
 def ruling_sentence(doubt: Doubt, *, are_counted: bool) -> str:
     """What the minutes say of a doubt, and of what the chair made of it."""
     if are_counted:
-        said = ngettext("The chair decides that this vote counts.", "The chair decides that these votes count.",
-                        doubt.votes)  # fmt: skip
+        said = ngettext(
+            "The chair decides that this vote counts.", "The chair decides that these votes count.", doubt.votes
+        )
     elif doubt.set_aside == doubt.votes:
         said = ngettext("The chair sets this vote aside.", "The chair sets these votes aside.", doubt.votes)
     else:
-        said = _("As this choice cannot be told from the others, the chair sets aside all {count} votes cast in"
-                 " advance.", count=doubt.set_aside)  # fmt: skip
+        said = _(
+            "As this choice cannot be told from the others, the chair sets aside all {count} votes cast in advance.",
+            count=doubt.set_aside,
+        )
     return f"{doubt_sentence(doubt)} {said}"

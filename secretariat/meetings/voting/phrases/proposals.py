@@ -105,9 +105,14 @@ def mention_steps(stage: Stage, told: Told) -> tuple[str, ...]:
     base = _("of the votes weighed by college") if told.by_college else _("out of {count}", count=whole)
     judged = _("“{mention}” or better", mention=words[best]) if best else _("“{mention}”", mention=words[best])
     steps = [
-        _("More than half of the votes judge {letters} {judged}: {reached} {base}.",
-          letters=letters_text(ahead), judged=judged, reached=reached, base=base)
-    ]  # fmt: skip
+        _(
+            "More than half of the votes judge {letters} {judged}: {reached} {base}.",
+            letters=letters_text(ahead),
+            judged=judged,
+            reached=reached,
+            base=base,
+        )
+    ]
     found = parting(profiles[first], profiles[second])
     if found is None:
         return (*steps, _("{letters} have the same votes for each mention.", letters=letters_text(ranking.level)))
@@ -115,13 +120,16 @@ def mention_steps(stage: Stage, told: Told) -> tuple[str, ...]:
         return (*steps, _("No other proposal reaches this mention."))
     if found.is_below:
         mention = found.first
-        said = _("Between equals the least criticised wins. Votes below “{mention}”: {own} for {first}, {other} for"
-                 " {second}.")  # fmt: skip
+        said = _(
+            "Between equals the least criticised wins. Votes below “{mention}”: {own} for {first}, {other} for"
+            " {second}."
+        )
         own, other = (sum(profiles[letter][mention + 1 :]) for letter in (first, second))
     else:
         mention = found.second
-        said = _("Between equals the best supported wins. Votes above “{mention}”: {own} for {first}, {other} for"
-                 " {second}.")  # fmt: skip
+        said = _(
+            "Between equals the best supported wins. Votes above “{mention}”: {own} for {first}, {other} for {second}."
+        )
         own, other = (sum(profiles[letter][:mention]) for letter in (first, second))
     values = {"mention": words[mention], "own": figure(own), "other": figure(other), "first": first, "second": second}
     return (*steps, said.format(**values))
@@ -134,8 +142,10 @@ def other_ranking(told: Told) -> str:
     theirs = ranked(told.ranking.profiles, takes_higher=True)
     if theirs == ranked(told.ranking.profiles):
         return ""
-    return _("Belenios, which takes the higher of the two mentions in the middle, ranks them {letters}.",
-             letters=", ".join(theirs))  # fmt: skip
+    return _(
+        "Belenios, which takes the higher of the two mentions in the middle, ranks them {letters}.",
+        letters=", ".join(theirs),
+    )
 
 
 def short_outcome(stage: Stage, told: Told) -> str:

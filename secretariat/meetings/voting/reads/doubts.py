@@ -73,8 +73,12 @@ def doubts(session: Session, meeting_id: int) -> tuple[Doubt, ...]:
                 is_known = id_ is not None and giver in reads.named_votes(session, id_)
                 found.append(
                     Doubt(
-                        poll=poll, title=about.title, giver_id=giver, giver=session.get_one(Party, giver).name,
-                        votes=cast[giver], set_aside=cast[giver] if is_known else sum(cast.values()),
+                        poll=poll,
+                        title=about.title,
+                        giver_id=giver,
+                        giver=session.get_one(Party, giver).name,
+                        votes=cast[giver],
+                        set_aside=cast[giver] if is_known else sum(cast.values()),
                     )
-                )  # fmt: skip
+                )
     return tuple(found)

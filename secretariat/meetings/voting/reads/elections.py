@@ -170,9 +170,7 @@ def open_round_record(session: Session, meeting_id: int) -> ElectionRound | None
 def standing(candidates: Iterable[Candidate]) -> tuple[Contender, ...]:
     """Those who may receive votes now: not elected, not withdrawn."""
     return tuple(
-        made_from(Contender, each)
-        for each in candidates
-        if each.elected_in is None and each.withdrawn_at is None
+        made_from(Contender, each) for each in candidates if each.elected_in is None and each.withdrawn_at is None
     )
 
 
@@ -283,8 +281,10 @@ def _too_recent(since: date | None, months: int, article: str) -> Reason:
     if since is None:
         return _SENIORITY_UNKNOWN, values
     return _TOO_RECENT, {
-        "since": short_date(since), "day": short_date(add_months(since, months)), **values,
-    }  # fmt: skip
+        "since": short_date(since),
+        "day": short_date(add_months(since, months)),
+        **values,
+    }
 
 
 def joined_on(session: Session, party_ids: Iterable[int]) -> dict[int, date | None]:

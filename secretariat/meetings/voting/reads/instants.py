@@ -52,9 +52,15 @@ def round_ended_at(
 
 
 def _with_voters(
-    session: Session, meeting: Meeting, part: Part, span: tuple[datetime, datetime], today: date, votes: int,
-    counted: Iterable[datetime | None], recused: Collection[int] = (),
-) -> datetime:  # fmt: skip
+    session: Session,
+    meeting: Meeting,
+    part: Part,
+    span: tuple[datetime, datetime],
+    today: date,
+    votes: int,
+    counted: Iterable[datetime | None],
+    recused: Collection[int] = (),
+) -> datetime:
     """The instant of a span at which the voters of so many votes were there; its end where there is none.
 
     ``counted`` are the instants at which the count was typed, the likeliest first.

@@ -56,10 +56,15 @@ def online_sentences(session: Session, meeting: Meeting, closed_at: datetime | N
     about = [tuple(_title(session, box) for box in boxes_of(session, each.id)) for each in files]
     are_alike = len(set(about)) < 2
     return tuple(
-        online_sentence(made_from(Taken, each, polls=frozenset(), waiting={}), meeting.held_on, zone, closed_at,
-                        () if are_alike else titles)
+        online_sentence(
+            made_from(Taken, each, polls=frozenset(), waiting={}),
+            meeting.held_on,
+            zone,
+            closed_at,
+            () if are_alike else titles,
+        )
         for each, titles in zip(files, about, strict=True)
-    )  # fmt: skip
+    )
 
 
 def _title(session: Session, box: OnlineBox) -> str:

@@ -12,7 +12,12 @@ from secretariat.meetings.voting.service.ways import WayActions
 
 
 class VotingService(
-    ResolutionActions, SecrecyActions, CountActions, ElectionActions, OnlineActions,
-    WayActions, DoubtActions,
-):  # fmt: skip
+    ResolutionActions,
+    SecrecyActions,
+    CountActions,
+    ElectionActions,
+    OnlineActions,
+    WayActions,
+    DoubtActions,
+):
     """Everything about votes; the parts stand beside it."""

@@ -154,9 +154,7 @@ def _all_for(unit: WriteUnit, meeting: Meeting, voters: Electorate, here: dict[i
     )
 
 
-def replace_counts(
-    unit: WriteUnit, resolution_id: int, counts: Iterable[Counted], keep: tuple[CountedAs, ...]
-) -> None:
+def replace_counts(unit: WriteUnit, resolution_id: int, counts: Iterable[Counted], keep: tuple[CountedAs, ...]) -> None:
     """Write counts in the place of the former ones, but those of the channels to ``keep``."""
     former = {(row.college, row.counted_as): row for row in reads.count_records(unit.session, resolution_id)}
     for each in counts:

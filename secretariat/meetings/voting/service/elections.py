@@ -79,10 +79,14 @@ class ElectionActions(VotingPart):
                 give_way(unit, meeting.id, command.agenda_item_id)
             usual = ElectionKind.APPROVAL if statutes.candidates_approved else ElectionKind.SEVERAL
             election = unit.save(
-                Election, command.election_id, replace(command, kind=command.kind or usual), body_id=body.id,
-                title=title, tie_break=command.tie_break or statutes.tie_break,
+                Election,
+                command.election_id,
+                replace(command, kind=command.kind or usual),
+                body_id=body.id,
+                title=title,
+                tie_break=command.tie_break or statutes.tie_break,
                 is_secret=is_secret if command.is_secret is None else command.is_secret,
-            )  # fmt: skip
+            )
             if is_told and election.is_secret:
                 raise WrongStep(TAKEN_OPENLY)
             follow_kind(unit, meeting, election)
@@ -124,11 +128,14 @@ class ElectionActions(VotingPart):
             member_id = command.organisation_id or command.person_id
             joined = election_reads.joined_on(unit.session, () if member_id is None else (member_id,))
             candidate = unit.save(
-                Candidate, command.candidate_id, command, name=name,
+                Candidate,
+                command.candidate_id,
+                command,
+                name=name,
                 organisation=organisation.name if organisation and person else "",
                 born_on=command.born_on or (person.born_on if person else None),
                 joined_on=command.joined_on or joined.get(member_id or 0),
-            )  # fmt: skip
+            )
             self._refuse_barred(unit, meeting, election, candidate)
             if brings_seat:
                 standing = election_reads.standing(election_reads.candidate_records(unit.session, election.id))

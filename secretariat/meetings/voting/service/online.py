@@ -140,9 +140,12 @@ def _keep_file(unit: WriteUnit, reading: Reading, ground: Ground, way: CountedAs
     return unit.add(
         OnlineVote(
             **{**OnlineVote.told_by(told), "file_name": name},
-            meeting_id=ground.sitting.meeting.id, digest=digest, layout=reading.layout, meanings=meanings,
+            meeting_id=ground.sitting.meeting.id,
+            digest=digest,
+            layout=reading.layout,
+            meanings=meanings,
         )
-    )  # fmt: skip
+    )
 
 
 def _keep_box(unit: WriteUnit, file: OnlineVote, box: Box, ground: Ground) -> None:

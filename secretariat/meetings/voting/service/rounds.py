@@ -132,9 +132,16 @@ class RoundActions(VotingPart):
             return figures
 
     def _close_round(
-        self, unit: WriteUnit, meeting: Meeting, election: Election, round_: ElectionRound, moment: Moment,
-        when: datetime, *, leaves_tie: bool = False,
-    ) -> RoundFigures:  # fmt: skip
+        self,
+        unit: WriteUnit,
+        meeting: Meeting,
+        election: Election,
+        round_: ElectionRound,
+        moment: Moment,
+        when: datetime,
+        *,
+        leaves_tie: bool = False,
+    ) -> RoundFigures:
         voters = reads.electorate(unit.session, meeting, moment, round_id=round_.id)
         self._check_round(unit, meeting, election, round_, _count(unit, round_), when)
         outcome = self._outcome(unit, meeting, election, round_)
@@ -215,9 +222,7 @@ class RoundActions(VotingPart):
                 )
             return end_election(unit, meeting, election)
 
-    def _election(
-        self, unit: WriteUnit, election_id: int, *, until_signed: bool = False
-    ) -> tuple[Meeting, Election]:
+    def _election(self, unit: WriteUnit, election_id: int, *, until_signed: bool = False) -> tuple[Meeting, Election]:
         """An election still running, and its meeting."""
         election = unit.get(Election, election_id)
         meeting = self._locked(unit, election.meeting_id, until_signed=until_signed)
@@ -300,7 +305,9 @@ def _over(typed: RecordRound, before: RecordRound, count: RoundCount) -> RecordR
     found = joined(before.numbers(), typed.numbers(), now.numbers())
     return replace(
         typed,
-        ballot_count=found["ballot_count"], blank_count=found["blank_count"], null_count=found["null_count"],
+        ballot_count=found["ballot_count"],
+        blank_count=found["blank_count"],
+        null_count=found["null_count"],
         votes={key: votes for key, votes in found.items() if isinstance(key, int) and key > 0},
         against={-key: votes for key, votes in found.items() if isinstance(key, int) and key < 0},
-    )  # fmt: skip
+    )

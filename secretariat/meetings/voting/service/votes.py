@@ -144,9 +144,15 @@ class VoteActions(VotingPart):
             return self._proclaim(unit, meeting, resolution, moment, when, casting, explanation)
 
     def _proclaim(
-        self, unit: WriteUnit, meeting: Meeting, resolution: Resolution, moment: Moment, when: datetime,
-        casting: Choice | None, explanation: str = "",
-    ) -> Figures:  # fmt: skip
+        self,
+        unit: WriteUnit,
+        meeting: Meeting,
+        resolution: Resolution,
+        moment: Moment,
+        when: datetime,
+        casting: Choice | None,
+        explanation: str = "",
+    ) -> Figures:
         resolution_id, since = resolution.id, _begun_at(resolution)
         voters = reads.electorate(unit.session, meeting, moment, resolution_id=resolution_id)
         counted = reads.counts(unit.session, resolution_id)
@@ -181,10 +187,7 @@ class VoteActions(VotingPart):
             rule=rule,
             score=fraction_text(decision.score),
             casting=chosen if is_cast else None,
-            recused=tuple(
-                made_from(RecusedThen, row)
-                for row in reads.recusal_rows(unit.session, resolution_id)
-            ),
+            recused=tuple(made_from(RecusedThen, row) for row in reads.recusal_rows(unit.session, resolution_id)),
             explanation=explanation.strip(),
         )
         if decision.ranking is not None and decision.ranking.staying:

@@ -74,8 +74,9 @@ class WayActions(VotingPart):
             if not letter and sheet.resolution.rule.has_casting_vote:
                 raise NoTie(N_("The statutes let the chair decide a tie: say which proposal the chair prefers."))
             if letter and letter not in tuple(found.ranking.level):
-                raise NoTie(N_("Choose among the proposals that are equal: {letters}."),
-                            letters=", ".join(found.ranking.level))  # fmt: skip
+                raise NoTie(
+                    N_("Choose among the proposals that are equal: {letters}."), letters=", ".join(found.ranking.level)
+                )
             resolution.settled = letter or SystemRandom().choice(found.ranking.level)
             return resolution.settled
 

@@ -219,9 +219,7 @@ class _Held:
         if came:
             later.append(ngettext("one member who came later", "{count} members who came later", came))
         if represented:
-            later.append(
-                ngettext("one member represented later", "{count} members represented later", represented)
-            )
+            later.append(ngettext("one member represented later", "{count} members represented later", represented))
         total = sum(each.votes for each in self._voters)
         values = {"people": people, "votes": votes_text(moment.votes), "total": total}
         if not later:

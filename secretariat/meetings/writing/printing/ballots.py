@@ -64,9 +64,15 @@ def _texts(stage: Stage) -> tuple[str, ...]:
 
 
 def ballots(
-    draft: MinutesDraft, title: str, names: Sequence[str], seats: int, votes: Sequence[int], *, most: int,
+    draft: MinutesDraft,
+    title: str,
+    names: Sequence[str],
+    seats: int,
+    votes: Sequence[int],
+    *,
+    most: int,
     kind: ElectionKind,
-) -> tuple[VotingPaper, ...]:  # fmt: skip
+) -> tuple[VotingPaper, ...]:
     """One ballot a voter with the names of who stands: « au plus N noms », or yes and no beside each (AG-27)."""
     paper = VotingPaper(heading=_paper_heading(draft), title=title, choices=tuple(names))
     said = [ngettext("One seat to fill", "{count} seats to fill", seats)]

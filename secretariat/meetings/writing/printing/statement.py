@@ -37,9 +37,16 @@ def statement_of_votes(
     if not lines:
         return None
     headers = (
-        _("Meeting"), _("Date"), _("No."), pgettext("statement", "Subject"), pgettext("statement", "Round"),
-        _("Proposal or candidate"), pgettext("statement", "Choice"), _("Votes"), _("Result of the vote"),
-    )  # fmt: skip
+        _("Meeting"),
+        _("Date"),
+        _("No."),
+        pgettext("statement", "Subject"),
+        pgettext("statement", "Round"),
+        _("Proposal or candidate"),
+        pgettext("statement", "Choice"),
+        _("Votes"),
+        _("Result of the vote"),
+    )
     rows = [(reference, held_on, number, title, *count) for number, title, count in lines]
     return Held("votes.csv", "text/csv", _("Statement of votes"), csv_bytes(headers, rows))
 

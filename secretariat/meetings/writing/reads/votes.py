@@ -84,9 +84,7 @@ class Votes:
         self._quorums = Quorums(session, meeting, quorum)
         meeting_id = meeting.id
         resolutions = resolution_records(session, meeting_id)
-        self._elections = list(
-            records_with(session, Election.meeting_id, meeting_id)
-        )
+        self._elections = list(records_with(session, Election.meeting_id, meeting_id))
         rounds = list(
             session.scalars(
                 select(ElectionRound)

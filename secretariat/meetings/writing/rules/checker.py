@@ -159,17 +159,24 @@ def _of_resolution(
 ) -> Iterator[Check]:
     values = {"number": fact.number}
     asked = Check(
-        reason=(N_("the result of resolution {number}"), values), is_met=fact.state not in _TO_VOTE, goal=Goal.VOTE,
-        key=key_of(Told.VOTE, fact.id), place=_place(item), subject_id=fact.id,
+        reason=(N_("the result of resolution {number}"), values),
+        is_met=fact.state not in _TO_VOTE,
+        goal=Goal.VOTE,
+        key=key_of(Told.VOTE, fact.id),
+        place=_place(item),
+        subject_id=fact.id,
         # What a sitting left was not put to the vote, and the minutes say so; without a sitting nobody knows.
         is_required=fact.state is ResolutionState.OPEN or facts.opened_at is None,
-    )  # fmt: skip
+    )
     if fact.state in (*_VOTED, *_TO_VOTE) and is_for_or_against(fact):
         yield replace(
-            asked, reason=(N_("the text of resolution {number}"), values), goal=Goal.RESOLUTION,
+            asked,
+            reason=(N_("the text of resolution {number}"), values),
+            goal=Goal.RESOLUTION,
             is_met=bool(fact.text.strip()) or (bool(typed) and _is_written(fact, typed)),
-            is_required=fact.state in _VOTED, usual=known.usual_texts.get(fact.id),
-        )  # fmt: skip
+            is_required=fact.state in _VOTED,
+            usual=known.usual_texts.get(fact.id),
+        )
     yield replace(asked, place=_place(item, _("not put to the vote? To be confirmed")))
     if fact.state in _VOTED and fact.quorum is not None and not fact.quorum.is_reached:
         yield _without_quorum(asked, item, (N_("the quorum at the vote on resolution {number}"), values))
@@ -189,15 +196,23 @@ def _of_election(fact: ElectionFact, item: ItemFact, facts: MeetingFacts, known:
     if not fact.rounds:
         if known is not None and fact.candidates and facts.opened_at is not None:  # its votes may yet come in a file
             yield Check(
-                reason=(N_("the result of the election “{title}”"), {"title": fact.title}), is_met=False,
-                goal=Goal.SITTING, key=key_of(Told.ELECTION, fact.id), place=_place(item), subject_id=fact.id,
+                reason=(N_("the result of the election “{title}”"), {"title": fact.title}),
+                is_met=False,
+                goal=Goal.SITTING,
+                key=key_of(Told.ELECTION, fact.id),
+                place=_place(item),
+                subject_id=fact.id,
                 is_required=False,
-            )  # fmt: skip
+            )
         return
     asked = Check(
-        reason=(N_("the end of the election “{title}”, which was voted"), {"title": fact.title}), is_met=fact.is_ended,
-        goal=Goal.SITTING, key=key_of(Told.ELECTION, fact.id), place=_place(item), subject_id=fact.id,
-    )  # fmt: skip
+        reason=(N_("the end of the election “{title}”, which was voted"), {"title": fact.title}),
+        is_met=fact.is_ended,
+        goal=Goal.SITTING,
+        key=key_of(Told.ELECTION, fact.id),
+        place=_place(item),
+        subject_id=fact.id,
+    )
     yield asked
     if not all(each.has_quorum for each in fact.rounds):
         yield _without_quorum(asked, item, (N_("the quorum at the election “{title}”"), {"title": fact.title}))
@@ -208,30 +223,46 @@ def _of_election(fact: ElectionFact, item: ItemFact, facts: MeetingFacts, known:
 def _of_elected(fact: ElectionFact, item: ItemFact, facts: MeetingFacts, known: Known, key: str) -> Iterator[Check]:
     """What follows an election, however it was voted; ``key`` is the entry that tells it."""
     advised = Check(
-        reason=(N_("the tellers of the election"), {}), is_met=bool(facts.tellers), goal=Goal.OPENING, key=key,
-        place=_place(item, _("two names")), subject_id=fact.id, is_required=False,
-    )  # fmt: skip
+        reason=(N_("the tellers of the election"), {}),
+        is_met=bool(facts.tellers),
+        goal=Goal.OPENING,
+        key=key,
+        place=_place(item, _("two names")),
+        subject_id=fact.id,
+        is_required=False,
+    )
     if fact.is_secret:
         yield advised
     for record_id, name, reasons in known.unfit.get(fact.id, ()):
         yield replace(
-            advised, reason=(N_("the right of {name} to be elected"), {"name": name}), is_met=False, goal=Goal.PERSON,
-            subject_id=record_id, place=_place(item, reasons),
-        )  # fmt: skip
+            advised,
+            reason=(N_("the right of {name} to be elected"), {"name": name}),
+            is_met=False,
+            goal=Goal.PERSON,
+            subject_id=record_id,
+            place=_place(item, reasons),
+        )
     if fact.elected:
         usual = known.usual_ends.get(fact.id)
         yield replace(
-            advised, reason=(N_("the end of the mandates"), {}), is_met=fact.mandate_ends_on is not None, usual=usual,
+            advised,
+            reason=(N_("the end of the mandates"), {}),
+            is_met=fact.mandate_ends_on is not None,
+            usual=usual,
             goal=Goal.MANDATES,
             place=_place(item, _("{date}, to be confirmed", date=date_text(usual))) if usual else _place(item),
-        )  # fmt: skip
+        )
         people = known.undeclared.get(fact.id, ())
         names = _("{name} and {count} more", name=people[0][1], count=len(people) - 1) if len(people) > 1 else ""
         yield replace(
-            advised, reason=(N_("profession, address and nationality of those elected"), {}), is_met=not people,
-            goal=Goal.PERSON, subject_id=people[0][0] if people else 0, person_id=people[0][2] if people else None,
+            advised,
+            reason=(N_("profession, address and nationality of those elected"), {}),
+            is_met=not people,
+            goal=Goal.PERSON,
+            subject_id=people[0][0] if people else 0,
+            person_id=people[0][2] if people else None,
             place=_place(item, names or people[0][1]) if people else _place(item),
-        )  # fmt: skip
+        )
 
 
 def _of_text(facts: MeetingFacts, text: str) -> Iterator[Check]:

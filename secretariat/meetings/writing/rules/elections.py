@@ -63,13 +63,17 @@ def round_blocks(fact: RoundFact, *, of_several: bool = True, is_secret: bool = 
     title = _("{rank} round", rank=capitalised(ordinal(fact.number))) if of_several else _("Count")
     expressed = ngettext("{count} vote cast", "{count} votes cast", fact.expressed)
     # Raised hands leave no ballots.
-    box = _("**{title}**: {counts}.", title=title, counts=expressed) if not is_secret else _(
-        "**{title}**: {ballots}, {blank}, {null}, {expressed}.",
-        title=title,
-        ballots=ngettext("{count} ballot", "{count} ballots", fact.ballot_count),
-        blank=ngettext("{count} blank", "{count} blank", fact.blank_count),
-        null=ngettext("{count} null", "{count} null", fact.null_count),
-        expressed=expressed,
+    box = (
+        _("**{title}**: {counts}.", title=title, counts=expressed)
+        if not is_secret
+        else _(
+            "**{title}**: {ballots}, {blank}, {null}, {expressed}.",
+            title=title,
+            ballots=ngettext("{count} ballot", "{count} ballots", fact.ballot_count),
+            blank=ngettext("{count} blank", "{count} blank", fact.blank_count),
+            null=ngettext("{count} null", "{count} null", fact.null_count),
+            expressed=expressed,
+        )
     )
     found = Computation(
         is_absolute=fact.is_absolute,
@@ -148,11 +152,25 @@ def elected_sentence(fact: ElectionFact) -> str:
     ]
     said = []
     if approved:
-        said.append(ngettext("Is **{elected}**: {names}.", "Are **{elected}**: {names}.", count,
-                             elected=elected, names=enumeration(approved)))  # fmt: skip
+        said.append(
+            ngettext(
+                "Is **{elected}**: {names}.",
+                "Are **{elected}**: {names}.",
+                count,
+                elected=elected,
+                names=enumeration(approved),
+            )
+        )
     elif fact.elected:
-        said.append(ngettext("{names} is **{elected}**.", "{names} are **{elected}**.", count,
-                             names=listed(fact.elected), elected=elected))  # fmt: skip
+        said.append(
+            ngettext(
+                "{names} is **{elected}**.",
+                "{names} are **{elected}**.",
+                count,
+                names=listed(fact.elected),
+                elected=elected,
+            )
+        )
     elif not any(each.declined for each in fact.rounds):
         said.append(_("Nobody is elected."))
     return " ".join((*said, *_seats(fact)))

@@ -251,8 +251,7 @@ def decision_blocks(decisions: tuple[DecisionFact, ...]) -> list[str]:
         "|---|---|---|---|",
     ]
     rows += [
-        f"| {each.reference} | {each.text} | {each.responsible} | "
-        f"{date_text(each.due_on) if each.due_on else ''} |"
+        f"| {each.reference} | {each.text} | {each.responsible} | {date_text(each.due_on) if each.due_on else ''} |"
         for each in decisions
     ]
     return [heading(_("Decisions")), "\n".join(rows)]

@@ -20,8 +20,13 @@ def movement_sentence(fact: MovementFact) -> str:
     """« M. X quitte la séance à 16 h 10 ; le pouvoir de Mme Y devient caduc. »."""
     said = [_main(fact)]
     if fact.brought:
-        said[0] = ngettext("{arrival}, with the proxy {of_names}", "{arrival}, with the proxies {of_names}",
-                           len(fact.brought), arrival=said[0], of_names=_of_all(fact.brought))  # fmt: skip
+        said[0] = ngettext(
+            "{arrival}, with the proxy {of_names}",
+            "{arrival}, with the proxies {of_names}",
+            len(fact.brought),
+            arrival=said[0],
+            of_names=_of_all(fact.brought),
+        )
     if fact.fallen_holder is not None:
         said.append(_("the proxy given to {holder} falls", holder=fact.fallen_holder.text))
     said += _of_pouvoirs(fact)
@@ -45,16 +50,24 @@ def _main(fact: MovementFact) -> str:
     if fact.moved is Moved.GAVE and fact.gives_to is not None:
         return _("{name} gives a proxy to {holder} at {hour}", name=name, holder=fact.gives_to.text, hour=hour)
     if fact.moved is Moved.RECEIVED and fact.gives_to is not None:
-        said = _("the proxy {of_name} is handed to {holder} at {hour}", of_name=of(name), holder=fact.gives_to.text,
-                 hour=hour)  # fmt: skip
+        said = _(
+            "the proxy {of_name} is handed to {holder} at {hour}",
+            of_name=of(name),
+            holder=fact.gives_to.text,
+            hour=hour,
+        )
         return capitalised(said)
     if fact.moved is Moved.TOOK_CHAIR:
         return _("At {hour}, {name} takes the chair of the sitting", hour=hour, name=name)
     if fact.moved is Moved.TOOK_MINUTES:
         return _("At {hour}, {name} takes over the minutes of the sitting", hour=hour, name=name)
     if fact.gives_to is not None:
-        return _("{name} leaves the sitting at {hour} and gives a proxy to {holder}", name=name, hour=hour,
-                 holder=fact.gives_to.text)  # fmt: skip
+        return _(
+            "{name} leaves the sitting at {hour} and gives a proxy to {holder}",
+            name=name,
+            hour=hour,
+            holder=fact.gives_to.text,
+        )
     if fact.missed_vote:
         return _("{name} leaves the sitting at {hour} and took no part in the vote", name=name, hour=hour)
     return _("{name} leaves the sitting at {hour}", name=name, hour=hour)
@@ -64,24 +77,40 @@ def _of_pouvoirs(fact: MovementFact) -> list[str]:
     said = []
     if fact.lapsed:
         said.append(
-            ngettext("the proxy {of_names} lapses", "the proxies {of_names} lapse", len(fact.lapsed),
-                     of_names=_of_all(fact.lapsed))
-        )  # fmt: skip
+            ngettext(
+                "the proxy {of_names} lapses",
+                "the proxies {of_names} lapse",
+                len(fact.lapsed),
+                of_names=_of_all(fact.lapsed),
+            )
+        )
     if fact.suspended:
         said.append(
-            ngettext("the proxy {of_names} is suspended", "the proxies {of_names} are suspended", len(fact.suspended),
-                     of_names=_of_all(fact.suspended))
-        )  # fmt: skip
+            ngettext(
+                "the proxy {of_names} is suspended",
+                "the proxies {of_names} are suspended",
+                len(fact.suspended),
+                of_names=_of_all(fact.suspended),
+            )
+        )
     if fact.to_reassign:
         said.append(
-            ngettext("the proxy {of_names} waits for another holder", "the proxies {of_names} wait for another holder",
-                     len(fact.to_reassign), of_names=_of_all(fact.to_reassign))
-        )  # fmt: skip
+            ngettext(
+                "the proxy {of_names} waits for another holder",
+                "the proxies {of_names} wait for another holder",
+                len(fact.to_reassign),
+                of_names=_of_all(fact.to_reassign),
+            )
+        )
     if fact.resumed:
         said.append(
-            ngettext("the proxy {of_names} counts again", "the proxies {of_names} count again", len(fact.resumed),
-                     of_names=_of_all(fact.resumed))
-        )  # fmt: skip
+            ngettext(
+                "the proxy {of_names} counts again",
+                "the proxies {of_names} count again",
+                len(fact.resumed),
+                of_names=_of_all(fact.resumed),
+            )
+        )
     return said
 
 

@@ -171,12 +171,16 @@ def _came_too(there: AttendanceFact) -> list[str]:
 
 def _pouvoirs_ahead(there: AttendanceFact) -> list[str]:
     lines = [
-        "- " + ngettext(
-            "{holder} voted with the proxy {of_names}", "{holder} voted with the proxies {of_names}", len(each.givers),
-            holder=each.holder.text, of_names=enumeration([of(giver.text) for giver in each.givers]),
+        "- "
+        + ngettext(
+            "{holder} voted with the proxy {of_names}",
+            "{holder} voted with the proxies {of_names}",
+            len(each.givers),
+            holder=each.holder.text,
+            of_names=enumeration([of(giver.text) for giver in each.givers]),
         )
         for each in there.pouvoirs_ahead
-    ]  # fmt: skip
+    ]
     return [_("Proxies used online or by post:"), "\n".join(lines)] if lines else []
 
 
@@ -193,9 +197,7 @@ def convocation_sentence(sent_on: date | None, channel: Channel | None) -> str:
 def _attendance_figures(there: AttendanceFact) -> list[str]:
     parts = []
     if there.room:
-        parts.append(
-            ngettext("one member present in the room", "{count} members present in the room", len(there.room))
-        )
+        parts.append(ngettext("one member present in the room", "{count} members present in the room", len(there.room)))
         if there.remote:
             parts.append(ngettext("one remotely", "{count} remotely", len(there.remote)))
     elif there.remote:
@@ -210,8 +212,16 @@ def _attendance_figures(there: AttendanceFact) -> list[str]:
         parts.append(ngettext("one absent", "{count} absent", len(there.absent)))
     if there.without_vote and parts:
         parts.append(ngettext("one without the right to vote", "{count} without the right to vote", there.without_vote))
-    said = [_("At the opening of the sitting there are {figures}, as the attendance sheet shows.",
-              figures=enumeration(parts))] if parts else []  # fmt: skip
+    said = (
+        [
+            _(
+                "At the opening of the sitting there are {figures}, as the attendance sheet shows.",
+                figures=enumeration(parts),
+            )
+        ]
+        if parts
+        else []
+    )
     if there.guests:
         said.append(_("Also attending without a vote: {names}.", names=listed(there.guests)))
     return said

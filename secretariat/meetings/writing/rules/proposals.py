@@ -86,21 +86,35 @@ def ranking_sentence(stage: Stage, figures: Figures, of_chair: str) -> str:
         if not ranking.retained:
             return _("Nobody having judged the proposals, none is retained: this resolution is **rejected**.")
         mention = mention_of(stage, ranking, ranking.retained)
-        said.append(_("Proposal {letter} obtains the mention “{mention}”. It is **retained**.",
-                      letter=ranking.retained, mention=mention))  # fmt: skip
+        said.append(
+            _(
+                "Proposal {letter} obtains the mention “{mention}”. It is **retained**.",
+                letter=ranking.retained,
+                mention=mention,
+            )
+        )
         return " ".join(said)
     if figures.by_college and tally.expressed:
         shares = [_("{count} for {letter}", count=share_of(ranking, each), letter=each) for each in ranking.order]
         said.append(_("Weighed by college, the votes cast make {shares}.", shares=enumeration(shares)))
     if ranking.retained:
-        retained = _("Version {letter} is **retained** by {votes}, against {others}", letter=ranking.retained,
-                     votes=votes_text(tally.of(ranking.retained)), others=each_version(tally, ranking.order[1:]))
+        retained = _(
+            "Version {letter} is **retained** by {votes}, against {others}",
+            letter=ranking.retained,
+            votes=votes_text(tally.of(ranking.retained)),
+            others=each_version(tally, ranking.order[1:]),
+        )
         return " ".join((*said, clauses((retained, others_text(tally))) + "."))
     counts = counts_line(stage, tally)
     if figures.needed and tally.expressed:
-        said.append(ngettext("No version obtains the one vote required ({counts}).",
-                             "No version obtains the {count} votes required ({counts}).", figures.needed,
-                             counts=counts))  # fmt: skip
+        said.append(
+            ngettext(
+                "No version obtains the one vote required ({counts}).",
+                "No version obtains the {count} votes required ({counts}).",
+                figures.needed,
+                counts=counts,
+            )
+        )
     else:
         said.append(_("No version obtains the majority required ({counts}).", counts=counts))
     if ranking.staying:

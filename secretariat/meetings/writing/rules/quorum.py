@@ -37,19 +37,39 @@ def quorum_numbers(quorum: QuorumFact) -> str:
     """« 39 présents ou représentés sur 178, pour 45 requis »."""
     count, values = quorum.counted, {"base": quorum.base, "threshold": quorum.threshold or 0}
     if quorum.advance and not quorum.counts_votes:  # they are neither present nor represented
-        return ngettext("{count} taking part of {base}, {threshold} required",
-                        "{count} taking part of {base}, {threshold} required", count, **values)
+        return ngettext(
+            "{count} taking part of {base}, {threshold} required",
+            "{count} taking part of {base}, {threshold} required",
+            count,
+            **values,
+        )
     if quorum.counts_votes:
         if quorum.counts_represented:
-            return ngettext("{count} vote present or represented of {base}, {threshold} required",
-                            "{count} votes present or represented of {base}, {threshold} required", count, **values)
-        return ngettext("{count} vote present of {base}, {threshold} required",
-                        "{count} votes present of {base}, {threshold} required", count, **values)
+            return ngettext(
+                "{count} vote present or represented of {base}, {threshold} required",
+                "{count} votes present or represented of {base}, {threshold} required",
+                count,
+                **values,
+            )
+        return ngettext(
+            "{count} vote present of {base}, {threshold} required",
+            "{count} votes present of {base}, {threshold} required",
+            count,
+            **values,
+        )
     if quorum.counts_represented:
-        return ngettext("{count} present or represented of {base}, {threshold} required",
-                        "{count} present or represented of {base}, {threshold} required", count, **values)
-    return ngettext("{count} present of {base}, {threshold} required",
-                    "{count} present of {base}, {threshold} required", count, **values)
+        return ngettext(
+            "{count} present or represented of {base}, {threshold} required",
+            "{count} present or represented of {base}, {threshold} required",
+            count,
+            **values,
+        )
+    return ngettext(
+        "{count} present of {base}, {threshold} required",
+        "{count} present of {base}, {threshold} required",
+        count,
+        **values,
+    )
 
 
 def quorum_again(quorum: QuorumFact, *, is_another: bool = False) -> str:

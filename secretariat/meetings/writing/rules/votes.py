@@ -158,9 +158,12 @@ def _aside(fact: ResolutionFact) -> list[str]:
     for who, reason in fact.recused:
         if reason:
             said.append(
-                _("{name} steps aside ({reason}) and takes part neither in the debate nor in the vote.",
-                  name=who.text, reason=reason)
-            )  # fmt: skip
+                _(
+                    "{name} steps aside ({reason}) and takes part neither in the debate nor in the vote.",
+                    name=who.text,
+                    reason=reason,
+                )
+            )
         else:
             said.append(_("{name} steps aside and takes part neither in the debate nor in the vote.", name=who.text))
     if fact.not_voting:

@@ -100,9 +100,9 @@ class CourseActions(TextActions):
             taken += [
                 each.from_at
                 for each in self._read(unit, meeting).pauses
-                if each.id != command.pause_id and each.from_at < command.to_at and command.from_at < (
-                    each.to_at or unit.now
-                )
+                if each.id != command.pause_id
+                and each.from_at < command.to_at
+                and command.from_at < (each.to_at or unit.now)
             ]
             if taken:
                 raise WrongMoment(
@@ -157,8 +157,13 @@ class CourseActions(TextActions):
             if command.room is not None:
                 meeting.room = squeeze(command.room)
             if sitting is not None and sitting.opened_at is not None and sitting.closed_at is not None:
-                self._correct_hours(unit, meeting, sitting, command.opened_at or sitting.opened_at,
-                                    command.closed_at or sitting.closed_at)  # fmt: skip
+                self._correct_hours(
+                    unit,
+                    meeting,
+                    sitting,
+                    command.opened_at or sitting.opened_at,
+                    command.closed_at or sitting.closed_at,
+                )
             elif command.ends is not None:
                 meeting.ends = command.ends
             self._told(unit, meeting)
@@ -193,8 +198,8 @@ class CourseActions(TextActions):
         meeting, sitting = draft_of(unit, meeting_id), reads.sitting_record(unit.session, meeting_id)
         if sitting is None or sitting.closed_at is None:
             raise NoClosedSitting(
-                N_("No sitting of “{title}” was closed here: record this in the sitting, or write"
-                   " it."), title=meeting.title
+                N_("No sitting of “{title}” was closed here: record this in the sitting, or write it."),
+                title=meeting.title,
             )
         return meeting, sitting
 
@@ -234,9 +239,11 @@ def _movements(unit: WriteUnit, meeting_id: int, party_id: int) -> list[Movement
 
 def _given_on_leaving(unit: WriteUnit, movement: Movement) -> Proxy | None:
     query = select(Proxy).where(
-        Proxy.meeting_id == movement.meeting_id, Proxy.giver_id == movement.party_id, Proxy.is_given_in_session,
+        Proxy.meeting_id == movement.meeting_id,
+        Proxy.giver_id == movement.party_id,
+        Proxy.is_given_in_session,
         Proxy.received_at == movement.at,
-    )  # fmt: skip
+    )
     return unit.session.scalar(query) if movement.kind is MovementKind.LEFT else None
 
 
@@ -252,8 +259,9 @@ def outside_sitting(meeting: Meeting, opened_at: datetime, closed_at: datetime) 
     """The refusal of an hour at which nobody sat."""
     return WrongMoment(
         N_("The sitting lasted from {start} to {end}: give an hour between them."),
-        start=clock_text(opened_at, meeting), end=clock_text(closed_at, meeting),
-    )  # fmt: skip
+        start=clock_text(opened_at, meeting),
+        end=clock_text(closed_at, meeting),
+    )
 
 
 def _refuse_disorder(unit: WriteUnit, meeting: Meeting, party_id: int, name: str) -> None:

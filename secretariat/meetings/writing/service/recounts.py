@@ -58,18 +58,26 @@ class RecountActions(TextActions):
             stood = (each for each in election_reads.candidate_records(unit.session, election.id) if each.id in ids)
             undrawn = {"drawn_rank": None} if kept.level else {}  # a lot was of a later round
             outcome = round_outcome(
-                (made_from(Contender, each, **undrawn) for each in stood), count, kind=election.kind, seats=kept.seats,
-                number=round_.number, rounds=election.rounds, is_first_absolute=kept.is_absolute,
+                (made_from(Contender, each, **undrawn) for each in stood),
+                count,
+                kind=election.kind,
+                seats=kept.seats,
+                number=round_.number,
+                rounds=election.rounds,
+                is_first_absolute=kept.is_absolute,
                 tie_break=election.tie_break,
-            )  # fmt: skip
+            )
             level = outcome.tie.contender_ids if outcome.tie is not None else ()
             if level != kept.level or set(outcome.elected) != set(kept.elected):
                 raise ResultStays(OTHERS_ELECTED)
             keep_count(unit, round_, count)
             round_.figures = replace(
-                kept, expressed=count.expressed, needed=outcome.needed, elected=outcome.elected,
+                kept,
+                expressed=count.expressed,
+                needed=outcome.needed,
+                elected=outcome.elected,
                 by_tie_break=outcome.by_tie_break,
-            ).to_json()  # fmt: skip
+            ).to_json()
             self._told(unit, meeting)
 
     def correct_earlier_round(self, command: CorrectEarlierRound) -> None:
@@ -94,10 +102,18 @@ class RecountActions(TextActions):
             if found.ranking is None or found.ranking.staying != kept.ranking.staying:
                 raise ResultStays(OTHER_ROUND)
             figures = replace(
-                kept, tally=tally, by_way=reads.by_way(command.counts), by_college=found.by_college,
-                base_count=found.base_count, needed=found.needed, score=fraction_text(found.score),
-                verdict=found.verdict, is_tie=found.is_tie, is_unanimous=found.is_unanimous, ranking=found.ranking,
-            )  # fmt: skip
+                kept,
+                tally=tally,
+                by_way=reads.by_way(command.counts),
+                by_college=found.by_college,
+                base_count=found.base_count,
+                needed=found.needed,
+                score=fraction_text(found.score),
+                verdict=found.verdict,
+                is_tie=found.is_tie,
+                is_unanimous=found.is_unanimous,
+                ranking=found.ranking,
+            )
             earlier[at] = {**earlier[at], "figures": figures.to_json()}
             resolution.earlier = earlier
             self._told(unit, meeting)

@@ -54,8 +54,10 @@ def restate(unit: WriteUnit, meeting: Meeting, since: datetime) -> None:
         found = figures_at(unit, meeting, resolution, kept.at, kept.casting)
         if (found.is_adopted, found.ranking) != (kept.is_adopted, kept.ranking):
             raise ResultStays(
-                N_("With this, resolution {number} would have another result than was proclaimed: correct"
-                   " its vote first."),
+                N_(
+                    "With this, resolution {number} would have another result than was proclaimed: correct"
+                    " its vote first."
+                ),
                 number=resolution.number,
             )
         figures = replace(found, opened_at=kept.opened_at, explanation=kept.explanation, recused=kept.recused)
@@ -68,10 +70,14 @@ def restate(unit: WriteUnit, meeting: Meeting, since: datetime) -> None:
                 votes = reads.electorate(session, meeting, moment, round_id=round_.id).votes
                 if round_.ballot_count > votes:
                     raise TooManyVotes(
-                        N_("“{title}” counts {count} ballots, and only {votes} could then have been cast:"
-                           " check the hour."),
-                        title=election.title, count=round_.ballot_count, votes=votes,
-                    )  # fmt: skip
+                        N_(
+                            "“{title}” counts {count} ballots, and only {votes} could then have been cast:"
+                            " check the hour."
+                        ),
+                        title=election.title,
+                        count=round_.ballot_count,
+                        votes=votes,
+                    )
 
 
 def figures_at(
@@ -89,11 +95,21 @@ def figures_at(
         said, values = undecided(decision)
         raise ChairUndecided(said, **values)
     return made_from(
-        Figures, decision, at=at, opened_at=at, ways=ways_of(voters), votes_present=voters.votes, quorum=quorum,
-        tally=tally, by_way=reads.by_way(counted), rule=rule, score=fraction_text(decision.score), explanation="",
+        Figures,
+        decision,
+        at=at,
+        opened_at=at,
+        ways=ways_of(voters),
+        votes_present=voters.votes,
+        quorum=quorum,
+        tally=tally,
+        by_way=reads.by_way(counted),
+        rule=rule,
+        score=fraction_text(decision.score),
+        explanation="",
         casting=casting if decision.is_tie and rule.has_casting_vote else None,
         recused=tuple(made_from(RecusedThen, row) for row in reads.recusal_rows(session, resolution.id)),
-    )  # fmt: skip
+    )
 
 
 def keep_result(unit: WriteUnit, resolution: Resolution, figures: Figures) -> None:
@@ -114,10 +130,14 @@ def refuse_excess(resolution: Resolution, tally: Tally, votes: int) -> None:
     """Raise ``TooManyVotes`` for a tally above the votes that could be cast."""
     if tally.total > votes:
         raise TooManyVotes(
-            N_("Resolution {number} counts {count} votes, and only {votes} could then be cast: correct the count, or"
-               " who was there."),
-            number=resolution.number, count=tally.total, votes=votes,
-        )  # fmt: skip
+            N_(
+                "Resolution {number} counts {count} votes, and only {votes} could then be cast: correct the count, or"
+                " who was there."
+            ),
+            number=resolution.number,
+            count=tally.total,
+            votes=votes,
+        )
 
 
 def refuse_uneven(stage: Stage, counts: tuple[Counted, ...]) -> None:

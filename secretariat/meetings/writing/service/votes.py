@@ -73,10 +73,13 @@ class VoteActions(TextActions):
             quorum = figures.quorum
             if kept is None and quorum.threshold is not None and quorum.counted < quorum.threshold:
                 raise NoQuorum(
-                    N_("The quorum did not hold at that hour ({counted} of {threshold}): check the hour, or"
-                       " who was there."),
-                    counted=quorum.counted, threshold=quorum.threshold,
-                )  # fmt: skip
+                    N_(
+                        "The quorum did not hold at that hour ({counted} of {threshold}): check the hour, or"
+                        " who was there."
+                    ),
+                    counted=quorum.counted,
+                    threshold=quorum.threshold,
+                )
             keep_result(unit, resolution, figures)
             resolution.opened_at = min(resolution.opened_at or command.at, command.at)
             self._told(unit, meeting, key_of(Told.VOTE, resolution.id), command.spot)

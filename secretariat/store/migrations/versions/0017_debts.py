@@ -60,13 +60,18 @@ def _keep_from_replay() -> None:
     Payments can still be cancelled, and imports that brought payments undone.
     """
     entry = sa.table(
-        "journal_entry", sa.column("id", sa.BigInteger), sa.column("is_undoable", sa.Boolean),
-        sa.column("counter", sa.Text), sa.column("undone_by", sa.BigInteger),
-    )  # fmt: skip
+        "journal_entry",
+        sa.column("id", sa.BigInteger),
+        sa.column("is_undoable", sa.Boolean),
+        sa.column("counter", sa.Text),
+        sa.column("undone_by", sa.BigInteger),
+    )
     change = sa.table(
-        "journal_change", sa.column("entry_id", sa.BigInteger), sa.column("table_name", sa.String),
+        "journal_change",
+        sa.column("entry_id", sa.BigInteger),
+        sa.column("table_name", sa.String),
         sa.column("operation", sa.String),
-    )  # fmt: skip
+    )
     of_payment, is_update = change.c.table_name == "payment", change.c.operation == "update"
     moved = sa.select(change.c.entry_id).where((change.c.table_name == "allocation") | (of_payment & is_update))
     brought = sa.select(change.c.entry_id).where(of_payment & ~is_update)

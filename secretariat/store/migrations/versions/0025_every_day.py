@@ -92,10 +92,16 @@ def _exchanges() -> None:
             action = by_count.get(count)
             at = action.at if action else datetime.fromisoformat(f"{day}T00:00").replace(tzinfo=zone)
             row = {
-                "version": 1, "party_id": party_id, "kind": "note", "author": action.actor if action else "",
-                "at": at.replace(tzinfo=at.tzinfo or UTC).astimezone(UTC), "subject": "", "text": text,
-                "promised_on": date.fromisoformat(promised) if promised else None, "is_pinned": False,
-            }  # fmt: skip
+                "version": 1,
+                "party_id": party_id,
+                "kind": "note",
+                "author": action.actor if action else "",
+                "at": at.replace(tzinfo=at.tzinfo or UTC).astimezone(UTC),
+                "subject": "",
+                "text": text,
+                "promised_on": date.fromisoformat(promised) if promised else None,
+                "is_pinned": False,
+            }
             row["id"] = connection.scalar(adding, row)
             if action:
                 connection.execute(journaling, {"entry": action.id, "id": row["id"], "after": pack(plain(row))})

@@ -113,7 +113,9 @@ def _subsidies() -> None:
 
     _record("funder", sa.Column("name", sa.String(), nullable=False), sa.Column("papers", sa.Text(), nullable=False))
     _record(
-        "subsidy", link("funder"), link("action"),
+        "subsidy",
+        link("funder"),
+        link("action"),
         sa.Column("aid", sa.String(32), nullable=False),
         *(sa.Column(name, sa.Integer(), nullable=False) for name in ("year_from", "year_to", "gap_percent")),
         sa.Column("asked", sa.BigInteger(), nullable=False),
@@ -121,14 +123,15 @@ def _subsidies() -> None:
         *(sa.Column(name, sa.String(), nullable=False) for name in ("refusal", "reference")),
         sa.Column("cap_percent", sa.Integer(), nullable=True),
         sa.Column("answers", sa.Text(), nullable=False),
-    )  # fmt: skip
+    )
     _record(
-        "subsidy_step", link("subsidy"),
+        "subsidy_step",
+        link("subsidy"),
         sa.Column("kind", sa.String(32), nullable=False),
         *(sa.Column(name, sa.Date(), nullable=True) for name in ("due_on", "done_on")),
         sa.Column("amount", sa.BigInteger(), nullable=True),
         sa.Column("line_id", _ID, nullable=True),
-    )  # fmt: skip
+    )
     _record(
         "expense",
         sa.Column("label", sa.String(), nullable=False),
@@ -137,17 +140,21 @@ def _subsidies() -> None:
         sa.Column("paid", sa.BigInteger(), nullable=False),
     )
     _record(
-        "expense_share", link("expense", index=False), link("action"),
+        "expense_share",
+        link("expense", index=False),
+        link("action"),
         sa.Column("percent", sa.Integer(), nullable=False),
         sa.Column("planned", sa.BigInteger(), nullable=True),
         sa.UniqueConstraint("expense_id", "action_id"),
-    )  # fmt: skip
+    )
     _record(
-        "subsidy_file", link("subsidy"), link("expense", nullable=True),
+        "subsidy_file",
+        link("subsidy"),
+        link("expense", nullable=True),
         *(sa.Column(name, sa.String(32), nullable=False) for name in ("step", "paper")),
         *(sa.Column(name, sa.String(), nullable=False) for name in ("name", "digest")),
         sa.Column("added_on", sa.Date(), nullable=False),
-    )  # fmt: skip
+    )
 
 
 def _projects() -> None:
@@ -232,8 +239,10 @@ def _pledges() -> None:
         *(sa.Column(name, sa.String(), nullable=False) for name in ("name", "email", "signer", "capacity")),
         sa.Column("signed_on", sa.Date(), nullable=False),
         sa.Column("means", sa.String(32), nullable=False),
-        *(sa.Column(name, sa.Boolean(), nullable=False)
-          for name in ("is_person", "is_public", "is_signer_public", "has_consented")),
+        *(
+            sa.Column(name, sa.Boolean(), nullable=False)
+            for name in ("is_person", "is_public", "is_signer_public", "has_consented")
+        ),
         sa.Column("withdrawn_on", sa.Date(), nullable=True),
         sa.Column("digest", sa.String(), nullable=True),
     )
@@ -250,8 +259,10 @@ def _press() -> None:
     _record(
         "press_contact",
         sa.Column("kind", sa.String(32), nullable=False),
-        *(sa.Column(name, sa.String(), nullable=False)
-          for name in ("name", "medium", "area", "rhythm", "subjects", "email", "phone")),
+        *(
+            sa.Column(name, sa.String(), nullable=False)
+            for name in ("name", "medium", "area", "rhythm", "subjects", "email", "phone")
+        ),
         sa.Column("accepts_embargo", sa.Boolean(), nullable=False),
         sa.Column("heard_on", sa.Date(), nullable=False),
         sa.Column("refused_on", sa.Date(), nullable=True),
@@ -268,6 +279,8 @@ def _press() -> None:
         "press_coverage",
         sa.Column("release_id", _ID, sa.ForeignKey("press_release.id"), nullable=True, index=True),
         sa.Column("published_on", sa.Date(), nullable=False),
-        *(sa.Column(name, sa.String(), nullable=False)
-          for name in ("medium", "title", "link", "author", "note", "dispatch")),
+        *(
+            sa.Column(name, sa.String(), nullable=False)
+            for name in ("medium", "title", "link", "author", "note", "dispatch")
+        ),
     )

@@ -137,11 +137,14 @@ def _as_read(line: ListLine, currency: str) -> QWidget:
     if paid and line.ordered_on:
         paid = _("{paid}, on {day}", paid=paid, day=full_day_month(line.ordered_on))
     facts = (
-        (_("Ticket"), ticket), (_("State"), line.status), (pgettext("place", "Paid"), paid),
+        (_("Ticket"), ticket),
+        (_("State"), line.status),
+        (pgettext("place", "Paid"), paid),
         (_("Promo code"), money(line.discount, currency) if line.discount else ""),
-        (_("Who ordered") if line.is_payers_email else _("E-mail"), line.email), (_("Notes"), line.note),
+        (_("Who ordered") if line.is_payers_email else _("E-mail"), line.email),
+        (_("Notes"), line.note),
         *list(line.options.items())[:_MOST_ANSWERS],
-    )  # fmt: skip
+    )
     box = Panel("soft", margins=(14, 10, 12, 10), spacing=3)
     box.add(row(Picture("file"), (label(_("Read in line {line} of the file", line=line.number), "strong"), 1)))
     for name, text in facts:

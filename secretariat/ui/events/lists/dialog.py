@@ -269,9 +269,12 @@ class ListDialog(ListFrame):
         tickets, asked = self._context.opened.tickets, self._asked
         self.live.forget()
         self._job = act(
-            self._context, lambda _progress: tickets.take_list(asked), on_done=self._taken, on_refused=self._refuse,
+            self._context,
+            lambda _progress: tickets.take_list(asked),
+            on_done=self._taken,
+            on_refused=self._refuse,
             owner=self,
-        )  # fmt: skip
+        )
         self._job.ended.connect(self._rest)
 
     def _taken(self, taken: ListTaken) -> None:
@@ -286,9 +289,11 @@ class ListDialog(ListFrame):
         if promoted:
             told = said.moved_up(taken.promoted)
             context.notify(
-                f"{told.text} · {told.detail}", kind="warning", action="" if writes else pgettext("mail", "Write"),
+                f"{told.text} · {told.detail}",
+                kind="warning",
+                action="" if writes else pgettext("mail", "Write"),
                 on_action=partial(context.go_to, place(promoted)),
-            )  # fmt: skip
+            )
 
     def _leave(self) -> None:
         if self._job is not None and self._asked.file is None and self.is_of_file:

@@ -94,8 +94,10 @@ class ListFrame(SheetDialog):
         parts = [f"{formats.long_date(event.starts_on)}, {formats.time_text(event.starts_at.time())}"]
         if file is not None:
             count = len(file.table.rows)
-            parts += [event.place, ngettext("{count} line read in “{file}”", "{count} lines read in “{file}”", count,
-                                            file=file.name)]  # fmt: skip
+            parts += [
+                event.place,
+                ngettext("{count} line read in “{file}”", "{count} lines read in “{file}”", count, file=file.name),
+            ]
         else:
             taken = ngettext("{count} person registered", "{count} people registered", event.counts.registered)
             places = ngettext("{count} place", "{count} places", event.capacity) if event.capacity else ""
@@ -136,8 +138,11 @@ class ListFrame(SheetDialog):
                 "{count} line to choose will be left out", "{count} lines to choose will be left out", asked
             )
         elif staying:
-            said = ngettext("{count} person who gave up stays registered unless ticked",
-                            "{count} people who gave up stay registered unless ticked", staying)  # fmt: skip
+            said = ngettext(
+                "{count} person who gave up stays registered unless ticked",
+                "{count} people who gave up stay registered unless ticked",
+                staying,
+            )
         elif plan.steps and not plan.ticked:
             said = _("Nothing is ticked: there is nothing to record")
         self.beside.setText(said)
@@ -170,8 +175,11 @@ class ListFrame(SheetDialog):
         has_money = any(each.line.amount or (each.seat and each.seat.price) for each in self.plan.steps)
         is_roomy = not is_narrow and not (shows_text and shows_choices)
         shows_price = has_money and (is_roomy or not shows_choices)
-        self.table.shape(shows_by=not is_narrow or not (shows_choices or has_money), shows_price=shows_price,
-                         is_tight=is_narrow and shows_text and shows_choices)  # fmt: skip
+        self.table.shape(
+            shows_by=not is_narrow or not (shows_choices or has_money),
+            shows_price=shows_price,
+            is_tight=is_narrow and shows_text and shows_choices,
+        )
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)

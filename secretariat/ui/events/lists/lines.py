@@ -54,19 +54,36 @@ class StepsTable(TickedRowsView):
 
     def _columns(self, shows_by: bool, shows_price: bool, is_tight: bool) -> Sequence[Column]:
         person = Column(
-            key="name", title=lambda: _("Person"), second=words.firm_text, kind="two_lines", width=160, min_width=120,
-            stretch=1, tip=lambda step: "\n".join(filter(None, (step.name, words.firm_text(step)))),
-        )  # fmt: skip
+            key="name",
+            title=lambda: _("Person"),
+            second=words.firm_text,
+            kind="two_lines",
+            width=160,
+            min_width=120,
+            stretch=1,
+            tip=lambda step: "\n".join(filter(None, (step.name, words.firm_text(step)))),
+        )
         by = Column(key="by", title=lambda: _("Recognised by"), text=words.by_text, kind="muted", width=128)
         price = Column(
-            key="price", title=lambda: _("Price"), text=self._price, second=self._paid, kind="two_lines", align="right",
-            width=104, sort=lambda step: step.seat.price if step.seat else None,
-        )  # fmt: skip
+            key="price",
+            title=lambda: _("Price"),
+            text=self._price,
+            second=self._paid,
+            kind="two_lines",
+            align="right",
+            width=104,
+            sort=lambda step: step.seat.price if step.seat else None,
+        )
         deed = Column(
-            key="deed", title=lambda: _("What will be done"), kind="pill",
+            key="deed",
+            title=lambda: _("What will be done"),
+            kind="pill",
             width=120 if is_tight else 200 if shows_price and shows_by else 180,
-            text=self._deed, tip=self._deed, tone=lambda step: _look(step)[0], sign=lambda step: _look(step)[1],
-        )  # fmt: skip
+            text=self._deed,
+            tip=self._deed,
+            tone=lambda step: _look(step)[0],
+            sign=lambda step: _look(step)[1],
+        )
         return (tick_column(_is_ticked), person, *[by] * shows_by, *[price] * shows_price, deed)
 
     def _deed(self, step: Step) -> str:

@@ -44,12 +44,20 @@ class WhichEventDialog(SheetDialog):
         said = _("“{file}” holds tickets: its people are registered, and none becomes a member.", file=source.name)
         super().__init__(window, _("For which event?"), said, size=QSize(680, 460))
         self._window, self._context, self._source = window, context, source
-        model = RowsModel((
-            Column(key="title", title=lambda: _("Event"), kind="strong", width=260, min_width=140, stretch=1),
-            Column(key="day", title=lambda: _("Date"), text=lambda row: long_date(row.starts_on), kind="muted",
-                   sort=lambda row: row.starts_at, width=210),
-            Column(key="taken", title=lambda: _("Places"), text=words.registered_text, kind="number", width=80),
-        ))  # fmt: skip
+        model = RowsModel(
+            (
+                Column(key="title", title=lambda: _("Event"), kind="strong", width=260, min_width=140, stretch=1),
+                Column(
+                    key="day",
+                    title=lambda: _("Date"),
+                    text=lambda row: long_date(row.starts_on),
+                    kind="muted",
+                    sort=lambda row: row.starts_at,
+                    width=210,
+                ),
+                Column(key="taken", title=lambda: _("Places"), text=words.registered_text, kind="number", width=80),
+            )
+        )
         model.replace(events)
         self.list = RowsView(model, name=_("Events"))
         self.list.setSelectionMode(RowsView.SelectionMode.SingleSelection)

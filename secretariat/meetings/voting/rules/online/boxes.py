@@ -44,10 +44,15 @@ class Box:
         if poll.seats is not None:
             seats = poll.seats
             return round_outcome(
-                seats.contenders, round_count(self.whole + Counter(more)), kind=seats.kind, seats=seats.seats,
-                number=poll.round, rounds=seats.rounds, is_first_absolute=seats.is_first_absolute,
+                seats.contenders,
+                round_count(self.whole + Counter(more)),
+                kind=seats.kind,
+                seats=seats.seats,
+                number=poll.round,
+                rounds=seats.rounds,
+                is_first_absolute=seats.is_first_absolute,
                 tie_break=seats.tie_break,
-            )  # fmt: skip
+            )
         assert poll.stage is not None
         assert poll.scales is not None
         own = (*self.counts.items(), *([(college, more)] if more else ()))

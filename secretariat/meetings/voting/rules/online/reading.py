@@ -138,10 +138,18 @@ class Reading:
         first_at, last_at = self.hours
         before = self.earlier[-1] if self.table is None and self.voter_count else None
         return Taken(
-            id=0, taken_at=now, counted_as=counted_as, file_name="", voter_count=self.voter_count, votes=self.votes,
-            first_at=before.first_at if before else first_at, last_at=before.last_at if before else last_at,
-            aside_count=before.aside_count if before else self.aside_count, polls=frozenset(), waiting={},
-        )  # fmt: skip
+            id=0,
+            taken_at=now,
+            counted_as=counted_as,
+            file_name="",
+            voter_count=self.voter_count,
+            votes=self.votes,
+            first_at=before.first_at if before else first_at,
+            last_at=before.last_at if before else last_at,
+            aside_count=before.aside_count if before else self.aside_count,
+            polls=frozenset(),
+            waiting={},
+        )
 
     def stop(self, hitch: Hitch, message: str, **values: object) -> None:
         """Note what stands in the way, unless something else does."""
@@ -365,8 +373,9 @@ def _check_totals(found: Reading, ground: Ground) -> None:
         if not box.voters and (found.table is not None or not ground.is_sitting or box.poll.seats is not None):
             found.stop(Hitch.FILE, N_("Totals do not tell who voted: drop the list of those who voted too."))
         for college in dict.fromkeys((*box.poll.colleges, *box.counts)):
-            reason = disagreement(box.poll, box.counts.get(college, {}), votes_in(box, college, ground),
-                                  is_at_most=not box.voters)  # fmt: skip
+            reason = disagreement(
+                box.poll, box.counts.get(college, {}), votes_in(box, college, ground), is_at_most=not box.voters
+            )
             if reason is not None:
                 name = " · ".join(filter(None, (box.poll.name, college)))
                 found.stop(Hitch.TOTALS, N_("{name}: {reason}"), name=name, reason=Refusal(reason[0], **reason[1]))
