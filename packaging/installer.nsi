@@ -1,7 +1,12 @@
 ; The Windows installer: per user, no administrator, 64-bit, French and English, upgrades in place, silent with /S.
 ; makensis -DVERSION=1.2.3 -DSOURCE=folder -DTARGET=Setup.exe packaging/installer.nsi
 ; Exit codes: 0 done, 1 left by the user, 2 refused with a sentence (on standard output too, and in the log beside %TEMP%).
-Target amd64-unicode
+; Debian's NSIS has 64-bit stubs, which a 64-bit Wine needs. The official NSIS for Windows ships only 32-bit ones.
+!if /FileExists "${NSISDIR}\Stubs\zlib-amd64-unicode"
+  Target amd64-unicode
+!else
+  Target x86-unicode
+!endif
 Unicode true
 !include "MUI2.nsh"
 !include "FileFunc.nsh"
@@ -169,7 +174,7 @@ Section "Install"
   Call MakeRoom
   SetOutPath "$INSTDIR"
   !insertmacro RemoveProgram ; nothing of an older version stays behind
-  File /r "${SOURCE}/*.*"
+  File /r "${SOURCE}\*.*"
   WriteUninstaller "$INSTDIR\Uninstall.exe"
   CreateShortcut "$SMPROGRAMS\${NAME}.lnk" "$INSTDIR\secretariat.exe"
 

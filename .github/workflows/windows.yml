@@ -22,7 +22,7 @@ jobs:
           python-version: "3.13"
           architecture: x64
       - name: Locked packages
-        run: python -m pip install --no-deps --require-hashes --only-binary=:all: -r packaging/windows.lock
+        run: "python -m pip install --no-deps --require-hashes --only-binary=:all: -r packaging/windows.lock"
       - name: Tests
         run: python -m pytest -n 2 -m "not postgresql"
         env:
