@@ -1,5 +1,7 @@
 """``python run.py`` opens the demonstration, ``python run.py test`` passes the tests; both prepare what they need.
 
+``python run.py test --all`` adds the slow tests, with PostgreSQL and Chromium; other arguments go to pytest.
+
 What is prepared stands in ``.run``, which may be deleted at any time. This file runs before anything is installed: it
 uses the standard library only, can be read by Pythons that are too old, and says its few French sentences by itself.
 """
@@ -47,8 +49,9 @@ def main(words: list[str]) -> None:
     if words:
         prepare("[dev]")
         need_qt("offscreen")
-        need_server()
-        need_browser()
+        if "--all" in words:
+            need_server()
+            need_browser()
         hand_over("-m", "pytest", *words[1:])
     prepare("")
     if os.environ.get("DISPLAY") or os.environ.get("WAYLAND_DISPLAY"):

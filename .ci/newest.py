@@ -95,7 +95,7 @@ def passes(libraries: Iterable[str], folder: Path) -> bool:
     if wanted:
         pip("install", "--no-deps", "--no-compile", "--target", over, *wanted)
     environment = {**os.environ, "PYTHONPATH": os.pathsep.join((over, str(ROOT)))}
-    ran = subprocess.run([sys.executable, "-m", "pytest", "-x", "-n0", *TESTS], cwd=ROOT, env=environment)
+    ran = subprocess.run([sys.executable, "-m", "pytest", "-x", "-n0", "--all", *TESTS], cwd=ROOT, env=environment)
     return ran.returncode == 0
 
 

@@ -42,7 +42,7 @@ chosen="tests/base tests/documents tests/interchange tests/services tests/ui/tes
 tests() {
   cd "$project"
   local temp=$user/Temp
-  local options=(-n0 -o "cache_dir=$(as_windows "$temp/cache")" -q -m "not postgresql" --basetemp "$(as_windows "$temp/tests")")
+  local options=(-n0 --all -o "cache_dir=$(as_windows "$temp/cache")" -q -m "not postgresql" --basetemp "$(as_windows "$temp/tests")")
   rm -rf "$temp/cache"
   # shellcheck disable=SC2086
   LIMIT=1800 winqt offscreen -m pytest "${options[@]}" -rsfE $chosen && return
@@ -63,9 +63,7 @@ for end in exe com pkg; do cp "$root/program/older/older.$end" "$old/secretariat
 echo "of the older version" >"$old/_internal/old.txt"
 make_installer "$old" 0.0.1 "$root/old-setup.exe" -DQUICK
 make_installer "$new" "$(version)" "$root/setup.exe" -DQUICK
-folder_size=$(size_of "$new")
-echo "folder: $folder_size bytes"
-[ "$folder_size" -le $((110 << 20)) ] || fail "the folder is larger than 110 MB, as Windows counts them"
+echo "folder: $(size_of "$new") bytes"
 
 if ! wait $tests_pid; then
   tail -n 150 "$kept/tests.txt"

@@ -37,6 +37,32 @@ gc.set_threshold(50_000)
 _seats = itertools.count()
 
 
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--all", action="store_true", help="also run the tests marked slow")
+
+
+@pytest.hookimpl(tryfirst=True)  # before ``-m slow`` reads the markers
+def pytest_collection_modifyitems(session: pytest.Session, config: pytest.Config, items: list[pytest.Item]) -> None:
+    """Deselect slow tests, unless ``--all`` is given or their file is named on the command line."""
+    selected, deselected = [], []
+    for item in items:
+        if _is_slow(item):
+            item.add_marker(pytest.mark.slow)
+            if not config.getoption("--all") and not session.isinitpath(item.path):
+                deselected.append(item)
+                continue
+        selected.append(item)
+    items[:] = selected
+    config.hook.pytest_deselected(items=deselected)
+
+
+def _is_slow(item: pytest.Item) -> bool:
+    markers = {marker.name for marker in item.iter_markers()}
+    if markers & {"slow", "postgresql", "browser"}:
+        return True
+    return item.path.is_relative_to(Path(__file__).parent / "ui") and "smoke" not in markers
+
+
 def pytest_sessionstart() -> None:
     """A catalogue that was changed is compiled here, and not by each of the programs that the tests start."""
     for po in resource("locale").glob("*.po"):

@@ -1,4 +1,4 @@
-"""Services on a real SQLite file and on a real PostgreSQL: each test gets a fresh, migrated database of each kind."""
+"""Fixtures of the service tests: each test gets a fresh, migrated database."""
 
 from __future__ import annotations
 
@@ -18,6 +18,15 @@ from tests.helpers.lent_database import NAME, lent_database
 NOON = datetime(2027, 6, 1, 12, 0, tzinfo=ZoneInfo("Europe/Paris"))
 
 
+def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
+    """Run tests marked ``both_databases`` on SQLite and PostgreSQL, unless they parametrize ``target`` themselves."""
+    test = metafunc.definition
+    chooses_target = any("target" in marker.args[0] for marker in test.iter_markers("parametrize"))
+    if "target" in metafunc.fixturenames and test.get_closest_marker("both_databases") and not chooses_target:
+        databases = ["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)]
+        metafunc.parametrize("target", databases, indirect=True)
+
+
 @pytest.fixture(scope="session")
 def empty_file(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """A migrated file that each test copies."""
@@ -26,10 +35,10 @@ def empty_file(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return file
 
 
-@pytest.fixture(params=["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
+@pytest.fixture
 def target(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]:
     """A fresh, migrated, empty database: the path of a file, or the address of a server's database."""
-    if request.param == "sqlite":
+    if getattr(request, "param", "sqlite") == "sqlite":
         file = tmp_path / "test.secretariat"
         shutil.copy(request.getfixturevalue("empty_file"), file)
         yield str(file)

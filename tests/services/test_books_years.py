@@ -34,7 +34,7 @@ from tests.services.bank_sample import take
 from tests.services.books_sample import FEC, NEXT_YEAR, YEAR, added, go_to, pay
 from tests.services.dues_sample import called, terms
 
-pytestmark = takes_its_time
+pytestmark = [pytest.mark.slow, takes_its_time]
 
 
 class Treasurer:

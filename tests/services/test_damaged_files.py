@@ -61,7 +61,7 @@ from tests.services.online_sample import read as read_votes
 from tests.services.test_subsidies import granted
 
 COUNT = rounds(12, 2_000)
-pytestmark = pytest.mark.timeout(120 + COUNT)
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(120 + COUNT)]
 LONGEST = 60
 CSV = (
     "Raison sociale;SIRET;CP;Commune;Courriel;Effectif;Entrée le\r\n"

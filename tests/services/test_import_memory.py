@@ -13,6 +13,8 @@ from secretariat.members.transfer import recognising, work, writing
 from secretariat.members.transfer.rows import ImportMembers
 from tests.services.import_files import counts, found
 
+pytestmark = pytest.mark.slow
+
 LINES, LETTERS = 1_200, 20_000  # far more lines than the columns are told by
 
 

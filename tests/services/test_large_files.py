@@ -15,6 +15,8 @@ from secretariat.store.copying import AlteredFile, copy_database, is_intact
 from secretariat.store.plain import raw_connection
 from secretariat.store.seal import Condition, condition_of, digest_of, seal
 
+pytestmark = pytest.mark.slow
+
 SIZE = 20_000_000
 
 

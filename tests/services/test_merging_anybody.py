@@ -25,6 +25,8 @@ from tests.helpers.tables import tables_of
 from tests.services.test_undo_used import make
 from tests.services.twins_sample import merge
 
+pytestmark = pytest.mark.slow
+
 
 def test_a_merge_knows_what_to_do_with_every_column_that_names_a_record() -> None:
     """Say of a new one in ``lives/reads/fates.py`` whether it follows the record: it nearly always does."""

@@ -131,6 +131,7 @@ def test_who_will_have_left_by_then_is_named(desk: WritingPage, app: Application
     assert reasons(desk)["Abeille Data"] == "Quitte l’association le 16/06/2027"
 
 
+@pytest.mark.smoke
 def test_what_is_given_to_the_outbox_stands_in_the_register_and_convenes_once_it_left(
     desk: WritingPage, app: Application, sample: Sample, hands: Hands
 ) -> None:

@@ -80,6 +80,7 @@ def scan(hands: Hands, text: str) -> None:
     hands.press("Return")
 
 
+@pytest.mark.smoke
 def test_the_card_that_the_program_prints_checks_its_bearer_in(screen: Screen, hands: Hands, app: Application) -> None:
     """EVENTS-02"""
     door = screen.page.panel.door

@@ -136,6 +136,7 @@ def _fill(dialog: NewAssociation, file: Path) -> None:
     dialog.place.path.setText(str(file))
 
 
+@pytest.mark.smoke
 def test_the_assistant_founds_an_association(window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     file = home / "marais.secretariat"
 

@@ -75,6 +75,7 @@ def _step(wizard: ImportWizard) -> int:
     return wizard.steps.currentIndex()
 
 
+@pytest.mark.smoke
 def test_a_list_is_imported_in_three_steps(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, source: Path
 ) -> None:

@@ -124,6 +124,7 @@ def test_looking_at_a_record_keeps_no_draft(page: MembersPage, qtbot: Any) -> No
     assert page.context.drafts.names() == ()
 
 
+@pytest.mark.smoke
 def test_a_member_is_created_with_the_keyboard_alone(page: MembersPage, app: Application, qtbot: Any) -> None:
     number = app.members.next_number()
     page.new_record()

@@ -26,6 +26,8 @@ from secretariat.ui.members.sheets_dialog import SheetsDialog
 from secretariat.ui.widgets.fields import ComboField
 from tests.ui.members_sample import app, page, settle  # noqa: F401
 
+pytestmark = pytest.mark.smoke
+
 OPEN: dict[str, Callable[[MembersPage], SheetsDialog]] = {
     "labels": lambda page: LabelsDialog(page, page.view.shown_rows()[:30]).begin(),
     "cards": lambda page: CardsDialog(page, page.context).begin(),

@@ -81,6 +81,7 @@ def said(pile: PileView, control: object) -> str:
     return " ".join(pile.row.fields[control].message.split())  # type: ignore[index]
 
 
+@pytest.mark.smoke
 def test_forty_cheques_are_typed_totalled_and_slipped_in_twelve_keys_each(
     window: MainWindow, home: Path, hands: Hands
 ) -> None:

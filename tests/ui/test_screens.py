@@ -23,13 +23,18 @@ from tests.ui.forms import close_dialogs, pledges, press
 from tests.ui.interview import open_statutes
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
 from tests.ui.project_ways import objectives, project
-from tests.ui.screens import personal_data, search, sitting
+from tests.ui.screens import SCREENS, personal_data, search, show, sitting
 from tests.ui.windows import preview_shown, settle
 
 pytestmark = pytest.mark.leaves_home
 # What the title bar and a task bar leave of 1366×768, of 1280×720 and of 1920×1080 at 150 % (in logical pixels, the
 # lower of the two), and the screen of 1366×768 at 150 %.
-LOOKS = [((1366, 688), "light"), ((1280, 640), "light"), ((911, 512), "light"), ((911, 512), "dark")]
+LOOKS = [
+    pytest.param(((1366, 688), "light"), marks=pytest.mark.smoke),
+    ((1280, 640), "light"),
+    ((911, 512), "light"),
+    ((911, 512), "dark"),
+]
 _FILE = (
     "Raison sociale;CP;Commune;Courriel;Effectif;Payé;Licence\r\n"
     "Épicerie d’essai;79000;Niort;e@essai.example;4;oui;A12\r\n"
@@ -80,8 +85,8 @@ def meeting(window: MainWindow) -> Iterator[None]:
     for step in ("roll", "attend", "minutes"):
         page.go(step)  # type: ignore[attr-defined]
         yield
-    for show in (page.show_bodies, page.show_decisions, page.show_seals):  # type: ignore[attr-defined]
-        show()
+    for open_page in (page.show_bodies, page.show_decisions, page.show_seals):  # type: ignore[attr-defined]
+        open_page()
         yield
     page.show_decisions()  # type: ignore[attr-defined]
     page.new_record()  # type: ignore[attr-defined]
@@ -150,8 +155,8 @@ def papers(window: MainWindow) -> Iterator[None]:
 
 
 def help_pages(window: MainWindow) -> Iterator[None]:
-    for show in (window.show_help, window.show_about):
-        show()
+    for open_page in (window.show_help, window.show_about):
+        open_page()
         yield
         put_away()
 
@@ -234,6 +239,19 @@ def test_every_screen_is_whole(
 ) -> None:
     for _shown in part(opened):
         walk(opened)
+
+
+@pytest.mark.smoke
+@pytest.mark.parametrize("name", SCREENS)
+def test_screen_opens_and_paints(opened: MainWindow, name: str) -> None:
+    """The ``guards`` fixture also fails this test on any logged warning or any SQL in the GUI thread."""
+    blank_page = opened.current_page()
+    screen = show(opened, name)
+    assert screen is not blank_page
+    assert screen.isVisible()
+    screen.repaint()
+    put_away()
+    settle(opened)
 
 
 def test_the_import_is_whole_at_each_step(looked: MainWindow, opened: MainWindow, home: Path) -> None:

@@ -45,6 +45,8 @@ from tests.ui.signing import have_signed, record_as_approved, seal
 from tests.ui.windows import home, settle
 from tests.ui.writing import answer, name_officers
 
+pytestmark = pytest.mark.smoke
+
 __all__ = ["home"]
 
 PARIS = ZoneInfo("Europe/Paris")

@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
+from secretariat.application import Application
 from secretariat.base.i18n import language, set_language
 from secretariat.base.settings import Settings
 from secretariat.directory.agenda import TodaySheet
@@ -65,8 +66,10 @@ def window(home: Path, qtbot: QtBot, request: pytest.FixtureRequest) -> Iterator
         made = make_test_window(Settings(actor="Camille Morel", theme="light"))
     yield made
     made.context.ask = lambda *_question, **_words: True  # nobody is there to answer
-    made.close()
-    qtbot.waitUntil(lambda: not made.isVisible())
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(Application, "close", Application.let_go)  # the backup made on closing has its own tests
+        made.close()
+        qtbot.waitUntil(lambda: not made.isVisible())
     made.deleteLater()
 
 

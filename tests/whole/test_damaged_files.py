@@ -20,7 +20,7 @@ from secretariat.store.store import Store
 from tests.helpers.proofs import rounds, takes_its_time
 
 DAYS = rounds(20, 400)
-pytestmark = takes_its_time
+pytestmark = [pytest.mark.slow, takes_its_time]
 
 
 @pytest.fixture

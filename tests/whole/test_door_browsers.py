@@ -31,6 +31,8 @@ from tests.helpers.browser import Browser
 from tests.services.test_events import PARIS, draft
 from tests.ui.page_parts import new_file
 
+pytestmark = pytest.mark.browser
+
 NOW = datetime(2027, 6, 1, 8, 20, tzinfo=PARIS)
 FIRST = ("Amélie", "Bruno", "Chloé", "Dylan", "Élodie", "Farid", "Gaëlle", "Hugo", "Inès", "Jules") * 2
 LAST = [f"{start}{end}" for start in ("Mar", "Le Go", "N’Dia", "Cœu") for end in ("tin", "ret", "lin", "sec", "vel")]

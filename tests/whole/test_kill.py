@@ -22,6 +22,8 @@ from secretariat.members.records import Category, Membership, Party
 from secretariat.store.journal import counter
 from secretariat.store.store import Store
 
+pytestmark = pytest.mark.slow
+
 MEMBERS = 6_000
 KILLER = Path(__file__).with_name("kill_campaign.py")
 

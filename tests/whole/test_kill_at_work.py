@@ -16,7 +16,7 @@ from tests.helpers.at_work import AtWork
 from tests.helpers.proofs import rounds, takes_its_time
 
 KILLED = rounds(3, 300)
-pytestmark = takes_its_time
+pytestmark = [pytest.mark.slow, takes_its_time]
 
 
 @pytest.fixture

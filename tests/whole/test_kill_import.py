@@ -20,6 +20,8 @@ from tests.helpers.tables import tables_of
 from tests.services.bank_sample import BRUME, CAILLOU, arrive
 from tests.services.dues_sample import called
 
+pytestmark = pytest.mark.slow
+
 MEMBERS = 1500
 # The child is killed when it reports its n-th step; the last ones are the writing and the commit.
 SCRIPT = """

@@ -27,7 +27,7 @@ KILLED = rounds(6, 200)
 READERS = 8
 STEPS = 5 + 4 * READERS  # what a server says while it takes them all
 BETWEEN_S = 0.02  # from one of them to the next
-pytestmark = takes_its_time
+pytestmark = [pytest.mark.slow, takes_its_time]
 
 
 def _seat(file: Path, found: Account, at: datetime) -> Application:

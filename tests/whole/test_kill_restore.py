@@ -8,6 +8,8 @@ from datetime import datetime
 from pathlib import Path
 from time import monotonic
 
+import pytest
+
 from secretariat.application import Application
 from secretariat.association.commands import SetWording
 from secretariat.store.restoring import restore_backup
@@ -16,7 +18,7 @@ from tests.helpers.at_work import PROCESSES
 from tests.helpers.proofs import rounds, takes_its_time
 
 BROKEN_OFF = rounds(8, 100)
-pytestmark = takes_its_time
+pytestmark = [pytest.mark.slow, takes_its_time]
 
 
 def _write(file: Path, words: str) -> None:

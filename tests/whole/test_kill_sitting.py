@@ -19,6 +19,8 @@ from secretariat.meetings.voting.rules.words import VoteMethod
 from secretariat.store.store import Store
 from tests.services.board_sample import prepare_board
 
+pytestmark = pytest.mark.slow
+
 KILLER = Path(__file__).with_name("kill_sitting.py")
 TIMES = 50
 

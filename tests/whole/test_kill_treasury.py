@@ -27,7 +27,7 @@ from tests.services.books_sample import YEAR
 from tests.services.dues_sample import add_member, prepare, save_scale, terms
 
 KILLED, PAYERS = rounds(2, 200), 20
-pytestmark = takes_its_time
+pytestmark = [pytest.mark.slow, takes_its_time]
 
 
 def _cheque(app: Application, amount: int) -> None:

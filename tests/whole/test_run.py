@@ -179,6 +179,17 @@ def test_the_browser_of_the_tests_is_seen_to_in_the_same_way(bare: list[str], mo
     assert bare[-1].endswith(" chromium")
 
 
+@pytest.mark.parametrize(("options", "expected"), [([], []), (["--all"], ["postgresql", "chromium"])])
+def test_only_the_full_level_installs_postgresql_and_chromium(options: list[str], expected: list[str]) -> None:
+    script = (
+        "import run, sys; run.prepare = run.need_qt = str; run.hand_over = lambda *_: sys.exit();"
+        "run.need_server = lambda: print('postgresql'); run.need_browser = lambda: print('chromium');"
+        "run.main(sys.argv[1:])"
+    )
+    output = subprocess.check_output([sys.executable, "-c", script, "test", *options], cwd=ROOT, text=True)
+    assert output.split() == expected
+
+
 def test_a_python_without_environments_tells_its_package(
     steps: Steps, bare: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -56,7 +56,7 @@ def present_week(session: Session, today: date) -> date:
 
 
 def stamp_of(sheet: IssueSheet) -> str:
-    """The week, and a digest of what the letter announces: another stamp means that something was called off or added."""
+    """Return the week and a digest of its announcements, which changes when one is added or cancelled."""
     told = (sheet.chosen_dates, [(each.title, each.answer_by, each.domains) for each in sheet.tenders])
     return f"{sheet.week} {sha256(repr(told).encode()).hexdigest()}"
 
