@@ -24,7 +24,7 @@ def release_figures(session: Session, now: datetime) -> tuple[Figures, Figures |
     begun = [span for span in spans if span.first_on <= today]
     present = _told(figures_today(session, now), today, begun[0])
     for span in begun:
-        if span.last_on <= today and (frozen := frozen_figures(session, span.first_on.year)):
+        if span.last_on <= today and (frozen := frozen_figures(session, span.first_on.year)) and "members" in frozen:
             return present, _told(frozen, span.last_on, span)
     return present, None
 

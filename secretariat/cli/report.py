@@ -73,10 +73,26 @@ def _step(context: CommandContext, arguments: Any, year: int) -> None:
 
 def _told(sheet: ReportSheet) -> dict[str, Any]:
     from secretariat.reports.phrases import label_of, plain
+    from secretariat.reports.rules import Card
+    from secretariat.reports.rules.indicators import INDICATORS
     from secretariat.reports.transfer import unit_name
 
     report = sheet.report
-    figures = {
+    # Scripts can rely on the main keys: an unknown figure is null.
+    figures: dict[str, dict[str, Any]] = {
+        key: {
+            "card": indicator.card,
+            "label": _(indicator.label),
+            "unit": unit_name(indicator.unit, report.currency),
+            "value": None,
+            "before": None,
+            "aside": None,
+            "definition": _(indicator.definition),
+        }
+        for key, indicator in INDICATORS.items()
+        if indicator.card is Card.HEAD
+    }
+    figures |= {
         each.key: {
             "card": each.indicator.card,
             "label": label_of(report, each),
@@ -108,12 +124,20 @@ def _say_figures(sheet: ReportSheet) -> None:
 
     report = sheet.report
     say(f"{phrases.period_text(report)}. {phrases.standing_text(report)}")
+    if not report.figures:
+        say(phrases.no_figures_text(report))
     if sheet.changed:
         say(phrases.changed_text(len(sheet.changed)))
     for card in (card for card in Card if report.of(card)):
         say("")
         say_table(
-            (phrases.card_title(report, card), report.label, report.compared_label, "", "--lines"),
+            (
+                phrases.card_title(report, card),
+                report.label,
+                report.compared_label if report.has_comparison else "",
+                "",
+                "--lines",
+            ),
             [
                 (
                     phrases.label_of(report, each),

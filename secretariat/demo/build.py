@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import date
 from pathlib import Path
 from random import Random
@@ -32,7 +32,8 @@ from secretariat.demo.projects import save_projects
 from secretariat.demo.statutes import demo_statutes
 from secretariat.demo.subsidies import save_subsidies
 from secretariat.directory.criteria import GROUP, LATE
-from secretariat.members.commands import SaveCategory, SaveCollege, SaveList
+from secretariat.members.commands import NewMember, SaveCategory, SaveCollege, SaveList
+from secretariat.members.records import Headcount
 from secretariat.members.rules import State
 from secretariat.members.rules.criteria import Criterion, Relation
 from secretariat.store.backup import forget_backups
@@ -101,7 +102,7 @@ def build(services: Any, *, profile: str, members: int | None, today: date, prog
     categories, colleges = _groups(services)
     active = members or figures.members
     made = make_members(random, figures, today=today, active=active, categories=categories, colleges=colleges)
-    services.members.add_members_in_bulk(made)
+    _save_first_headcounts(services, services.members.add_members_in_bulk(made), made)
     _save_list(services, figures)
     _report(progress, 1)
     call_and_pay(services, random, figures, save_scale(services, figures, categories, today), today, progress)
@@ -227,3 +228,14 @@ def _distinct(people: list[Any], count: int) -> list[Any]:
         if len(chosen) == count:
             break
     return chosen
+
+
+def _save_first_headcounts(services: Any, party_ids: Sequence[int], members: Sequence[NewMember]) -> None:
+    """Give each member a headcount on its joining date, so that the reports of earlier years have jobs."""
+    rows = [
+        {"party_id": party_id, "counted_on": member.joined_on, "count": member.headcount}
+        for party_id, member in zip(party_ids, members, strict=True)
+        if member.joined_on not in (None, member.headcount_on)
+    ]
+    with services.store.write(N_("Earlier headcounts recorded")) as unit:
+        unit.insert_rows(Headcount, rows)

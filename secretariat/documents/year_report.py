@@ -84,7 +84,8 @@ def _laid_out(report: YearReport) -> list[tuple[tuple[Strip, ...], list[Run]]]:
             strips = [*paragraph(report.title, size=18.0, pitch=9.0, face=Face.BOLD, mark=TITLE), gap(3.0)]
             for text in report.lead:
                 strips += (*paragraph(text), gap(2.5))
-            strips.append(tiles_strip(report.tiles))
+            if report.tiles:
+                strips.append(tiles_strip(report.tiles))
         for part in chapter.parts:
             strips += part_strips(part, PART if rank else CHAPTER)
         if report.contact:

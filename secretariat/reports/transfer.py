@@ -72,6 +72,8 @@ def _cells(report: Report, figure: Figure) -> list[Value]:
 
 def _about(report: Report) -> Sheet:
     rows = [(phrases.period_text(report), phrases.standing_text(report))]
+    if not report.figures:
+        rows.append((_(Card.HEAD.label), phrases.no_figures_text(report)))
     if report.frozen_on is not None:
         rows.append((_("Raw data"), _("As they are known today: a correction made since the freezing shows there.")))
     rows += [(phrases.card_title(report, card), said.text) for card, said in report.sentences.items() if said.text]

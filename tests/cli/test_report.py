@@ -22,3 +22,11 @@ def test_a_report_is_told_written_frozen_and_made_again(run: Run, demo: Path, tm
     assert "Brouillon" in report("--again").out
     wrong = report("--lines", "rien")
     assert (wrong.code, "Aucun chiffre" in wrong.err) == (1, True)
+
+
+def test_a_year_before_the_file_has_null_figures(run: Run, tmp_path: Path) -> None:
+    file = tmp_path / "chorale.secretariat"
+    run("new", file, "--name", "Chorale")
+    report = partial(run, "--db", file, "report", "--year", "2020")
+    assert {figure["value"] for figure in json.loads(report("--json").out)["figures"].values()} == {None}
+    assert "aucun chiffre pour 2020" in report().out

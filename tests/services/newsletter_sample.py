@@ -16,7 +16,7 @@ SAFETY, WEB = "Cybersécurité", "Développement web"
 
 
 @remembered
-def members(app: Application) -> dict[str, int]:
+def members(app: Application, recently: date | None = None) -> dict[str, int]:
     """A company of a woman and one of a man, one that is written to on paper, and a candidate."""
     app.association.create_association(
         CreateAssociation(
@@ -41,7 +41,7 @@ def members(app: Application) -> dict[str, int]:
     hugo = NewContact(
         civility="Monsieur", first_name="Hugo", last_name="Odin", email="hugo@ecume.example", roles=(Role.CONVOCATIONS,)
     )
-    since, recently = date(2020, 3, 1), app.today - timedelta(days=12)
+    since, recently = date(2020, 3, 1), recently or app.today - timedelta(days=12)
     published = NewConsent(purpose=Purpose.PUBLICATION, given_on=recently)
     return {
         WOMAN: app.members.add_member(

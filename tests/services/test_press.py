@@ -14,6 +14,7 @@ from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Invalid, Refusal
 from secretariat.press.commands import SaveCoverage, SavePressContact, SaveRelease
 from secretariat.press.phrases import coverage_words
+from tests.helpers.backdating import on_day
 from tests.services.conftest import NOON
 from tests.services.newsletter_sample import members
 from tests.services.privacy_sample import known, left_in_tables
@@ -47,7 +48,8 @@ def send(app: Application, release_id: int) -> int:
 
 def test_a_release_has_todays_figures_and_about_it_those_of_the_last_frozen_report(app: Application) -> None:
     """NET-73"""
-    members(app)
+    with on_day(app, date(2026, 12, 1)):
+        members(app, recently=date(2027, 5, 20))
     start = app.press_papers.start()
     assert plain(start.figures).startswith("Au 1er juin 2027, l’association Arvenne Numérique représente 3 adhérents")
     assert start.about == start.figures, "there is no report yet"

@@ -14,6 +14,7 @@ from python_calamine import CalamineWorkbook
 
 from secretariat.application import Application
 from secretariat.application.dossiers import year_figures
+from secretariat.application.releases import release_figures
 from secretariat.association.commands import CreateAssociation
 from secretariat.association.rules import MeetingKind, YearKind
 from secretariat.base.clock import FixedClock
@@ -42,12 +43,14 @@ from secretariat.store.attachments import content_of
 from secretariat.subsidies.records import Expense
 from secretariat.subsidies.rules import Nature
 from tests.documents.hearing import hear
+from tests.helpers.backdating import on_day
 from tests.helpers.reading import pages_of
 from tests.helpers.statutes import record_usual
 from tests.services.meetings_sample import assembly
 from tests.services.privacy_sample import known
 
 LONG_AGO, THEN = date(2020, 3, 1), datetime(2025, 1, 1, tzinfo=UTC)
+TODAY = date(2027, 6, 1)
 PRESENT = RegistrationState.PRESENT
 
 
@@ -59,7 +62,7 @@ def _french() -> Iterator[None]:
     set_language(former)
 
 
-def found(app: Application, *members: dict[str, Any], **settings: Any) -> list[int]:
+def found(app: Application, *members: dict[str, Any], entered_on: date = LONG_AGO, **settings: Any) -> list[int]:
     app.association.create_association(
         CreateAssociation(
             name="Arvenne Numérique",
@@ -72,9 +75,10 @@ def found(app: Application, *members: dict[str, Any], **settings: Any) -> list[i
     )
     category = app.members.save_category(SaveCategory(name="Entreprises"))
     usual = {"category_id": category, "joined_on": LONG_AGO, "street": "1, rue Haute", "postcode": "79000", "city": "X"}
-    return app.members.add_members_in_bulk(
-        [NewMember(**{"name": f"Firme {rank}", **usual, **each}) for rank, each in enumerate(members)]
-    )
+    with on_day(app, entered_on):
+        return app.members.add_members_in_bulk(
+            [NewMember(**{"name": f"Firme {rank}", **usual, **each}) for rank, each in enumerate(members)]
+        )
 
 
 def person(name: str, firm: int | None = None, state: RegistrationState = PRESENT, **more: Any) -> BulkRegistration:
@@ -127,7 +131,7 @@ def test_a_year_of_arrivals_departures_and_presences(app: Application) -> None:
         {"postcode": code, "joined_on": date(2026, 5, 4) if rank < 23 else LONG_AGO} for rank, code in enumerate(places)
     ]
     gone = {"state": State.RESIGNED, "left_on": date(2026, 7, 1), "state_since": date(2026, 7, 1)}
-    found(app, *stay, *[gone] * 15)
+    found(app, *stay, *[gone] * 15, entered_on=TODAY)
     hold(
         app,
         date(2026, 3, 5),
@@ -162,12 +166,15 @@ def test_jobs_are_told_with_what_is_known_of_them(app: Application) -> None:
     assert app.reports.report(2026).value("jobs") == 268
 
 
-def test_a_headcount_is_that_of_the_last_day_else_the_next_one_known(app: Application) -> None:
+def test_a_headcount_counts_only_from_its_date(app: Application) -> None:
     early, _late = found(
         app, {"headcount": 10, "headcount_on": LONG_AGO}, {"headcount": 3, "headcount_on": date(2027, 3, 1)}
     )
     app.members.set_headcount(SetHeadcount(party_id=early, count=99, counted_on=date(2027, 1, 1)))
-    assert [app.reports.report(year).value("jobs") for year in (2026, 2027)] == [13, 102]
+    assert [app.reports.report(year).value("jobs") for year in (2026, 2027)] == [10, 102]
+    jobs = app.reports.report(2027).get("jobs")
+    assert jobs is not None
+    assert jobs.before is None, "a headcount that was missing last year is not growth"
 
 
 def test_members_are_those_of_the_day_whatever_became_of_them(app: Application) -> None:
@@ -489,3 +496,64 @@ def test_the_budget_is_told_of_a_whole_year_only(app: Application) -> None:
         for year in (2026, 2026, 2027):
             unit.add(Expense(label="Loyer", year=year, nature=Nature.RENTS, paid=Decimal(600)))
     assert (app.reports.report(2026).value("budget"), app.reports.report(2027).get("budget")) == (120_000, None)
+
+
+@pytest.mark.parametrize("joined_on", [None, LONG_AGO])
+def test_a_new_file_has_no_figure_for_earlier_years(app: Application, joined_on: date | None, tmp_path: Path) -> None:
+    found(app, {"joined_on": joined_on, "headcount": 12, "headcount_on": TODAY}, entered_on=TODAY)
+    report = app.reports.report(2026)
+    assert report.figures == ()
+    for write in (app.reports.write_pdf, app.reports.write_portrait):
+        assert write(report, paper := io.BytesIO()) == 1
+        assert "Le fichier ne contient aucun chiffre pour 2026." in pages_of(paper.getvalue())
+    app.reports.write_workbook(report, tmp_path / "bilan.xlsx")
+    assert CalamineWorkbook.from_path(tmp_path / "bilan.xlsx").sheet_names == ["Données", "Phrases"]
+    with pytest.raises(Refusal, match="aucun chiffre"):
+        app.reports.join(2026, app.meetings.save_meeting(assembly()))
+
+
+def test_the_first_year_of_a_file_shows_only_what_was_entered(app: Application) -> None:
+    found(app, {"headcount": 12, "headcount_on": TODAY}, {"joined_on": date(2027, 2, 1)}, entered_on=TODAY)
+    report = app.reports.report(2027)
+    totals = {figure.key: figure.value for figure in report.figures if not figure.name}
+    assert totals == {"members": 2, "jobs": 12, "joined": 1, "jobs_known": 1, "areas": 1}
+    app.reports.write_pdf(report, paper := io.BytesIO())
+    assert "2026" not in pages_of(paper.getvalue())
+
+
+def test_loyalty_begins_with_the_first_whole_year_of_the_file(app: Application) -> None:
+    leaver, _stayer = found(app, {}, {}, entered_on=date(2026, 10, 1))
+    app.members.change_state(ChangeState(party_id=leaver, state=State.RESIGNED, since=date(2026, 11, 1)))
+    first, second = app.reports.report(2026), app.reports.report(2027)
+    assert (first.get("loyalty"), first.value("left"), said(second, "loyalty")) == (None, 1, "100 %")
+    assert [figure.name for figure in second.of(Card.YEARS)] == ["2026", "2027"]
+
+
+def test_one_old_departure_does_not_make_later_years_known(app: Application) -> None:
+    found(app, {}, {"state": State.RESIGNED, "left_on": date(2021, 7, 1)}, entered_on=TODAY)
+    assert app.reports.report(2026).figures == ()
+
+
+def test_a_member_without_a_joining_date_counts_from_the_day_of_entry(app: Application) -> None:
+    found(app, {})
+    category = app.members.save_category(SaveCategory(name="Écoles"))
+    app.members.add_members_in_bulk([NewMember(name="Lycée", category_id=category, joined_on=None)])
+    assert [app.reports.report(year).value("members") for year in (2026, 2027)] == [1, 2]
+
+
+def test_a_report_without_headcounts_does_not_mention_firms_or_jobs(app: Application) -> None:
+    found(app, {}, {})
+    app.reports.write_pdf(app.reports.report(2027), paper := io.BytesIO())
+    text = pages_of(paper.getvalue()).lower()
+    assert [word for word in ("les entreprises", "emploi", "effectif") if word in text] == []
+
+
+def test_events_entered_for_an_earlier_year_do_not_make_its_members_known(app: Application) -> None:
+    visitor, _absent = found(app, {}, {}, entered_on=TODAY)
+    hold(app, date(2026, 3, 5), [person("Ana", visitor)])
+    app.reports.freeze(2026)
+    report = app.reports.report(2026)
+    assert [figure.key for figure in report.of(Card.HEAD) + report.of(Card.COMERS)] == ["events", "participations"]
+    with app.store.read() as unit:
+        assert release_figures(unit.session, app.clock.now())[1] is None
+        assert year_figures(unit.session, 2026, app.clock.now())[1]["came"] == 1

@@ -11,7 +11,10 @@ from PySide6.QtCore import QCoreApplication
 from PySide6.QtGui import QGuiApplication
 from pytestqt.qtbot import QtBot
 
+from secretariat import bootstrap
+from secretariat.association.commands import CreateAssociation
 from secretariat.association.rules import Territory
+from secretariat.base.settings import Settings
 from secretariat.directory.agenda import TodayLine, Urgency
 from secretariat.directory.places import (
     Backups,
@@ -24,7 +27,7 @@ from secretariat.directory.places import (
 )
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.sitting.commands import CheckIn
-from secretariat.members.commands import SaveCollege
+from secretariat.members.commands import NewMember, SaveCategory, SaveCollege
 from secretariat.ui.dialogs.base import SheetDialog
 from secretariat.ui.home.assistant import NewAssociation, ask_new_association
 from secretariat.ui.home.help import PAGES, AboutDialog, HelpDialog, help_text
@@ -51,6 +54,22 @@ def test_the_page_greets_and_counts(opened: MainWindow) -> None:
     assert page.header.title.text() == "Bonjour Camille"
     assert page.figures.members.figure.text() == "40"
     assert page.today.shown_lines()
+
+
+def test_a_new_file_says_nothing_about_past_months(window: MainWindow, home: Path) -> None:
+    file = home / "chorale.secretariat"
+    app = bootstrap.new_association(file, Settings())
+    app.association.create_association(CreateAssociation(name="Chorale"))
+    category = app.members.save_category(SaveCategory(name="Choristes"))
+    app.members.add_members_in_bulk([NewMember(name="Allain", category_id=category, joined_on=None)])
+    app.store.close()
+    window.open_target(str(file))
+    settle(window)
+    figures = _home(window).figures
+    assert figures.members.figure.text() == "1"
+    spoken = f"{figures.members.accessibleName()} {figures.trend.accessibleName()}"
+    assert [claim for claim in ("depuis janvier", "mois") if claim in spoken] == []
+    assert_accessible(figures)
 
 
 def test_the_cards_are_whole_from_the_first_paint(

@@ -36,6 +36,7 @@ from secretariat.mailing.rules import MessageState
 from secretariat.meetings.rows import MeetingRow, MeetingSheet
 from secretariat.meetings.rules import MeetingState, MinutesState, SendingLimit
 from secretariat.members.rules import State
+from secretariat.members.rules.coverage import MemberCoverage
 from secretariat.newsletter.rows import IssueSheet
 from secretariat.newsletter.rules import IssueState
 
@@ -307,6 +308,7 @@ def test_the_trend_ends_with_the_members_of_today() -> None:
             row(date(2020, 1, 1), email=""),
         ],
         TODAY,
+        MemberCoverage(date(2020, 1, 1)),
     )
     assert figures.count == 4
     assert (figures.joined_count, figures.left_count, figures.unreachable_count) == (1, 1, 1)

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from PySide6.QtWidgets import QMenu
 
+from secretariat.base.formats import NOTHING
 from secretariat.directory.places import Home, OneMeeting, YearReport
 from secretariat.meetings.rules.subjects import Subject
 from secretariat.reports.commands import SaveSentence
@@ -143,6 +144,7 @@ def test_its_papers_are_shown_and_those_who_never_came_are_written_to(
     page.choose(an_app(opened).today.year - 6)
     settle(opened)
     assert page.cards.empty.isVisible()
+    assert {tile.figure.whole_text() for tile in page.cards.tiles.values()} == {NOTHING}
     page.choose(an_app(opened).today.year - 1)
     settle(opened)
     page.cards.cards[Card.COMERS].link.click()

@@ -24,9 +24,8 @@ from secretariat.store.store import Store
 _VIEWS = """
 WITH stay AS (SELECT * FROM membership WHERE state NOT IN ('candidate', 'prospect')),
 member AS (
-    SELECT party.id, departement, category_id, coalesce(
-        (SELECT count FROM headcount WHERE party_id = party.id AND counted_on <= :last ORDER BY counted_on DESC),
-        (SELECT count FROM headcount WHERE party_id = party.id ORDER BY counted_on)) AS jobs
+    SELECT party.id, departement, category_id, (
+        SELECT count FROM headcount WHERE party_id = party.id AND counted_on <= :last ORDER BY counted_on DESC) AS jobs
     FROM stay JOIN party ON party.id = party_id WHERE joined_on <= :last AND coalesce(left_on, '9') > :last),
 starter AS (SELECT party_id FROM stay WHERE joined_on < :first AND coalesce(left_on, '9') >= :first),
 held AS (SELECT * FROM event WHERE date(starts_at) BETWEEN :first AND :last AND state IN ('open', 'closed', 'held')),
@@ -81,7 +80,8 @@ _COUNTS = {
     "jobs_known": "count(jobs) FROM member",
     "areas": "count(DISTINCT departement) FROM member",
     "year:": """year, count(*) FROM stay, (SELECT :year - column1 AS year FROM (VALUES (0), (1), (2), (3), (4), (5)))
-        WHERE joined_on <= year || '-12-31' AND coalesce(left_on, '9') > year || '-12-31' GROUP BY 1""",
+        WHERE joined_on <= year || '-12-31' AND coalesce(left_on, '9') > year || '-12-31'
+        AND year >= (SELECT strftime('%Y', min(left_on)) - 1 FROM stay) GROUP BY 1""",
     "place:": "departement, count(*) FROM member GROUP BY 1",
     "job:": "departement, sum(jobs) FROM member GROUP BY 1",
     "size:": "iif(jobs < 10, 1, iif(jobs < 50, 10, iif(jobs < 250, 50, 250))), count(*) FROM member GROUP BY 1",
@@ -130,6 +130,9 @@ def by_hand(file: Path, year: int) -> dict[str, tuple[int, int]]:
             for row in connection.execute(f"{_VIEWS} SELECT {count}", days):
                 name, (value, whole, *_none) = (f"{key}{row[0]}", (row[1], 0)) if ":" in key else (key, (*row, 0))
                 found[name] = (value or 0, whole or 0)
+    if not any(found["left"]):  # built early in the year, the demonstration has no departure in it yet
+        for key in ("first_members", "balance", "loyalty"):
+            del found[key]
     return {key: pair for key, pair in found.items() if any(pair)}
 
 

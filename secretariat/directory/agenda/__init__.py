@@ -82,6 +82,7 @@ class MemberFigures:
     left_count: int = 0
     candidates: tuple[str, ...] = ()
     unreachable_count: int = 0
+    is_year_covered: bool = False
     trend: tuple[int, ...] = ()
 
 

@@ -15,11 +15,14 @@ from secretariat.events.rules import EventStatus
 from secretariat.meetings.rows import MeetingRow
 from secretariat.meetings.rules import MeetingState
 from secretariat.members.rules import State
+from secretariat.members.rules.coverage import MemberCoverage
 
 
-def member_figures(rows: Iterable[MemberRow], today: date) -> MemberFigures:
-    """Count the members of a day and of the eleven month ends before it; who has no joining day was always there."""
+def member_figures(rows: Iterable[MemberRow], today: date, coverage: MemberCoverage) -> MemberFigures:
+    """Count the members of a day and of those of the eleven month ends before it that ``coverage`` includes."""
     ends = [*_month_ends(today, 11), today]
+    if not coverage.covers(ends[0], today):
+        ends = [*(end for end in ends[:-1] if end >= coverage.entered_on), today]
     counts = [0] * len(ends)
     joined = left = unreachable = 0
     candidates: list[str] = []
@@ -43,6 +46,7 @@ def member_figures(rows: Iterable[MemberRow], today: date) -> MemberFigures:
         left_count=left,
         candidates=tuple(candidates),
         unreachable_count=unreachable,
+        is_year_covered=coverage.covers(date(today.year, 1, 1), today),
         trend=tuple(counts),
     )
 

@@ -25,10 +25,12 @@ from secretariat.members.commands import (
     Readmit,
     SetHeadcount,
 )
+from secretariat.members.reads.coverage import load_member_coverage
 from secretariat.members.reads.twins import survivors, told_apart, twins
 from secretariat.members.records import Membership, MembershipState, Party
 from secretariat.members.rows import AdmissionSummary, BulkSummary, MemberDetail, SimilarRow
 from secretariat.members.rules import ENDED, NUMBER_SERIES, PartyKind, State, number_width, party_name
+from secretariat.members.rules.coverage import MemberCoverage
 from secretariat.members.rules.refusals import NotAdmitted, WrongState
 from secretariat.members.service import admission, bulk
 from secretariat.members.service.contacts import ContactActions
@@ -74,6 +76,11 @@ class MembersService(ContactActions, GroupActions, ListActions, OwnFieldActions)
         """Everything of one member, with the roles held on a day (today)."""
         with self._store.read() as unit:
             return reads.member(unit.session, party_id, on or self._today(unit))
+
+    def coverage(self) -> MemberCoverage:
+        """Return the periods for which the list of members is complete."""
+        with self._store.read() as unit:
+            return load_member_coverage(unit.session, self._store.clock.now())
 
     def next_number(self) -> str:
         """The number that the next member would be given; nothing is taken."""

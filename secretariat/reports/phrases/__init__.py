@@ -15,6 +15,7 @@ from secretariat.events.rules.kinds import PLURALS, plural_of
 from secretariat.reports.rows import Figure, Line, Report
 from secretariat.reports.rules import COMERS, SHARED_OUT, SIZES, Card, Unit, change, shares
 
+NO_FIGURES = N_("The file holds no figures for {year}.")
 _YEAR_OF_WORK = FULL_TIME_HOURS * 60
 _OF_PROVINCES = {
     Card.AREAS.label: N_("Participations by province"),
@@ -192,6 +193,11 @@ def period_name(report: Report) -> str:
     if report.is_whole:
         return report.label
     return _("{year} until {day}", year=report.label, day=formats.full_day_month(report.span.last_on))
+
+
+def no_figures_text(report: Report) -> str:
+    """Return the sentence that replaces the figures of an unknown year; empty if the report has figures."""
+    return "" if report.figures else _(NO_FIGURES, year=report.label)
 
 
 def standing_text(report: Report) -> str:

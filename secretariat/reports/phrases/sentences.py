@@ -147,13 +147,12 @@ def _network(report: Report, _figures: Sequence[Figure]) -> str:
     """« En 2026, le réseau a réuni 184 adhérents, 8 de plus qu'en 2025. Ils emploient… »"""
     members, jobs = report.get("members"), report.get("jobs")
     assert members is not None
-    assert jobs is not None
     said = _("In {year}, the network gathered {members}", year=report.label, members=_members(members.value))
     if (gain := _gain(members)) > 0:
         said += ", " + _("{count} more than in {year}", count=number(gain), year=report.compared_label)
     elif gain:
         said += ", " + _("{count} fewer than in {year}", count=number(-gain), year=report.compared_label)
-    if not jobs.value:
+    if jobs is None or not jobs.value:
         return f"{said}."
     if jobs.aside == members.value:
         return f"{said}. " + ngettext(
@@ -174,8 +173,6 @@ def _network(report: Report, _figures: Sequence[Figure]) -> str:
 
 
 def _years(_report: Report, figures: Sequence[Figure]) -> str:
-    if len(figures) < 2:
-        return ""
     return _(
         "From {first} in {since} to {last} in {year}.",
         first=_members(figures[0].value),

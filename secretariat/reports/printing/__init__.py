@@ -42,10 +42,11 @@ def whole_report(report: Report, association: AssociationSheet, logo: bytes | No
         told = [report.of(card)[0] for card in shown if card not in FACTS]
         in_tables = {each.indicator.definition for card in shown if card in FACTS for each in report.of(card)}
         told = [each for each in told if each.indicator.definition not in in_tables]
+        heading = N_("The territory") if shown == [Card.PLACES] else title
         if shown or not title:
             chapters.append(
                 Chapter(
-                    title=_(title) if title else "",
+                    title=_(heading) if heading else "",
                     parts=tuple(_part(report, card, _MOST.get(card)) for card in shown),
                     foot=_definitions(told if title else (*_tiled(report), *told)),
                 )
@@ -56,6 +57,7 @@ def whole_report(report: Report, association: AssociationSheet, logo: bytes | No
         title=_("Activity report {year}", year=phrases.period_name(report)),
         year=report.label,
         occasion=assembly or ("" if report.frozen_on else _("Draft")),
+        lead=() if report.figures else (phrases.no_figures_text(report),),
         tiles=_tiles(report),
         chapters=tuple(chapters),
         standing=_standing(report),
@@ -76,7 +78,7 @@ def portrait(report: Report, association: AssociationSheet, logo: bytes | None) 
         title=_("The network in {year}", year=phrases.period_name(report)),
         year=report.label,
         occasion=_("Portrait in figures"),
-        lead=tuple(filter(None, (association.purpose, members and members.text))),
+        lead=tuple(filter(None, (association.purpose, members and members.text, phrases.no_figures_text(report)))),
         tiles=_tiles(report),
         chapters=(Chapter(title="", parts=parts, foot=_definitions(_tiled(report)[:4])),),
         standing=_standing(report),
@@ -86,7 +88,11 @@ def portrait(report: Report, association: AssociationSheet, logo: bytes | None) 
 
 
 def _standing(report: Report) -> str:
-    same_days = "" if report.is_whole else _("Compared with the same days of {year}.", year=report.compared_label)
+    same_days = (
+        ""
+        if report.is_whole or not report.has_comparison
+        else _("Compared with the same days of {year}.", year=report.compared_label)
+    )
     return " ".join(filter(None, (f"{phrases.period_text(report)}.", same_days, phrases.standing_text(report))))
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Sequence
-from datetime import datetime
+from datetime import date, datetime
 from decimal import Decimal
 from functools import cached_property
 from typing import Any, NamedTuple, TypeVar
@@ -15,7 +15,8 @@ from sqlalchemy.orm import Session
 from secretariat.association.reads import association_row
 from secretariat.base.geography import departement_name
 from secretariat.base.i18n import _
-from secretariat.books.rules.periods import Span
+from secretariat.books.rules.periods import DAY, Span
+from secretariat.members.reads.coverage import load_member_coverage
 from secretariat.members.records import Party
 from secretariat.members.rules import PartyKind, is_sole_trader
 from secretariat.reports.reads.participations import members_on, stays
@@ -75,6 +76,7 @@ class Ground:
     def __init__(self, session: Session, now: datetime, *, counts_managers: bool = False) -> None:
         self.session, self.now, self.counts_managers = session, now, counts_managers
         self.territory: Sequence[str] = association_row(session).departements
+        self.coverage = load_member_coverage(session, now)
 
     @cached_property
     def stays(self) -> tuple[Stay, ...]:
@@ -94,9 +96,25 @@ class Ground:
         party = self.parties[party_id]
         return party.kind is PartyKind.PERSON or is_sole_trader(party.legal_form)
 
+    def knows_movements(self, span: Span) -> bool:
+        """Return whether all arrivals and departures are known for the year that begins with ``span``."""
+        return self.coverage.covers(*Span.of_months(span.first_on, 12))
+
+    def knows_members(self, span: Span) -> bool:
+        """Return whether the members of the last day of ``span`` are known."""
+        if self.coverage.entered_on <= span.last_on or self.knows_movements(span):
+            return True
+        # A year ends with the members that the next one starts with.
+        is_whole_year = span == Span.of_months(span.first_on, 12)
+        return is_whole_year and self.knows_movements(Span.of_months(span.last_on + DAY, 12))
+
     def members(self, span: Span) -> dict[int, Stay]:
-        """Those of its last day."""
-        return members_on(self.stays, span.last_on)
+        """Return the members of the last day of ``span`` by party id; none if they are unknown."""
+        return self.members_on(span.last_on) if self.knows_members(span) else {}
+
+    def members_on(self, day: date) -> dict[int, Stay]:
+        """Return the members of a day by party id; one without a joining date counts from the day of entry."""
+        return members_on((stay for stay in self.stays if stay.joined_on or stay.first_state_on <= day), day)
 
     def line(self, party_id: int, **more: Any) -> Line:
         """A member as a line."""

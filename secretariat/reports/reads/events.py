@@ -37,7 +37,8 @@ def count_events(ground: Ground, span: Span) -> Iterator[Count]:
     yield summed("participations", largest_first(lines.values()), aside=len(events))
     by_member = grouped(came, lambda each: each.member_id)
     members = {id_: ground.line(id_, amount=len(by_member.get(id_, ()))) for id_ in ground.members(span)}
-    yield counted("came", largest_first(line for line in members.values() if line.amount), whole=len(members))
+    if members:
+        yield counted("came", largest_first(line for line in members.values() if line.amount), whole=len(members))
     if not events:
         return
     for kind, held in grouped(events, lambda event: event.kind).items():
@@ -64,12 +65,14 @@ def _by_member(
     sizes = Counter(map(ground.area, members))
     for area, ids in grouped(firms, ground.area).items():
         lines = largest_first(firms[id_] for id_ in ids if firms[id_].amount)
-        yield summed(f"area:{area}", lines, name=area_name(area), aside=sizes[area])
+        yield summed(f"area:{area}", lines, name=area_name(area), aside=sizes[area] if members else None)
     if None in came:
         yield summed(f"area:{GUESTS}", largest_first(_by_event(came[None])), name=area_name(GUESTS))
     for id_, line in firms.items():
         its = came.get(id_, ())
         yield summed(f"firm:{id_}", _by_event(its), name=line.label, aside=len({each.who for each in its}))
+    if not members:
+        return
     parts = grouped(members.values(), lambda line: bracket(line.amount or 0, COMERS))
     for least in COMERS:
         yield counted(f"comers:{least}", largest_first(parts.get(least, ())), name=comers_name(least))

@@ -48,13 +48,33 @@ def count(ground: Ground, span: Span, compared: Span) -> tuple[tuple[Figure, ...
             before = {}
             if not any(each.lines for each in now.values()):
                 now = {key: each for key, each in now.items() if indicator_of(key).card is Card.HEAD}
+        if span.first_on <= ground.coverage.entered_on and not any(each.lines for each in now.values()):
+            continue  # the file was not in use for the whole period: finding nothing does not mean zero
+        if source is count_members and before:
+            before = _keep_comparable(before, now, knows_movements=ground.knows_movements(compared))
+        compared_cards = {indicator_of(key).card for key in before}
         cards = _ENDED_TOO & {indicator_of(key).card for key in now}
         for key, each in before.items():  # a kind that was given up has lost all it had
             if key not in now and each.value and indicator_of(key).card in cards:
                 now[key] = Count(key, 0, (), each.name, aside=None if each.aside is None else 0)
-        figures += (_beside(each, before) for each in now.values())
+        figures += (
+            _beside(each, before if indicator_of(each.key).card in compared_cards else {}) for each in now.values()
+        )
         lines |= {key: each.lines for key, each in now.items()}
     return tuple(sorted(figures, key=_order)), lines
+
+
+def _keep_comparable(before: dict[str, Count], now: dict[str, Count], *, knows_movements: bool) -> dict[str, Count]:
+    """Drop the earlier member figures that are incomplete, so that data entered since does not pass for growth."""
+    incomplete = set() if knows_movements else {"joined", "left"}
+    without_headcount = _party_ids(before.get("members")) - _party_ids(before.get("jobs"))
+    if without_headcount & _party_ids(now.get("jobs")):
+        incomplete |= {"jobs", "job", "size"}
+    return {key: figure for key, figure in before.items() if key.partition(":")[0] not in incomplete}
+
+
+def _party_ids(figure: Count | None) -> set[int | None]:
+    return {line.lead_id for line in figure.lines} if figure else set()
 
 
 def _beside(now: Count, before: dict[str, Count]) -> Figure:

@@ -48,7 +48,8 @@ def count_subsidies(ground: Ground, span: Span) -> Iterator[Count]:
     yield subsidies
     if received:
         dues = next(each for each in count_dues(ground, span) if each.key == "collected")
-        yield subsidies._replace(key="funding", whole=subsidies.value + dues.value)
+        if dues.value:  # with no dues in the file, the share would always be 100 %
+            yield subsidies._replace(key="funding", whole=subsidies.value + dues.value)
     funders = dict(ground.session.execute(select(Subsidy.id, Subsidy.funder_id)).all())
     for funder_id, its in grouped(received, lambda each: funders[each.subsidy_id]).items():
         yield summed(f"funder:{funder_id}", (lines[each.id] for each in its), name=its[0].funder)

@@ -126,7 +126,12 @@ def _stay(row: Any, history: list[tuple[State, date]]) -> Stay | None:
     periods = zip(history, ends, strict=False)
     pauses = tuple((since, over) for (state, since), over in periods if state is State.SUSPENDED)
     return Stay(
-        party_id=row.party_id, category_id=row.category_id, joined_on=row.joined_on, left_on=left_on, pauses=pauses
+        party_id=row.party_id,
+        category_id=row.category_id,
+        joined_on=row.joined_on,
+        left_on=left_on,
+        pauses=pauses,
+        first_state_on=history[0][1] if history else date.min,
     )
 
 

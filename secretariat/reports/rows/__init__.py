@@ -88,6 +88,11 @@ class Report:
     meeting_id: int | None = None
     assembly_on: date | None = None
 
+    @property
+    def has_comparison(self) -> bool:
+        """Return whether any figure is known for the compared year."""
+        return any(figure.before is not None for figure in self.figures)
+
     def of(self, card: Card) -> tuple[Figure, ...]:
         """The figures of a card, in order."""
         return tuple(figure for figure in self.figures if figure.indicator.card is card)

@@ -43,7 +43,8 @@ class Participation(NamedTuple):
 class Stay:
     """A period as a member, from ``joined_on`` (always, where unknown) to the eve of ``left_on``.
 
-    ``pauses`` are its suspensions: a first day, and the day on which it was over.
+    ``pauses`` are its suspensions: a first day, and the day on which it was over. ``first_state_on`` is the
+    date of its first state: the day of entry, for a member without a joining date.
     """
 
     party_id: int
@@ -51,6 +52,7 @@ class Stay:
     joined_on: date | None
     left_on: date | None
     pauses: tuple[tuple[date, date], ...] = ()
+    first_state_on: date = date.min
 
     def covers(self, day: date) -> bool:
         """Whether it had begun and not ended."""

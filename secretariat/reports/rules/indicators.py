@@ -28,9 +28,7 @@ class Indicator(NamedTuple):
 
 _MEMBERS, _JOBS, _CAME = N_("Members"), N_("Jobs represented"), N_("Participations")
 _MEMBER = N_("Member: admitted, and neither gone nor suspended on the last day of the period; late with dues or not.")
-_JOB = N_(
-    "Jobs represented: the sum of the members’ headcounts, the latest known on the last day, else the next one known."
-)
+_JOB = N_("Jobs represented: the sum of the members’ headcounts, the latest known on the last day.")
 _PARTICIPATION = N_(
     "Participation: a person noted present or connected, once per event. Cancelled events do not count."
 )

@@ -16,7 +16,7 @@ from secretariat.meetings.records import Meeting, MeetingDocument
 from secretariat.meetings.rules import ENDINGS, DocumentState
 from secretariat.reports import changes
 from secretariat.reports.commands import SaveSentence
-from secretariat.reports.phrases import file_name
+from secretariat.reports.phrases import NO_FIGURES, file_name
 from secretariat.reports.reads import versions
 from secretariat.reports.reads.participations import participations
 from secretariat.reports.records import ReportText, ReportVersion
@@ -84,7 +84,7 @@ class ReportsService(Actions):
     def join(self, year: int, meeting_id: int, *, compared_year: int | None = None) -> None:
         """Make the latest version, frozen now if need be, the activity report among the documents of an assembly.
 
-        Raises ``Refusal`` for another meeting than an ordinary assembly that is still to come.
+        Raises ``Refusal`` for another meeting than an ordinary assembly that is still to come, or an empty report.
         """
         with self._store.write(N_("Report of {year} frozen and joined to the assembly"), year=year) as unit:
             session, meeting, version = unit.session, unit.get(Meeting, meeting_id), changes.latest_version(unit, year)
@@ -107,6 +107,8 @@ class ReportsService(Actions):
                 other.meeting_id = None
             version.meeting_id, version.assembly_on = meeting.id, meeting.held_on
             report, paper = versions.frozen_report(session, version), BytesIO()
+            if not report.figures:
+                raise Refusal(NO_FIGURES, year=report.label)
             write_paper(session, report, paper)
             last = select(func.max(MeetingDocument.position)).where(MeetingDocument.meeting_id == meeting.id)
             document = versions.report_document(session, meeting.id) or MeetingDocument(

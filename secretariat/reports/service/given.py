@@ -45,9 +45,9 @@ def figures_today(session: Session, now: datetime) -> dict[str, int]:
 
 
 def frozen_figures(session: Session, year: int) -> dict[str, int] | None:
-    """Those of the frozen report of a whole year, if it has one."""
+    """Return the known :data:`HEADLINES` of the frozen report of a whole year; ``None`` without such a report."""
     report = _standing(session, year)
-    return None if report is None else {key: report.value(key) for key in HEADLINES}
+    return None if report is None else {key: report.value(key) for key in HEADLINES if report.get(key)}
 
 
 def frozen_paper(session: Session, year: int) -> tuple[str, bytes] | None:

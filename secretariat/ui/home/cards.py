@@ -112,11 +112,15 @@ class Figures(QWidget):
         sentence = ", ".join(
             part for part, count in ((joined, figures.joined_count), (left, figures.left_count)) if count
         )
-        self.members.set_figure(formats.number(figures.count), sentence or _("no change since January"))
-        values = figures.trend or (figures.count, figures.count)
-        self.trend.set_values(
-            values, _("From {first} to {last} members in twelve months", first=values[0], last=values[-1])
-        )
+        if not sentence:
+            sentence = _("no change since January") if figures.is_year_covered else _("as of today")
+        self.members.set_figure(formats.number(figures.count), sentence)
+        trend, description = figures.trend, _("No data")
+        if len(trend) > 1:
+            description = _(
+                "From {first} to {last} members in {months} months", first=trend[0], last=trend[-1], months=len(trend)
+            )
+        self.trend.set_values(trend, description)
 
     def _show_dues(self, sheet: CampaignSheet | None) -> None:
         if sheet is None or sheet.campaign is None:

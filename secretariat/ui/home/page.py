@@ -101,7 +101,9 @@ class Gathering:
         self._assembly = _assembly(self._app, meetings, self._today)
 
     def _read_members(self) -> None:
-        self._facts["members"] = member_figures(self._app.directory.rows(self._today), self._today)
+        self._facts["members"] = member_figures(
+            self._app.directory.rows(self._today), self._today, self._app.members.coverage()
+        )
         self._facts["twins"] = self._app.members.twins()
 
     def _read_dues(self) -> None:

@@ -154,7 +154,8 @@ class BehindPanel(Panel):
         report, unit = sheet.report, figure.indicator.line_unit
         value, lines = phrases.value_text(report, figure), sheet.lines.get(figure.key, ())
         about = (figure.name, phrases.basis_text(report, figure), phrases.before_sentence(report, figure))
-        said = _("Counted again today: {figure}. These are today’s rows.", figure=phrases.value_text(report, today))
+        recounted = phrases.value_text(report, today) if sheet.today.get(figure.key) else NOTHING
+        said = _("Counted again today: {figure}. These are today’s rows.", figure=recounted)
         what = phrases.label_of(report, replace(figure, name=""))
         self._say(
             _("Behind this figure"),

@@ -8,6 +8,7 @@ from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QGridLayout, QPushButton, QSizePolicy, QWidget
 
+from secretariat.base.formats import NOTHING
 from secretariat.base.i18n import _, ngettext
 from secretariat.directory.places import Events, WritingToMembers
 from secretariat.reports import phrases
@@ -63,6 +64,12 @@ class FigureTile(QPushButton):
         basis = phrases.basis_text(report, figure) if figure.unit is Unit.RATE else ""
         self.before.setText(phrases.before_sentence(report, figure) or basis)
         self.setAccessibleName(in_words(report, figure))
+        self.setToolTip(self.accessibleName())
+
+    def show_unknown(self) -> None:
+        self.figure.setText(NOTHING)
+        self.before.setText(_("No data"))
+        self.setAccessibleName(_("{name}: {figures}", name=self.title.whole_text(), figures=_("No data")))
         self.setToolTip(self.accessibleName())
 
     def sizeHint(self) -> QSize:
@@ -169,12 +176,20 @@ class Cards(QWidget):
     def show_sheet(self, sheet: ReportSheet) -> None:
         """Show another report, or the same after a change."""
         self._sheet, report = sheet, sheet.report
-        for figure in report.of(Card.HEAD):
-            self.tiles[figure.key].show_figure(report, figure)
+        for key, tile in self.tiles.items():
+            if figure := report.get(key):
+                tile.show_figure(report, figure)
+            else:
+                tile.show_unknown()
         self._shown = []
-        if not report.value("events"):
+        if not report.figures:
             self.empty.set_texts(
-                _("No event in {year}", year=phrases.period_name(report)),
+                phrases.no_figures_text(report), _("Choose another year with the arrow beside the title.")
+            )
+            self._shown.append(self._nothing)
+        elif not report.value("events"):
+            self.empty.set_texts(
+                _("No event recorded in {year}", year=phrases.period_name(report)),
                 _("Those that are recorded, with who came, are counted here."),
             )
             self._shown.append(self._nothing)

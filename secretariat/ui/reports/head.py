@@ -22,7 +22,7 @@ _WITH_WORDS = 1120
 def to_join(sheet: ReportSheet) -> Assembly | None:
     """The assembly that the version shown may be joined to, and is not."""
     report, assembly = sheet.report, sheet.assembly
-    if assembly is None or not sheet.is_latest or report.approved_on is not None:
+    if assembly is None or not report.figures or not sheet.is_latest or report.approved_on is not None:
         return None
     return None if assembly.is_joined and report.meeting_id == assembly.id else assembly
 
@@ -112,7 +112,7 @@ def _about(report: Report) -> tuple[str, ...]:
     same_days = _("same days of {year}", year=report.compared_label)
     return (
         phrases.period_text(report),
-        "" if report.is_whole else same_days,
+        "" if report.is_whole or not report.has_comparison else same_days,
         _("joined to the AGM of {day}", day=formats.day_month(joined)) if joined else "",
         _("a click on a figure opens its rows"),
     )
