@@ -1,1 +1,1 @@
-"""What our work is compared with: plain, idiomatic uses of the libraries."""
+"""Do the same jobs as the program with ordinary tools, for comparison."""

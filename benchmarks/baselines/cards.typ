@@ -1,4 +1,4 @@
-// Our membership cards as a typst template: ten to a page, what all share is written once.
+// The membership cards, ten per page.
 #let data = json("cards.json")
 #let codes = read("cards.codes", encoding: none)
 #let area = calc.quo(codes.len(), data.papers.len())

@@ -1,5 +1,4 @@
-"""Importing a CSV file the good plain way: the libraries check each cell, twins are known by the keys seen so far, and
-the ORM adds all rows at once."""
+"""Import a CSV file with the usual validation libraries, a set to detect duplicates, and one ORM commit."""
 
 from __future__ import annotations
 
@@ -7,7 +6,6 @@ import csv
 import time
 from datetime import datetime
 from pathlib import Path
-from typing import Any
 
 import phonenumbers
 from email_validator import EmailNotValidError, validate_email
@@ -20,12 +18,10 @@ from stdnum.fr import siret
 
 
 class Base(DeclarativeBase):
-    """Its own tables."""
+    pass
 
 
 class Member(Base):
-    """A member with what the file tells of it."""
-
     __tablename__ = "member"
 
     id: Mapped[int] = mapped_column(primary_key=True)
@@ -41,49 +37,49 @@ class Member(Base):
     joined_on: Mapped[datetime]
 
 
-def run(source: str, target: str) -> dict[str, Any]:
-    """Import into a new SQLite file; seconds of the import alone, members made."""
+def time_import(source: str, target: str) -> tuple[float, int]:
+    """Import into a new SQLite file; return the seconds taken and the number of members created."""
     Path(target).unlink(missing_ok=True)
     engine = create_engine(f"sqlite:///{target}")
     Base.metadata.create_all(engine)
     start = time.perf_counter()
-    made: list[Member] = []
+    members: list[Member] = []
     seen: set[str | None] = set()
     with Session(engine) as session, Path(source).open(encoding="utf-8-sig", newline="") as stream:
         for row in csv.DictReader(stream, delimiter=";"):
-            member = _member(row)
+            member = _parse_member(row)
             keys = {member.siret, member.email, member.name}
             if seen.isdisjoint(keys - {None}):
-                made.append(member)
+                members.append(member)
             seen |= keys
-        session.add_all(made)
+        session.add_all(members)
         session.commit()
-    return {"seconds": time.perf_counter() - start, "members": len(made)}
+    return time.perf_counter() - start, len(members)
 
 
-def _member(row: dict[str, str]) -> Member:
+def _parse_member(row: dict[str, str]) -> Member:
     return Member(
         name=row["Raison sociale"],
-        siret=_siret(row["SIRET"]),
+        siret=_parse_siret(row["SIRET"]),
         street=row["Adresse"],
         postcode=row["Code postal"],
         city=row["Ville"],
-        phone=_phone(row["Téléphone"]),
-        email=_email(row["Courriel"]),
-        iban=_iban(row["IBAN"]),
+        phone=_parse_phone(row["Téléphone"]),
+        email=_parse_email(row["Courriel"]),
+        iban=_parse_iban(row["IBAN"]),
         headcount=int(row["Effectif"]),
         joined_on=datetime.strptime(row["Date d'adhésion"], "%d/%m/%Y"),
     )
 
 
-def _siret(text: str) -> str | None:
+def _parse_siret(text: str) -> str | None:
     try:
         return str(siret.validate(text))
     except ValidationError:
         return None
 
 
-def _phone(text: str) -> str | None:
+def _parse_phone(text: str) -> str | None:
     try:
         number = phonenumbers.parse(text, "FR")
     except phonenumbers.NumberParseException:
@@ -93,14 +89,14 @@ def _phone(text: str) -> str | None:
     return str(phonenumbers.format_number(number, phonenumbers.PhoneNumberFormat.E164))
 
 
-def _email(text: str) -> str | None:
+def _parse_email(text: str) -> str | None:
     try:
         return str(validate_email(text, check_deliverability=False).normalized)
     except EmailNotValidError:
         return None
 
 
-def _iban(text: str) -> str | None:
+def _parse_iban(text: str) -> str | None:
     try:
         return str(IBAN(text, validate_bban=True))
     except SchwiftyException:

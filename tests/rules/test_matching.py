@@ -9,13 +9,12 @@ from typing import Any
 
 import pytest
 
-from benchmarks.bank_year import Year
-from benchmarks.matching import judged
 from secretariat.bank.phrases import clue_text, proof_text
 from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.bank.rules.known import Deposit, Known, Lesson, Member, Movement, Owed, Paid, Ticket
 from secretariat.bank.rules.matching import propose
 from secretariat.bank.rules.proposals import PROBABLE, Proof, Proposal, is_guess
+from tests.helpers.bank_year import Year, judged
 
 MAY, IBAN = date(2027, 5, 20), "FR7630001007941234567890185"
 MEMBERS = (

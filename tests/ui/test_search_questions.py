@@ -12,14 +12,14 @@ from PySide6.QtCore import QPoint
 from PySide6.QtGui import QImage
 from PySide6.QtWidgets import QApplication
 
-from benchmarks.archive import write_archive
-from benchmarks.questions import QUESTIONS
 from secretariat.search.rules import Group
 from secretariat.search.rules.expressions import Held
 from secretariat.search.rules.questions import Question
 from secretariat.search.service.vocabulary import Vocabulary
 from secretariat.ui.main_window import MainWindow
 from tests.helpers.proofs import rounds, takes_its_time
+from tests.helpers.search_archive import write_archive
+from tests.helpers.search_questions import QUESTIONS
 from tests.ui.hands import Hands
 from tests.ui.windows import settle
 

@@ -1,97 +1,68 @@
-"""The benchmarks run and answer as scripts expect; how fast anything is, is never asserted here."""
+"""Check the output and exit code of the benchmarks. No speed is asserted here."""
 
 from __future__ import annotations
 
 import csv
 import json
-import subprocess
-import sys
+import re
 from pathlib import Path
 
 import pytest
+from schwifty import IBAN
+from stdnum.fr import siret
 
-from benchmarks import samples
-from benchmarks.__main__ import NAMES, line, main
-from benchmarks.measure import Bench, NotMeasured, Result
-from benchmarks.papers import against_typst
-
-ROOT = Path(__file__).resolve().parents[2]
-KEYS = {"name", "value", "unit", "baseline", "ratio", "target"}
-
-
-def test_a_short_run_answers_with_the_promised_keys() -> None:
-    done = subprocess.run(
-        [sys.executable, "-m", "benchmarks", "--short", "--json", "search"],
-        cwd=ROOT,
-        capture_output=True,
-        text=True,
-        encoding="utf-8",
-        check=False,
-    )
-    assert done.returncode == 0, done.stderr
-    (result,) = json.loads(done.stdout)
-    assert result.keys() >= KEYS
-    assert result["ratio"] == pytest.approx(result["baseline"] / result["value"], rel=0.01)
+from benchmarks.__main__ import main
+from benchmarks.data import make_members_csv
+from benchmarks.rows import ROWS
+from benchmarks.runner import ROOT, Figure, Runner
+from secretariat.base.identifiers import check_iban, check_siret
 
 
-def test_an_unknown_name_is_a_wrong_use() -> None:
+def test_a_short_run_prints_our_time_divided_by_the_baseline(capsys: pytest.CaptureFixture[str]) -> None:
+    assert main(["--short", "--json", "import"]) == 0
+    (result,) = json.loads(capsys.readouterr().out)
+    assert result["name"] == "import"
+    assert result["ratio"] == pytest.approx(result["seconds"] / result["baseline_seconds"])
+    assert result["kept"] is (result["ratio"] <= result["target"])
+
+
+def test_an_unknown_name_is_a_usage_error() -> None:
     with pytest.raises(SystemExit) as stopped:
         main(["no-such-benchmark"])
     assert stopped.value.code == 2
 
 
-def test_a_crash_is_told_by_the_exit_code(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
-    def crash(name: str, bench: Bench) -> tuple[Result, ...]:
-        raise RuntimeError("no ink")
-
-    monkeypatch.setattr("benchmarks.__main__.run", crash)
-    assert main(["cards"]) == 1
-    assert "no ink" in capsys.readouterr().err
-
-
-def test_a_rival_that_is_missing_is_told_and_is_no_failure(
+def test_a_crashed_row_fails_the_run_and_later_rows_still_run(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr("shutil.which", lambda _name: None)
-    with pytest.raises(NotMeasured, match="conda-forge"):
-        against_typst(Bench(folder=Path(), is_short=True), "cards", members=1, target=1)
-    assert main(["cards", "--json"]) == 0
-    told = capsys.readouterr()
-    assert json.loads(told.out) == []
-    assert "not measured: typst is missing" in told.err
+    monkeypatch.setitem(ROWS, "cards", lambda runner: runner.run_module("missing_baseline"))
+    monkeypatch.setitem(ROWS, "closing", lambda _runner: [Figure(1, 1, target=1)])
+    assert main(["cards", "closing"]) == 1
+    output = capsys.readouterr()
+    assert "No module named missing_baseline" in output.err
+    assert output.out.startswith("closing")
 
 
-def test_a_promise_missed_is_marked_and_is_no_failure() -> None:
-    def of(ratio: float) -> Result:
-        return Result(name="cards", value=1.0, unit="s", baseline=ratio, ratio=ratio, target=15)
-
-    assert line(of(15)).startswith("✓")
-    assert line(of(14.9)).startswith("✗")
-
-
-def test_every_promise_has_its_module() -> None:
-    modules = {path.stem for path in (ROOT / "benchmarks").glob("*.py")}
-    assert {name if name != "import" else "import_rows" for name in NAMES} <= modules
+def test_a_missed_target_is_marked_and_does_not_fail_the_run(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    monkeypatch.setitem(ROWS, "cards", lambda _runner: [Figure(1, 2, target=0.5), Figure(1.01, 2, target=0.5)])
+    assert main(["cards"]) == 0
+    at_target, above_target = capsys.readouterr().out.splitlines()
+    assert "kept" in at_target
+    assert "MISSED" in above_target
 
 
-def test_the_rows_to_import_are_told_right_by_both_sides(tmp_path: Path) -> None:
-    from benchmarks.baselines import imports
-    from secretariat.base.identifiers import check_iban, check_siret
+def test_the_documentation_lists_exactly_the_rows_that_run() -> None:
+    page = (ROOT / "docs" / "performance.md").read_text(encoding="utf-8")
+    assert set(re.findall(r"^\| `(\w+)`", page, re.MULTILINE)) == set(ROWS)
 
-    file = tmp_path / "members.csv"
-    samples.write_members_csv(file, 120)
+
+def test_generated_identifiers_are_valid_for_the_program_and_the_baseline(tmp_path: Path) -> None:
+    file = make_members_csv(Runner(tmp_path, is_short=True), 120)
     with file.open(encoding="utf-8-sig", newline="") as stream:
         rows = list(csv.DictReader(stream, delimiter=";"))
     assert len(rows) == 120
     for row in rows:
-        assert check_siret(row["SIRET"]) == row["SIRET"] == imports._siret(row["SIRET"])
-        assert check_iban(row["IBAN"]) == row["IBAN"] == imports._iban(row["IBAN"])
-
-
-@pytest.mark.skipif(not Path("/proc/self/status").exists(), reason="only Linux hands a peak down")
-def test_the_peak_of_a_child_is_not_that_of_its_parent() -> None:
-    """Two mailings of different sizes both « held 247 MiB at most »: the size of the process that measured them."""
-    ballast = b"x" * 300 * 2**20
-    asked = [sys.executable, "-c", "from benchmarks.measure import peak_mib; print(peak_mib())"]
-    told = subprocess.run(asked, capture_output=True, check=True, cwd=ROOT)
-    assert float(told.stdout) < len(ballast) / 2**20
+        assert check_siret(row["SIRET"]) == row["SIRET"] == siret.validate(row["SIRET"])
+        assert check_iban(row["IBAN"]) == row["IBAN"] == str(IBAN(row["IBAN"], validate_bban=True))

@@ -1,6 +1,6 @@
-// Our convocation and its pouvoir as a typst template: two pages a member, what all share is written once.
-#let data = json("convene.json")
-#let codes = read("convene.codes", encoding: none)
+// The convocation and its proxy form, two pages per member. Shared content is defined once.
+#let data = json("convocations.json")
+#let codes = read("convocations.codes", encoding: none)
 #let area = calc.quo(codes.len(), data.papers.len())
 #let side = int(calc.sqrt(area))
 #let what = data.shared
@@ -12,7 +12,7 @@
 #set text(font: "Inter", size: 10pt, lang: "fr", fill: rgb("#1C1F25"), hyphenate: false)
 #set par(leading: 0.62em, spacing: 0.9em)
 
-// Of a text with bold passages, every second piece is bold.
+// A text with bold passages is an array in which every second item is bold.
 #let rich(text) = if type(text) == str { text } else {
   text.enumerate().map(((rank, piece)) => if calc.odd(rank) { strong(piece) } else { piece }).join()
 }

@@ -1,7 +1,7 @@
 """Sixty questions as an office asks them, each with words that its right answer shows on its two lines.
 
 They were written before the search was, and are not to be suited to it.
-``benchmarks/archive.py`` holds their answers.
+``search_archive.py`` holds their answers.
 """
 
 QUESTIONS = (

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
 from decimal import Decimal
@@ -271,3 +272,17 @@ class Year:
 
 def _all_of(due: Owed) -> Share:
     return Share(MatchKind.PAYMENT, due.left, due.party_id, due.id)
+
+
+def judged(seeds: Iterable[int]) -> Counter[str]:
+    """Count the ``lines`` about members, those matched ``right``, and all lines that are certain but ``wrong``."""
+    found: Counter[str] = Counter()
+    for seed in seeds:
+        year = Year(seed)
+        for truth, proposals in year.played():
+            is_right = bool(proposals) and truth.is_told_by(proposals[0])
+            is_certain = bool(proposals) and proposals[0].is_certain
+            found["wrong"] += is_certain and not is_right
+            if truth.is_about_members:
+                found.update(lines=1, right=is_right)
+    return found

@@ -1,7 +1,7 @@
 """An office after many years: members with their contacts, minutes, decisions, events, notes, payments, documents.
 
 Written straight into the tables, since only the search reads it. Among what is drawn by lot stand the answers to
-``benchmarks/questions.py``.
+``search_questions.py``.
 """
 
 from __future__ import annotations
@@ -14,7 +14,6 @@ from typing import Any
 
 from sqlalchemy import select
 
-from benchmarks.samples import SEED, people
 from secretariat import bootstrap
 from secretariat.association.commands import CreateAssociation
 from secretariat.association.rules import MeetingKind
@@ -22,7 +21,7 @@ from secretariat.base.settings import Settings
 from secretariat.base.text import fold, sort_name, words
 from secretariat.bodies.records import Body
 from secretariat.bodies.rules import BodyKind
-from secretariat.demo.words import HEADS, PLACES, TAILS
+from secretariat.demo.words import FIRST_NAMES, HEADS, PLACES, TAILS
 from secretariat.dues.records import Payment
 from secretariat.events.records import Event
 from secretariat.meetings.decisions.records import Decision
@@ -33,6 +32,34 @@ from secretariat.store.attachments import keep
 from secretariat.store.units import WriteUnit
 
 LAST_DAY = date(2027, 6, 1)
+SEED = 1901
+_ONSETS = (
+    "B",
+    "Bl",
+    "Br",
+    "C",
+    "Ch",
+    "Cl",
+    "D",
+    "Dr",
+    "F",
+    "Fr",
+    "G",
+    "Gr",
+    "H",
+    "J",
+    "L",
+    "M",
+    "N",
+    "P",
+    "R",
+    "S",
+    "T",
+    "Tr",
+    "V",
+)
+_MIDDLES = ("b", "ch", "d", "l", "m", "n", "nn", "r", "rr", "ss", "t", "v")
+_ENDS = ("aud", "eau", "el", "er", "et", "ier", "in", "ois", "ot", "oux", "ard", "and")
 
 # By member's number: name, town, other facts; then contacts with their function, mobile and line at work.
 _KNOWN: dict[int, tuple[str, str, dict[str, str], tuple[tuple[str, str, str, str], ...]]] = {
@@ -104,6 +131,19 @@ _DOCUMENTS = {
     "Règlement intérieur": "Article 4. Après deux relances restées sans réponse, le bureau peut suspendre l’adhérent.",
     "Contrat d’assurance": "Garanties du local.\nEn cas de dégât des eaux, la franchise est de 380 €.",
 }
+
+
+def people(count: int) -> list[str]:
+    """Return full names; one person in fifty has a namesake."""
+    chance = random.Random(SEED)
+    names = [
+        f"{chance.choice(FIRST_NAMES)[1]} {chance.choice(_ONSETS)}{chance.choice('aeiou')}{chance.choice(_MIDDLES)}"
+        f"{chance.choice(_ENDS)}"
+        for _number in range(count)
+    ]
+    for place in range(0, count - 1, 100):
+        names[place + 1] = names[place]
+    return names
 
 
 def write_archive(file: Path, *, members: int, years: int) -> None:

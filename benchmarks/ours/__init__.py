@@ -1,1 +1,0 @@
-"""Our side of each comparison, called in a fresh process."""

@@ -1,0 +1,48 @@
+"""Export the texts of our documents as JSON, so that typst prints the same content."""
+
+from __future__ import annotations
+
+import json
+import re
+from contextlib import closing
+from dataclasses import asdict
+from pathlib import Path
+from typing import Any
+
+from secretariat.base.settings import Settings
+from secretariat.bootstrap import open_association
+from secretariat.meetings.printing import LetterOptions, Letters
+from secretariat.members.printing import card_document, card_issuer
+
+
+def export_convocations(file: str, target: str) -> list[str]:
+    """Export the convocations of the next assembly, and return our command that prints them."""
+    with closing(open_association(file, Settings())) as app:
+        assembly = app.next_assembly_reference()
+        draft = app.meetings.convocation_draft(app.meetings.find(assembly))
+    series = Letters(draft, LetterOptions())
+    letters = [series.letter(recipient) for recipient in draft.recipients if recipient.address_problem is None]
+    _write_json(target, series.shared, [asdict(letter) | {"token": letter.proxy_token} for letter in letters])
+    return ["convocations", assembly]
+
+
+def export_cards(file: str, target: str) -> list[str]:
+    """Export the membership cards, and return our command that prints them."""
+    with closing(open_association(file, Settings())) as app:
+        draft = app.cards.draft()
+    _write_json(target, card_issuer(draft), [asdict(card_document(draft, card)) for card in draft.cards])
+    return ["cards"]
+
+
+def _write_json(target: str, shared: Any, papers: list[dict[str, Any]]) -> None:
+    content = _split_bold({"shared": asdict(shared), "papers": papers})
+    Path(target).write_text(json.dumps(content, ensure_ascii=False, default=str), encoding="utf-8")
+
+
+def _split_bold(value: Any) -> Any:
+    """Replace each text that has ``<b>`` tags by a list in which every second item is bold."""
+    if isinstance(value, dict):
+        return {key: _split_bold(item) for key, item in value.items()}
+    if isinstance(value, (list, tuple)):
+        return [_split_bold(item) for item in value]
+    return re.split("</?b>", value) if isinstance(value, str) and "<b>" in value else value
