@@ -96,6 +96,15 @@ def test_votes_are_never_negative() -> None:
 
 
 counts = st.integers(0, 300)
+
+
+def test_casting_vote_does_not_override_a_blocking_opposition() -> None:
+    rule = MajorityRule(fraction=Fraction(1, 10), base=MajorityBase.CONSENT, is_strict=False, has_casting_vote=True)
+    tie, bases = Tally(for_count=1, against_count=1), Bases(present=2, represented=0, roll=2)
+    assert not decide(tie, rule, bases, Choice.FOR).is_adopted
+    assert not decide(tie, rule, bases).awaits_casting
+
+
 tallies = st.builds(
     Tally, for_count=counts, against_count=counts, abstention_count=counts, blank_count=counts, null_count=counts
 )

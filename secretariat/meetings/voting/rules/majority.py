@@ -217,9 +217,14 @@ def decide(tally: Tally, rule: MajorityRule, bases: Bases, casting: Choice | Non
         needed = needed_of(base, rule.fraction, rule.is_strict)
     is_reached = tally.for_count >= needed
     is_tie = 0 < tally.for_count == tally.against_count
-    may_cast = is_tie and rule.has_casting_vote and tally.for_count >= needed_of(base, rule.fraction or HALF, False)
-    verdict = Verdict.REACHED if is_reached and tally.for_count > tally.against_count else Verdict.NOT_REACHED
     is_opposed = rule.base is MajorityBase.CONSENT and rule.fraction is not None and tally.against_count >= needed
+    may_cast = (
+        is_tie
+        and not is_opposed
+        and rule.has_casting_vote
+        and tally.for_count >= needed_of(base, rule.fraction or HALF, False)
+    )
+    verdict = Verdict.REACHED if is_reached and tally.for_count > tally.against_count else Verdict.NOT_REACHED
     if is_opposed and verdict is Verdict.REACHED:
         verdict = Verdict.OPPOSED
     elif not tally.expressed:
