@@ -59,9 +59,9 @@ def invoice_offers(
         offers.append(
             (
                 _("Cancel the invoice by a credit note…"),
-                lambda row=row: open_form(credit_form(row, book.currency, context.drafts)),
+                lambda row=row: open_form(credit_form(row, book.currency, context.drafts)),  # type: ignore[misc]
             )
-        )  # type: ignore[misc]
+        )
     return offers
 
 

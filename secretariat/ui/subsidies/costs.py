@@ -127,8 +127,8 @@ class CostsCard(Card):
                 align="right",
                 width=self._amount_width(),
                 min_width=104,
-                **more,
-            )  # type: ignore[arg-type]
+                **more,  # type: ignore[arg-type]
+            )
 
         return [
             Column(
