@@ -8,8 +8,8 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
-from PySide6.QtCore import QObject, QRectF, QSize
-from PySide6.QtGui import QPainter
+from PySide6.QtCore import QObject, QRectF, QSize, QSizeF
+from PySide6.QtGui import QPageLayout, QPageSize, QPainter
 from PySide6.QtPrintSupport import QPrintDialog, QPrinter, QPrinterInfo
 from PySide6.QtWidgets import QWidget
 
@@ -169,7 +169,21 @@ def ask_printer(context: UiContext, parent: QWidget, page_count: int) -> QPrinte
 
 
 def print_pdf(content: bytes, printer: QPrinter, progress: Progress) -> int:
-    """Print the pages of the printer's range at their true size; how many. Runs away from the GUI thread."""
+    """Print the printer's page range and return the number of pages. Runs away from the GUI thread.
+
+    Each page gets its own paper size and orientation. It is shrunk only if the printer cannot provide that size.
+    """
+    chosen_size = printer.pageLayout().pageSize()
+    supported_sizes = QPrinterInfo(printer).supportedPageSizes()
+
+    def set_paper(width: float, height: float) -> None:
+        size = QPageSize(QSizeF(min(width, height), max(width, height)), QPageSize.Unit.Point)
+        is_supported = not supported_sizes or any(map(size.isEquivalentTo, supported_sizes))
+        # Not setPageLayout(): a printer that refuses a new size during a job would refuse the orientation with it.
+        printer.setPageSize(size if is_supported else chosen_size)
+        printer.setPageOrientation(
+            QPageLayout.Orientation.Landscape if width > height else QPageLayout.Orientation.Portrait
+        )
 
     def drawn(number: int) -> Rendered:
         page = rendered(content, number - 1, _DPI / 72, progress)
@@ -182,6 +196,7 @@ def print_pdf(content: bytes, printer: QPrinter, progress: Progress) -> int:
     page = drawn(first)
     count = min(printer.toPage() or page.page_count, page.page_count) - first + 1
     printer.setFullPage(True)
+    set_paper(*page.points)
     painter = QPainter()
     if not painter.begin(printer):
         raise EnvironmentFault(N_("The printer does not answer. Check that it is on, or choose another one."))
@@ -190,15 +205,23 @@ def print_pdf(content: bytes, printer: QPrinter, progress: Progress) -> int:
             progress.update(at, count)
             if at:
                 page = drawn(first + at)
+                set_paper(*page.points)
                 printer.newPage()
-            width, height = (side * printer.resolution() / 72 for side in page.points)
-            painter.drawImage(QRectF(0, 0, width, height), image_of(page))
+            painter.drawImage(_fit_to_paper(printer, *page.points), image_of(page))
     except (Cancelled, Refusal):
         printer.abort()
         raise
     finally:
         painter.end()
     return count
+
+
+def _fit_to_paper(printer: QPrinter, width: float, height: float) -> QRectF:
+    """Return where to draw a page of this size in points, in printer pixels."""
+    paper = printer.pageLayout().fullRect(QPageLayout.Unit.Point)
+    # Qt rounds paper sizes to whole points, which must not shrink a sheet of labels.
+    scale = min(1, (paper.width() + 1) / width, (paper.height() + 1) / height) * printer.resolution() / 72
+    return QRectF(0, 0, width * scale, height * scale)
 
 
 def _keep(content: bytes, target: Path) -> None:

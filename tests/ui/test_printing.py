@@ -8,6 +8,7 @@ from typing import Any
 
 import pypdfium2
 import pytest
+from PySide6.QtGui import QPageSize
 from PySide6.QtPrintSupport import QPrintDialog, QPrinter, QPrinterInfo
 from pytestqt.qtbot import QtBot
 from reportlab.pdfgen.canvas import Canvas
@@ -160,6 +161,48 @@ def test_printing_stops_when_asked(qapp: object, tmp_path: Path) -> None:
     progress.cancel()
     with pytest.raises(Cancelled):
         print_pdf(three_pages(), printer, progress)
+
+
+A4, A4_LANDSCAPE, A3, A3_LANDSCAPE, CARD = (595, 842), (842, 595), (842, 1191), (1191, 842), (243, 153)
+
+
+def print_marked_pages(printer: QPrinter, target: Path, sizes: list[tuple[int, int]]) -> list[tuple[float, float]]:
+    """Print pages with a mark in the bottom right corner, check that each mark arrives, and return the paper sizes."""
+    canvas = Canvas(content := BytesIO())
+    for width, height in sizes:
+        canvas.setPageSize((width, height))
+        canvas.rect(width - 30, 0, 30, 30, fill=1)
+        canvas.showPage()
+    canvas.save()
+    printer.setOutputFileName(str(target))
+    QPrinter.setPageSize(printer, QPageSize(QPageSize.PageSizeId.A4))
+    print_pdf(content.getvalue(), printer, Progress())
+    with pypdfium2.PdfDocument(target) as document:
+        for number, page in enumerate(document, 1):
+            image = page.render().to_pil().convert("L")
+            assert image.getpixel((image.width - 10, image.height - 10)) < 50, f"no mark in the corner of page {number}"
+        return [page.get_size() for page in document]
+
+
+def test_each_page_is_printed_in_its_own_size_and_orientation(qapp: object, tmp_path: Path) -> None:
+    """WIN-02: landscape lists lost their last columns."""
+    sizes = [A4_LANDSCAPE, A4, A3, A3_LANDSCAPE, CARD, A4]
+    assert print_marked_pages(QPrinter(), tmp_path / "paper.pdf", sizes) == sizes
+
+
+def test_a_page_is_shrunk_when_the_printer_lacks_its_size(
+    qapp: object, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(QPrinterInfo, "supportedPageSizes", lambda _self: [QPageSize(QPageSize.PageSizeId.A4)])
+    assert print_marked_pages(QPrinter(), tmp_path / "paper.pdf", [A3_LANDSCAPE, A3]) == [A4_LANDSCAPE, A4]
+
+
+def test_a_page_is_shrunk_when_the_printer_refuses_to_change_size(qapp: object, tmp_path: Path) -> None:
+    class FixedSizePrinter(QPrinter):
+        def setPageSize(self, _size: QPageSize) -> bool:
+            return False
+
+    assert print_marked_pages(FixedSizePrinter(), tmp_path / "paper.pdf", [A4, A3_LANDSCAPE]) == [A4, A4_LANDSCAPE]
 
 
 def heavy_pages() -> bytes:
