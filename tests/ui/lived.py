@@ -211,7 +211,7 @@ class Office:
     def ask_of_item(self, position: int, text: str) -> None:
         """A line of the menu of an item."""
         items = self.page.view.agenda.items
-        line = items.visualItemRect(items.item(position - 1))
+        line = items.visualRect(items.model().index(position - 1, 0))
         self.hands.click(items.viewport(), QPoint(line.right() - 20, line.center().y()))
         self.pick(text)
 

@@ -10,7 +10,7 @@ import pytest
 from PySide6.QtCore import QEvent, QPoint, Qt
 from PySide6.QtGui import QContextMenuEvent, QKeyEvent
 from PySide6.QtTest import QTest
-from PySide6.QtWidgets import QApplication, QComboBox, QListWidget, QMenu
+from PySide6.QtWidgets import QApplication, QComboBox, QMenu
 
 from secretariat.directory.places import Dues
 from secretariat.dues.rows import DueRow
@@ -21,6 +21,7 @@ from secretariat.ui.gestures import SecondClicks
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.widgets.basics import boxed, button, column
 from secretariat.ui.widgets.fields import ComboField
+from secretariat.ui.widgets.text_list import TextList
 from tests.ui.hands import Hands
 from tests.ui.windows import settle
 
@@ -75,9 +76,9 @@ def test_a_slow_second_click_records_nothing_that_nobody_has_read(
 
 def test_the_second_click_on_a_dialog_that_closed_reaches_nothing_behind_it(opened: MainWindow, hands: Hands) -> None:
     """DUES-01: the list behind took it, and another record was shown."""
-    behind = QListWidget(opened)
+    behind = TextList(opened)
     behind.setGeometry(opened.rect())
-    behind.addItems(["x"] * 200)
+    behind.set_texts(["x"] * 200)
     behind.show()
     dialog = SheetDialog(opened, "x")
     button = dialog.add_button("x")
@@ -89,9 +90,9 @@ def test_the_second_click_on_a_dialog_that_closed_reaches_nothing_behind_it(open
     place = behind.mapFromGlobal(button.mapToGlobal(button.rect().center()))
     hands.double_click(button)
     assert len(closed) == 1
-    assert behind.selectedItems() == []
+    assert behind.selectedIndexes() == []
     hands.click(behind.viewport(), place)
-    assert len(behind.selectedItems()) == 1, "the next click counts"
+    assert len(behind.selectedIndexes()) == 1, "the next click counts"
 
 
 @pytest.mark.parametrize("slides", [False, True])
@@ -99,9 +100,9 @@ def test_a_double_click_stays_on_its_row_when_the_first_click_moves_the_list(
     opened: MainWindow, hands: Hands, slides: bool
 ) -> None:
     """The panel that opened made the chips wrap, and the payment above was shown."""
-    rows = QListWidget(opened)
+    rows = TextList(opened)
     rows.setGeometry(opened.rect())
-    rows.addItems(["x"] * 200)
+    rows.set_texts(["x"] * 200)
     rows.show()
     clicked: list[int] = []
     rows.pressed.connect(lambda index: (clicked.append(index.row()), rows.move(0, 40 * slides)))

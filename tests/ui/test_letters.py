@@ -17,7 +17,7 @@ from secretariat.mailing.phrases.wordings import Wording, WordingKind
 from secretariat.meetings.phrases.wordings import CONVOCATION, MERGE_FIELDS, PROXY
 from secretariat.meetings.printing.example import example_values
 from secretariat.ui import theme
-from secretariat.ui.letters.fields import _BESIDE, FieldList
+from secretariat.ui.letters.fields import FieldList
 from secretariat.ui.letters.origin import OriginPopup
 from secretariat.ui.letters.paragraph_text import ParagraphText
 from secretariat.ui.letters.sheet import LetterSheet
@@ -292,7 +292,7 @@ def test_a_ready_paragraph_stands_below_where_one_types_and_is_taken_back(sheet:
     offered.offer(CONVOCATION)
     offered.narrow("vos donn")
     _at(sheet, "Majorité")
-    offered.itemActivated.emit(offered.currentItem())
+    offered.activated.emit(offered.currentIndex())
     hands.wait()
     paragraph = ready_paragraphs("convocation")["Vos données"]
     assert "{% endif %}\n\n" + paragraph + "\n\n{% if requires_up_to_date" in sheet.template()
@@ -343,8 +343,8 @@ def test_a_click_on_a_tile_tells_what_it_says_here_while_one_types_on(sheet: Let
 def test_the_stroke_opens_a_list_that_says_what_each_field_says_here(sheet: LetterSheet, hands: Hands) -> None:
     _at(sheet, "Vous êtes")
     hands.type("/jour de la r")
-    item = sheet.menu.currentItem()
-    assert item.data(_BESIDE) == example_values()["day"]
+    row = sheet.menu.rows[sheet.menu.currentRow()]
+    assert sheet.menu.hints[row.name] == example_values()["day"]
 
 
 def test_a_letter_that_is_pasted_keeps_its_paragraphs(sheet: LetterSheet, hands: Hands) -> None:

@@ -206,7 +206,7 @@ def test_the_keys_of_a_text_lead_through_the_letter_and_open_no_import(opened: M
 def test_a_field_that_is_clicked_twice_is_inserted_once_and_bold_has_a_button(opened: MainWindow, hands: Hands) -> None:
     editor = editor_of(opened, hands, "welcome")
     before, fields = editor.sheet.template(), editor.fields
-    hands.double_click(fields.viewport(), fields.visualItemRect(fields.item(1)).center())
+    hands.double_click(fields.viewport(), fields.visualRect(fields.model().index(1, 0)).center())
     assert editor.sheet.template().count("{{") == before.count("{{") + 1
     hands.click(editor.bold)
     hands.type("Oh")

@@ -338,7 +338,7 @@ def test_who_is_named_comes_before_who_owes_and_only_holds_the_letters(
     pile = opened_on(window, home, "Argile Energie", "Argile Ingenierie")
     enter(hands, "argile ener", "11")
     hands.type("argile en")
-    assert pile.row.name.proposals.currentItem().text().startswith("Argile Energie")
+    assert pile.row.name.proposals.currentIndex().data().startswith("Argile Energie")
 
 
 def test_a_copy_that_can_only_be_read_has_no_button_that_records(window: MainWindow, home: Path) -> None:

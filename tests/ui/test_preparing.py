@@ -188,7 +188,7 @@ def test_what_is_voted_and_not_ready_is_said_and_a_click_on_its_line_leads_there
     assert "sans son texte" in said or "sans leur texte" in said
     assert "Ordre du jour complet" not in said
     items = page.view.agenda.items
-    line = items.visualItemRect(items.item(items.count() - 1))
+    line = items.visualRect(items.model().index(items.count() - 1, 0))
     QTest.mouseClick(items.viewport(), Qt.MouseButton.LeftButton, pos=line.center() + QPoint(line.width() // 2 - 20, 0))
     menu = QApplication.activePopupWidget()
     assert isinstance(menu, QMenu)

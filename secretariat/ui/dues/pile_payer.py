@@ -12,7 +12,7 @@ from typing import Any
 
 from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QPoint, QSize, Qt, Signal
 from PySide6.QtGui import QFocusEvent, QFontMetrics, QKeyEvent, QPainter
-from PySide6.QtWidgets import QFrame, QLineEdit, QListWidget, QStyledItemDelegate, QStyleOptionViewItem, QWidget
+from PySide6.QtWidgets import QFrame, QLineEdit, QStyledItemDelegate, QStyleOptionViewItem, QWidget
 
 from secretariat.application import Application
 from secretariat.base.formats import enumeration, money
@@ -28,6 +28,7 @@ from secretariat.ui import theme
 from secretariat.ui.dues.payer import begin_words, payer_words
 from secretariat.ui.icons import icon
 from secretariat.ui.widgets.basics import KeyCap, column, label, line, row
+from secretariat.ui.widgets.text_list import TextList
 
 _MOST, _WIDE, _HIGH = 5, 440, 44
 _FEW = 100
@@ -75,7 +76,7 @@ class _Lines(QStyledItemDelegate):
         self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
     ) -> None:
         look, view, flag = theme.current(), self.parent(), Qt.AlignmentFlag
-        assert isinstance(view, QListWidget)
+        assert isinstance(view, TextList)
         if index.row() == view.currentRow():
             painter.fillRect(option.rect, look.color("selected"))
         box, (title, detail, amount) = option.rect.adjusted(8, 6, -8, -5), str(index.data()).split("\n")
@@ -109,7 +110,7 @@ class OwingEdit(QLineEdit):
         self._frame = QFrame(screen)
         self._frame.setProperty("popup", True)
         self._frame.hide()
-        self.proposals = QListWidget(self._frame)
+        self.proposals = TextList(self._frame)
         self.proposals.setAccessibleName(_("Members found"))
         self.proposals.setFocusPolicy(Qt.FocusPolicy.NoFocus)
         self.proposals.setStyleSheet("border: 0; padding: 0; background: transparent")
@@ -127,10 +128,13 @@ class OwingEdit(QLineEdit):
         )
         self._frame.setLayout(column((self.proposals, 1), line(), keys, spacing=3, margins=(4,)))
         self.proposals.clicked.connect(lambda _index: self.take())
-        self.proposals.currentTextChanged.connect(self.setAccessibleDescription)
+        self.proposals.selectionModel().currentChanged.connect(self._announce_proposal)
         self.textEdited.connect(self._typed)
         self.destroyed.connect(self._frame.deleteLater)
         theme.current().changed.connect(self._recolour)
+
+    def _announce_proposal(self, index: QModelIndex) -> None:
+        self.setAccessibleDescription(index.data() or "")
 
     def _recolour(self) -> None:
         self._sign.setIcon(icon("people", "text2"))
@@ -177,8 +181,8 @@ class OwingEdit(QLineEdit):
         if not found and self._payer is None:
             self._found.append(Who(party_id=None, name=text, shown=text))
             lines.append("\n".join((_("No member: note it all the same"), text, "")))
-        self.proposals.clear()
-        self.proposals.addItems(lines)
+        self.setAccessibleDescription("")
+        self.proposals.set_texts(lines)
         self.proposals.setCurrentRow(0 if found or not payers else -1)
         self._place(len(lines))
 

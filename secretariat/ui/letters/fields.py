@@ -4,10 +4,11 @@ one types."""
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from typing import NamedTuple
 
 from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter
-from PySide6.QtWidgets import QListWidget, QListWidgetItem, QStyle, QStyledItemDelegate, QStyleOptionViewItem, QWidget
+from PySide6.QtWidgets import QStyle, QStyledItemDelegate, QStyleOptionViewItem, QWidget
 
 from secretariat.association.phrases import ready_paragraphs
 from secretariat.base.i18n import _
@@ -20,13 +21,25 @@ from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.letters.paragraph_text import ParagraphText
 from secretariat.ui.letters.tiles import draw_tile, tile_width, tile_words
 from secretariat.ui.widgets.basics import label
+from secretariat.ui.widgets.text_list import TextList
 
-_NAME, _PARAGRAPH, _BESIDE = range(int(Qt.ItemDataRole.UserRole), int(Qt.ItemDataRole.UserRole) + 3)
 _HEIGHT, _SIDE = 28, 4
 _MENU_WIDTH, _MOST = 372, 7
 
 
-class FieldList(QListWidget):
+class _FieldListRow(NamedTuple):
+    """A field if it has a ``name``, a ready ``paragraph``, or else a heading."""
+
+    text: str
+    name: str | None = None
+    paragraph: str | None = None
+
+    @property
+    def is_heading(self) -> bool:
+        return self.name is None and self.paragraph is None
+
+
+class FieldList(TextList):
     """Each field as its tile, those that change with each member first, and the paragraphs that are ready.
 
     At a click or Entrée ``chosen`` gives the name of a field, ``paragraph_chosen`` the text of a paragraph.
@@ -38,12 +51,14 @@ class FieldList(QListWidget):
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self._is_second = False
+        self.rows: list[_FieldListRow] = []
+        self.hints: Mapping[str, str] = {}
         self.setProperty("plain", True)
         self.setAccessibleName(_("Insert into the letter"))
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.setItemDelegate(_Tiles(self))
-        self.itemActivated.connect(self._choose)
-        self.itemClicked.connect(self._choose)
+        self.activated.connect(self._choose)
+        self.clicked.connect(self._choose)
 
     def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
         """Its first click has inserted it."""
@@ -56,51 +71,49 @@ class FieldList(QListWidget):
 
     def offer(self, kind: WordingKind) -> None:
         """Show what a kind of letter may say."""
-        self.clear()
         fields = {name: field for name, field in kind.fields.items() if field.label}
         own = [name for name, field in fields.items() if field.is_personal]
         facts = [name for name in own if own_fields_in(name)] + [name for name in own if name in FACTS]
 
-        def tiles(names: Iterable[str]) -> Mapping[str, str]:
-            return {_(fields[name].label): name for name in names}
+        def tiles(names: Iterable[str]) -> list[_FieldListRow]:
+            by_label = {_(fields[name].label): name for name in names}
+            return [_FieldListRow(text, name) for text, name in by_label.items()]
 
-        self._add(_("Different for each"), _NAME, tiles(name for name in own if name not in facts))
-        self._add(_("Ready paragraphs"), _PARAGRAPH, ready_paragraphs(kind.name))
-        self._add(_("The same for all"), _NAME, tiles(name for name in fields if name not in own))
-        self._add(_("From the member’s record"), _NAME, tiles(facts))
-
-    def _add(self, title: str, role: int, choices: Mapping[str, str]) -> None:
-        """What can be chosen, below its title."""
-        if choices:
-            head = QListWidgetItem(title)
-            head.setFlags(Qt.ItemFlag.NoItemFlags)
-            self.addItem(head)
-        for text, value in choices.items():
-            item = QListWidgetItem(text)
-            item.setData(role, value)
-            self.addItem(item)
+        paragraphs = [_FieldListRow(text, paragraph=body) for text, body in ready_paragraphs(kind.name).items()]
+        self.rows, self.hints = [], {}
+        for title, choices in (
+            (_("Different for each"), tiles(name for name in own if name not in facts)),
+            (_("Ready paragraphs"), paragraphs),
+            (_("The same for all"), tiles(name for name in fields if name not in own)),
+            (_("From the member’s record"), tiles(facts)),
+        ):
+            if choices:
+                self.rows += [_FieldListRow(title), *choices]
+        headings = {number for number, row in enumerate(self.rows) if row.is_heading}
+        self.set_texts([row.text for row in self.rows], headings)
 
     def tell(self, said: Mapping[str, str]) -> None:
         """Say something beside the fields of these names."""
-        for item in map(self.item, range(self.count())):
-            item.setData(_BESIDE, said.get(item.data(_NAME), ""))
+        self.hints = dict(said)
+        self.viewport().update()
 
     def narrow(self, words: str) -> None:
         """Show what has these words in its name, the first one ready for Entrée."""
         wanted = fold(words).split()
-        first = None
-        for item in map(self.item, range(self.count())):
-            is_choice = bool(item.flags())
-            item.setHidden(not all(word in fold(item.text()) for word in wanted) if is_choice else bool(wanted))
-            if is_choice and not item.isHidden() and first is None:
-                first = item
-        self.setCurrentRow(-1 if first is None else self.row(first))
+        first = -1
+        for number, row in enumerate(self.rows):
+            matches = not row.is_heading and all(word in fold(row.text) for word in wanted)
+            self.setRowHidden(number, bool(wanted) and not matches)
+            if matches and first < 0:
+                first = number
+        self.setCurrentRow(first)
 
-    def _choose(self, item: QListWidgetItem) -> None:
-        if item.data(_NAME) is not None:
-            self.chosen.emit(str(item.data(_NAME)))
-        elif item.data(_PARAGRAPH) is not None:
-            self.paragraph_chosen.emit(str(item.data(_PARAGRAPH)))
+    def _choose(self, index: QModelIndex) -> None:
+        row = self.rows[index.row()]
+        if row.name is not None:
+            self.chosen.emit(row.name)
+        elif row.paragraph is not None:
+            self.paragraph_chosen.emit(row.paragraph)
 
 
 class FieldMenu(FieldList):
@@ -139,7 +152,7 @@ class FieldMenu(FieldList):
         text = self._text
         if text is None:
             return
-        rows = sum(not self.item(at).isHidden() for at in range(self.count()))
+        rows = sum(not self.isRowHidden(at) for at in range(self.count()))
         self.setFixedHeight(min(rows, _MOST) * self.sizeHintForRow(1) + _HEIGHT + 2 * _SIDE + 2)
         self._keys.setGeometry(3 * _SIDE, self.height() - _HEIGHT - _SIDE, self.width() - 6 * _SIDE, _HEIGHT)
         corner = text.viewport().mapTo(self._around, text.cursorRect().bottomLeft())
@@ -156,10 +169,10 @@ class FieldMenu(FieldList):
         if event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down):
             super().keyPressEvent(event)
         elif event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Tab):
-            item = self.currentItem()
+            index = self.currentIndex()
             self.hide()
-            if item is not None:
-                self._choose(item)
+            if index.isValid():
+                self._choose(index)
         elif event.key() == Qt.Key.Key_Escape:
             self.hide()
         elif event.key() == Qt.Key.Key_Backspace:
@@ -171,19 +184,19 @@ class FieldMenu(FieldList):
         elif event.text().isprintable() and event.text():
             self._typed += event.text()
             self.narrow(self._typed)
-            if self.currentItem() is None:
+            if not self.currentIndex().isValid():
                 self.hide()
             return False
         return True
 
-    def _choose(self, item: QListWidgetItem) -> None:
+    def _choose(self, index: QModelIndex) -> None:
         """Take away « / » and what was typed after it, then insert."""
         if self._text is not None:
             cursor = self._text.textCursor()
             for _sign in range(len(self._typed) + 1):
                 cursor.deletePreviousChar()
         self.hide()
-        super()._choose(item)
+        super()._choose(index)
 
 
 class _Tiles(QStyledItemDelegate):
@@ -192,12 +205,15 @@ class _Tiles(QStyledItemDelegate):
     def paint(
         self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
     ) -> None:
-        name, text, rect = index.data(_NAME), str(index.data()), QRectF(option.rect)
+        view = self.parent()
+        assert isinstance(view, FieldList)
+        text, name, paragraph = view.rows[index.row()]
+        rect = QRectF(option.rect)
         is_current = bool(option.state & QStyle.StateFlag.State_Selected)
         if is_current:
             painter.fillRect(rect, theme.current().color("selected"))
             painter.fillRect(QRectF(rect.left(), rect.top(), 3, rect.height()), theme.current().color("accent"))
-        if index.data(_PARAGRAPH) is not None:
+        if paragraph is not None:
             self._draw_paragraph(painter, rect, text, strong=is_current)
             return
         if name is None:
@@ -209,7 +225,7 @@ class _Tiles(QStyledItemDelegate):
         wide = min(tile_width(text, tone, strong=is_current), rect.width() - 2 * _SIDE)
         tile = QRectF(rect.left() + _SIDE, rect.top() + 3, wide, rect.height() - 6)
         draw_tile(painter, tile, text, tone, strong=is_current)
-        if beside := str(index.data(_BESIDE) or ""):
+        if beside := view.hints.get(name):
             look = theme.current()
             painter.setFont(look.font("small"))
             painter.setPen(look.color("text2"))

@@ -170,10 +170,10 @@ class TextEditor(QFrame):
 
     def _insert_found(self) -> None:
         """Entrée in the search puts the first field that it found where one types."""
-        found = self.fields.currentItem()
-        if self.looked_for.text() and found is not None:
+        found = self.fields.currentIndex()
+        if self.looked_for.text() and found.isValid():
             self.looked_for.clear()
-            self.fields.itemActivated.emit(found)
+            self.fields.activated.emit(found)
 
     def texts(self) -> tuple[str, str]:
         """The subject and the text as they stand."""

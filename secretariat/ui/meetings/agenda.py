@@ -12,8 +12,6 @@ from PySide6.QtGui import QDropEvent, QFontMetrics, QKeyEvent, QMouseEvent, QPai
 from PySide6.QtWidgets import (
     QAbstractItemView,
     QFrame,
-    QListWidget,
-    QListWidgetItem,
     QMenu,
     QStyle,
     QStyledItemDelegate,
@@ -34,10 +32,10 @@ from secretariat.ui.meetings import words
 from secretariat.ui.widgets.basics import Pill, boxed, button, label, row
 from secretariat.ui.widgets.panels import Card, SectionTitle
 from secretariat.ui.widgets.plain import PlainMenu
+from secretariat.ui.widgets.text_list import TextList
 
 _ROW = 39
 _DOTS = 40  # at the right of a line, its menu
-_ROLE = int(Qt.ItemDataRole.UserRole)
 
 
 class _Delegate(QStyledItemDelegate):
@@ -47,7 +45,9 @@ class _Delegate(QStyledItemDelegate):
     def paint(
         self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
     ) -> None:
-        item: AgendaRow = index.data(_ROLE)
+        view = self.parent()
+        assert isinstance(view, AgendaList)
+        item = view.rows[index.row()]
         look, box = theme.current(), option.rect
         has_focus = bool(option.state & QStyle.StateFlag.State_HasFocus)
         is_hovered = bool(option.state & QStyle.StateFlag.State_MouseOver)
@@ -93,7 +93,12 @@ def detail_of(item: AgendaRow) -> str:
     return " · ".join(each for each in (part, item.presenter, details) if each)
 
 
-class AgendaList(QListWidget):
+def _accessible_text(item: AgendaRow) -> str:
+    parts = (str(item.position), item.title, detail_of(item), words.ballot_pill(item.ballot).text)
+    return ", ".join(filter(None, parts))
+
+
+class AgendaList(TextList):
     """``moved`` gives an item's id and its new place from 1; ``opened`` and ``removed`` its row.
 
     So do ``resolution_asked`` and ``election_asked``; ``part_asked`` gives its row and the part of a mixed assembly
@@ -120,7 +125,8 @@ class AgendaList(QListWidget):
         self.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.setAccessibleName(_("Agenda"))
         self.setToolTip(_("Enter opens an item, Alt+↑ and Alt+↓ move it, Del removes it"))
-        self.itemDoubleClicked.connect(lambda item: self.opened.emit(item.data(_ROLE)))
+        self.rows: list[AgendaRow] = []
+        self.doubleClicked.connect(lambda index: self.opened.emit(self.rows[index.row()]))
         self._is_fixed = self._is_mixed = False
 
     def set_items(self, items: Sequence[AgendaRow], *, is_fixed: bool, is_mixed: bool = False) -> None:
@@ -128,22 +134,15 @@ class AgendaList(QListWidget):
         current = self.current_row()
         self._is_fixed, self._is_mixed = is_fixed, is_mixed
         self.setDragEnabled(not is_fixed)
-        self.clear()
-        for each in items:
-            # Once the meeting is over, « L’assemblée approuve… » would be read as what it decided.
-            found = replace(each, details=own_words(each.details)) if is_fixed else each
-            item = QListWidgetItem()
-            item.setData(_ROLE, found)
-            said = ", ".join(part for part in (str(found.position), found.title, detail_of(found)) if part)
-            item.setData(int(Qt.ItemDataRole.AccessibleTextRole), f"{said}, {words.ballot_pill(found.ballot).text}")
-            self.addItem(item)
-            if current is not None and found.id == current.id:
-                self.setCurrentItem(item)
+        # Once the meeting is over, « L’assemblée approuve… » would be read as what it decided.
+        self.rows = [replace(item, details=own_words(item.details)) if is_fixed else item for item in items]
+        self.set_texts([_accessible_text(item) for item in self.rows])
+        if current is not None:
+            self.setCurrentRow(next((number for number, item in enumerate(items) if item.id == current.id), -1))
         self.setFixedHeight(theme.current().px(_ROW) * max(1, len(items)) + 2)
 
     def current_row(self) -> AgendaRow | None:
-        item = self.currentItem()
-        return item.data(_ROLE) if item is not None else None
+        return self.rows[self.currentRow()] if self.currentIndex().isValid() else None
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         row, alt = self.current_row(), event.modifiers() & Qt.KeyboardModifier.AltModifier

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from PySide6.QtCore import QEvent, QModelIndex, QObject, QPersistentModelIndex, QPoint, QRectF, QSize, Qt
 from PySide6.QtGui import QInputMethodEvent, QKeyEvent, QPainter, QPen, QTextCursor, QTextDocument
-from PySide6.QtWidgets import QListWidget, QStyle, QStyledItemDelegate, QStyleOptionViewItem, QWidget
+from PySide6.QtWidgets import QStyle, QStyledItemDelegate, QStyleOptionViewItem, QWidget
 
 from secretariat.base.i18n import _, pgettext
 from secretariat.meetings.sitting.rules import Mode
@@ -24,6 +24,7 @@ from secretariat.ui.meetings.minutes_text import MinutesText
 from secretariat.ui.meetings.rich_text import ENTER
 from secretariat.ui.widgets.basics import KeyCap, button, row
 from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.text_list import TextList
 
 _WORD = re.compile(r"[^\W\d_]+$")
 _SLASH = re.compile(r"(?:^|\s)/$")
@@ -86,7 +87,7 @@ class _OfferLine(QStyledItemDelegate):
         painter.restore()
 
 
-class OfferList(QListWidget):
+class OfferList(TextList):
     """Lines of which a click or Entrée takes one; as high as they are."""
 
     def __init__(self, name: str, parent: QWidget | None = None) -> None:
@@ -100,9 +101,8 @@ class OfferList(QListWidget):
         self.clicked.connect(self.take)
 
     def show_offers(self, offers: Sequence[Offer]) -> None:
-        self.clear()
         self.offers = offers
-        self.addItems([" · ".join(filter(None, (each.text, each.detail))) for each in offers])
+        self.set_texts([" · ".join(filter(None, (each.text, each.detail))) for each in offers])
         self.setCurrentRow(0)
         self.ensurePolished()
         self.setFixedHeight(sum(map(self.sizeHintForRow, range(len(offers)))) + 2 * self.frameWidth())

@@ -11,7 +11,6 @@ from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QPointF, QRectF, 
 from PySide6.QtGui import QKeyEvent, QPainter, QPaintEvent, QPen, QTextCursor
 from PySide6.QtWidgets import (
     QAbstractButton,
-    QListWidget,
     QPushButton,
     QSizePolicy,
     QStyle,
@@ -34,6 +33,7 @@ from secretariat.ui.sight import keep_in_sight
 from secretariat.ui.widgets.basics import KeyCap, Picture, boxed, button, clear, column, label, row, show_added
 from secretariat.ui.widgets.elided import ElidedLabel
 from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.text_list import TextList
 
 _TOP = Qt.AlignmentFlag.AlignTop
 
@@ -92,14 +92,14 @@ class Plan(Panel):
         self._text = text
         self.sections: list[Section] = []
         self.numbers: Mapping[str, tuple[int, ...]] = {}
-        self.lines = QListWidget()
+        self.lines = TextList()
         self.lines.setAccessibleName(_("Plan"))
         self.lines.setItemDelegate(_PlanLine(self))
         self.lines.setHorizontalScrollBarPolicy(Qt.ScrollBarPolicy.ScrollBarAlwaysOff)
         self.sign, self.saved = Picture("clock", "text2", 14), ElidedLabel("", "small")
         self.add(row(8, label(_("Plan"), "strong")), (self.lines, 1), row(self.sign, (self.saved, 1), spacing=6))
         self._is_following = False
-        self.lines.currentRowChanged.connect(self._go)
+        self.lines.selectionModel().currentRowChanged.connect(self._go)
         self.lines.clicked.connect(self._enter)
         text.laid_out.connect(self._read)
         text.verticalScrollBar().valueChanged.connect(self._follow)
@@ -133,9 +133,8 @@ class Plan(Panel):
                 found.append(Section(number, title, QTextCursor(document.findBlock(piece.start)), []))
             found[-1].keys.append(piece.key)
         self._is_following = True
-        self.lines.clear()
         self.sections = found
-        self.lines.addItems([f"{each.number} {each.title}".strip() for each in found])
+        self.lines.set_texts([f"{each.number} {each.title}".strip() for each in found])
         self._follow()
 
     def _follow(self, _value: int = 0) -> None:
@@ -144,12 +143,12 @@ class Plan(Panel):
             self.lines.setCurrentRow(max(0, sum(each.cursor.position() <= top for each in self.sections) - 1))
         self._is_following = False
 
-    def _go(self, at: int) -> None:
-        if not self._is_following and 0 <= at < len(self.sections):
-            self._text.go(QTextCursor(self.sections[at].cursor))
+    def _go(self, index: QModelIndex) -> None:
+        if not self._is_following and index.isValid():
+            self._text.go(QTextCursor(self.sections[index.row()].cursor))
 
     def _enter(self, _index: object = None) -> None:
-        self._go(self.lines.currentRow())
+        self._go(self.lines.currentIndex())
         self._text.setFocus()
         self.gone.emit()
 

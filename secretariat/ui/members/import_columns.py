@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import Any
 
 from PySide6.QtCore import QAbstractTableModel, QModelIndex, QPersistentModelIndex, Qt, Signal
-from PySide6.QtGui import QPainter, QStandardItem, QStandardItemModel
+from PySide6.QtGui import QPainter
 from PySide6.QtWidgets import (
     QAbstractItemView,
     QCheckBox,
@@ -34,6 +34,7 @@ from secretariat.ui.widgets.basics import clear, column, fill, label, row, show_
 from secretariat.ui.widgets.fields import ComboField
 from secretariat.ui.widgets.notices import ResultStrip
 from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.text_list import TextListModel
 
 SHOWN_ROWS = 20
 _WIDTH = 190
@@ -42,10 +43,24 @@ _ENCODINGS = ("utf-8", "cp1252", "cp850", "utf-16")
 _DELIMITERS = (";", ",", "\t", "|")
 
 
+class _FieldChoices(TextListModel):
+    """Labels of fields, with their keys under ``UserRole``; a row without a key is a heading."""
+
+    def __init__(self, parent: QWidget, rows: Sequence[tuple[str, str | None]] = ()) -> None:
+        super().__init__(parent)
+        self._keys = [key for _text, key in rows]
+        self.set_texts([text for text, _key in rows], {number for number, key in enumerate(self._keys) if key is None})
+
+    def data(self, index: QModelIndex | QPersistentModelIndex, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
+        if role == Qt.ItemDataRole.UserRole and index.isValid():
+            return self._keys[index.row()]
+        return super().data(index, role)
+
+
 class FieldCombo(QComboBox):
     """The field that one column fills; all columns share one list."""
 
-    def __init__(self, choices: QStandardItemModel, name: str, parent: QWidget | None = None) -> None:
+    def __init__(self, choices: _FieldChoices, name: str, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.setModel(choices)
         self.setMaxVisibleItems(18)
@@ -78,16 +93,13 @@ class FieldCombo(QComboBox):
         painter.end()
 
 
-def _choices(parent: QWidget, keys: Sequence[str], own: Sequence[str]) -> QStandardItemModel:
+def _choices(parent: QWidget, keys: Sequence[str], own: Sequence[str]) -> _FieldChoices:
     """Every field under its group, the association's ``own`` first. As many contacts as ``keys`` need."""
     contacts = max([OFFERED_CONTACTS, *(BY_KEY[key].number for key in keys if key)])
-    model = QStandardItemModel(parent)
+    rows: list[tuple[str, str | None]] = []
 
     def add(text: str, key: str | None) -> None:
-        item = QStandardItem(text)
-        item.setData(key, Qt.ItemDataRole.UserRole)
-        item.setEnabled(key is not None)
-        model.appendRow(item)
+        rows.append((text, key))
 
     add(_("— not imported —"), "")
     add(BY_KEY[KEPT_AS_EXTRA].label, KEPT_AS_EXTRA)
@@ -104,7 +116,7 @@ def _choices(parent: QWidget, keys: Sequence[str], own: Sequence[str]) -> QStand
             group = title
             add(title, None)
         add(field.label, field.key)
-    return model
+    return _FieldChoices(parent, rows)
 
 
 class _Sample(QAbstractTableModel):
@@ -164,7 +176,7 @@ class ColumnsStep(QWidget):
         self._source: Source | None = None
         self._mapping = Mapping(keys=())
         self._combos: list[FieldCombo] = []
-        self._options = QStandardItemModel(self)
+        self._options = _FieldChoices(self)
         self.hint = ResultStrip("info")
         self.encoding = ComboField()
         self.encoding.setMinimumContentsLength(12)

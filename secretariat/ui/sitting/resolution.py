@@ -164,6 +164,8 @@ class ResolutionCard(Card):
         """On a small window the versions, which stand below the fold, are read here too."""
         self.is_compact = is_compact
         tighten(self, is_compact)
+        for layout in (self._titled, self._corner):
+            layout.removeWidget(self.part)  # addWidget() alone would free its layout item without telling PySide
         (self._titled if is_compact else self._corner).addWidget(self.part)  # the pills keep to one line
         set_prop(self.text, role="muted" if is_compact else "lead")
         self._say_text()

@@ -77,9 +77,14 @@ def clear(layout: QLayout) -> None:
 
 def show_added(layout: QLayout) -> None:
     """Show what was added to a layout that is on the screen: Qt itself does so after the next paint, which is cut."""
-    for item in filter(None, map(layout.itemAt, range(layout.count()))):
-        widget = item.widget()
-        if widget is not None and not widget.testAttribute(Qt.WidgetAttribute.WA_WState_ExplicitShowHide):
+    parent = layout.parentWidget()
+    # Not itemAt(): PySide would keep a wrapper of each item, even after Qt has freed it.
+    for widget in parent.children() if parent is not None else ():
+        if (
+            isinstance(widget, QWidget)
+            and not widget.testAttribute(Qt.WidgetAttribute.WA_WState_ExplicitShowHide)
+            and layout.indexOf(widget) >= 0
+        ):
             widget.show()
 
 

@@ -1,0 +1,83 @@
+"""CRASH-01: Python must not keep wrappers of items that Qt deletes (see docs/architecture.md)."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+from pathlib import Path
+
+from PySide6.QtCore import QCoreApplication, QEvent
+from PySide6.QtWidgets import QLabel, QVBoxLayout, QWidget, QWidgetItem
+from pytestqt.qtbot import QtBot
+from shiboken6 import Shiboken
+
+from secretariat import ui
+from secretariat.ui.sitting.resolution import ResolutionCard
+from secretariat.ui.widgets.basics import show_added
+
+# Each round leaves wrappers of freed layout items behind, so that the next allocations reuse their addresses.
+REFRESH_AMONG_STALE_WRAPPERS = """
+import os
+from PySide6.QtCore import QEvent
+from PySide6.QtWidgets import QApplication, QLabel, QVBoxLayout, QWidget
+from secretariat.meetings.rows import AgendaRow
+from secretariat.meetings.rules import Ballot
+from secretariat.ui.meetings.agenda import AgendaList
+
+application = QApplication([])
+agenda, host = AgendaList(), QWidget()
+outer = QVBoxLayout(host)
+rows = [
+    AgendaRow(id=n, version=1, position=n, title="Budget", details="", presenter="", ballot=Ballot.NONE,
+              majority="", is_late=False)
+    for n in range(1, 10)
+]
+for _ in range(100):
+    inner, labels = QVBoxLayout(), [QLabel() for _ in rows]
+    for label in labels:
+        inner.addWidget(label)
+        label.deleteLater()
+    outer.addLayout(inner)
+    application.sendPostedEvents(None, QEvent.Type.DeferredDelete)
+    agenda.set_items(rows, is_fixed=False)
+print(agenda.model().rowCount(), flush=True)
+os._exit(0)
+"""
+
+
+def test_the_agenda_survives_refreshes_after_widgets_were_deleted_from_layouts() -> None:
+    command = [sys.executable, "-X", "faulthandler", "-c", REFRESH_AMONG_STALE_WRAPPERS]
+    process = subprocess.run(command, capture_output=True, text=True, check=False)
+    assert (process.returncode, process.stdout.strip()) == (0, "9"), process.stderr
+
+
+def layout_item_wrappers() -> list[QWidgetItem]:
+    return [wrapper for wrapper in Shiboken.getAllValidWrappers() if isinstance(wrapper, QWidgetItem)]
+
+
+def test_show_added_leaves_no_wrapper_behind_a_deleted_widget(qtbot: QtBot) -> None:
+    host, label = QWidget(), QLabel("Budget")
+    qtbot.addWidget(host)
+    layout = QVBoxLayout(host)
+    host.show()
+    before = layout_item_wrappers()
+    layout.addWidget(label)
+    show_added(layout)
+    assert label.isVisible()
+    label.deleteLater()
+    QCoreApplication.sendPostedEvents(label, QEvent.Type.DeferredDelete)
+    assert len(layout_item_wrappers()) == len(before)
+
+
+def test_a_resolution_card_drops_the_wrapper_of_the_link_that_it_moves(qtbot: QtBot) -> None:
+    before = {id(wrapper): wrapper for wrapper in layout_item_wrappers()}
+    card = ResolutionCard()
+    qtbot.addWidget(card)
+    wrappers = [item for item in layout_item_wrappers() if id(item) not in before and item.widget() is card.part]
+    card.set_compact(True)
+    assert not any(map(Shiboken.isValid, wrappers))
+
+
+def test_no_screen_wraps_layout_items_with_item_at() -> None:
+    sources = Path(ui.__file__).parent.rglob("*.py")
+    assert [source for source in sources if ".itemAt" in source.read_text(encoding="utf-8")] == []
