@@ -117,9 +117,13 @@ def _go_on(unit: WriteUnit, kept: Party, absorbed: Party, taken: Collection[str]
     for state in copied:
         unit.add(MembershipState(**MembershipState.told_by(state) | {"membership_id": ours.id}))
     _written(unit, ours, groups)
-    if ours.state is theirs.state:
+    both_run = {ours.state, theirs.state} <= {State.ACTIVE, State.SUSPENDED}
+    if both_run or ours.state is theirs.state:
+        # Seniority can decide who votes, so it must not depend on which record is kept.
+        is_theirs_older = both_run and (theirs.joined_on or date.max) < (ours.joined_on or date.max)
+        first, second = (theirs, ours) if is_theirs_older else (ours, theirs)
         for column in (Membership.joined_on, Membership.admitted_by, Membership.admitted_on):
-            _written(unit, ours, {column.key: getattr(ours, column.key) or getattr(theirs, column.key)})
+            _written(unit, ours, {column.key: getattr(first, column.key) or getattr(second, column.key)})
     for state in coming:
         unit.delete(state)
     if theirs.state not in ENDED:
