@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
-from secretariat.base.formats import enumeration, number
+from secretariat.base.formats import date_and_time, enumeration, number
 from secretariat.base.i18n import N_, _
 from secretariat.bodies.records import Mandate
 from secretariat.dues.records import Due, Invoice, Payment, Slip
@@ -15,6 +13,7 @@ from secretariat.meetings.proxies.records import Proxy
 from secretariat.meetings.records import Meeting, Minutes
 from secretariat.meetings.voting.records import Election, Resolution
 from secretariat.members.records import Membership
+from secretariat.store.repair import Repaired
 
 _CALLED = {
     Membership: N_("Members"),
@@ -35,8 +34,14 @@ _CALLED = {
 }
 
 
-def losses_text(lost: Mapping[str, int]) -> str:
-    """The sentence on ``Repaired.lost``; empty when nothing is missing."""
+def losses_text(repaired: Repaired) -> str:
+    """Describe what a repair may have lost; empty when nothing is missing."""
+    lost, backup_at = repaired.lost, repaired.copied_at
+    if not repaired.read and backup_at is not None:
+        return _(
+            "Nothing could be recovered from the damaged file. Anything entered after the backup of {when} is missing.",
+            when=date_and_time(backup_at.date(), backup_at.time().replace(second=0, microsecond=0)),
+        )
     if not lost:
         return ""
     counts = {_(called): lost[kind.__tablename__] for kind, called in _CALLED.items() if kind.__tablename__ in lost}
@@ -44,5 +49,5 @@ def losses_text(lost: Mapping[str, int]) -> str:
     if all(lost.values()):
         said = _("Lines lost, at most: {count}", count=number(sum(lost.values())))
     else:
-        said = _("Lines were lost, nobody can tell how many")
+        said = _("Lines may be missing, and they could not be counted")
     return _("{said}. To be checked against your papers: {named}.", said=said, named=named) if named else f"{said}."

@@ -175,7 +175,7 @@ def repair_damaged(_context: CommandContext, arguments: Any) -> None:
     repaired = repair_file(Path(arguments.file).absolute(), now=datetime.now())
     say(_("Lines read: {count}", count=number(repaired.read)))
     say(_("Lines taken from the last backup: {count}", count=number(repaired.copied)))
-    say(losses_text(repaired.lost) or _("No line was lost."))
+    say(losses_text(repaired) or _("No line was lost."))
     unsure = number(repaired.unsure)
     say(_("Lines read that no backup confirms (a letter or a figure may have changed): {count}", count=unsure))
     if repaired.kept is not None:

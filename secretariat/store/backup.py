@@ -41,6 +41,8 @@ class Backup:
     ``is_whole``: it was read again and compared with the original. Those of the first versions were only counted.
     ``is_damaged``: it was found to be no longer what was written then.
     ``original``: the file that it was made of, where that is known.
+    ``generation``: goes up in a folder whenever a backup does not continue the journal of the newest one, as after a
+    restore. Journal numbers can only be compared within a generation.
     """
 
     path: Path
@@ -52,6 +54,7 @@ class Backup:
     is_damaged: bool = False
     last: Entry | None = None
     original: str = ""
+    generation: int = 0
 
 
 def copy_elsewhere(source: Path, target: Path) -> None:
@@ -196,10 +199,13 @@ def make_backup(file: Path, *, now: datetime, member_count: int, is_by_hand: boo
 def keep_backup(source: Path, made: Backup) -> Backup:
     """Copy a file to its place among backups, with what a list of them shows, and thin the others out."""
     target = made.path
+    previous = next(iter(read_folder(target.parent)), None)
     copy_database(source, target)
     # A window that closed just after may have kept its own instead, and taken this one away.
     with contextlib.suppress(FileNotFoundError, sqlite3.OperationalError), raw_connection(target) as connection:
         notes = {"at": made.made_at.isoformat(), "members": made.member_count, "is_by_hand": made.is_by_hand}
+        if previous is not None:
+            notes["generation"] = previous.generation + (0 if has_entry(connection, previous.last) else 1)
         _note(target.with_suffix(".json"), notes | {"last": last_entry(connection), "file": made.original})
         made = read_backup(target)
         _thin_out(target.parent, made, connection)
@@ -260,8 +266,12 @@ def _mark_damaged(backup: Path) -> None:
 
 
 def read_folder(folder: Path) -> list[Backup]:
-    """The backups of a folder, newest first."""
-    return sorted(_read_folder(folder), key=lambda each: each.made_at, reverse=True)
+    """Return the backups of a folder, latest journal entry first; the clock may be wrong, and only breaks ties."""
+    return sorted(
+        _read_folder(folder),
+        key=lambda backup: (backup.generation, backup.last[0] if backup.last else 0, backup.made_at),
+        reverse=True,
+    )
 
 
 def _read_folder(folder: Path) -> Iterable[Backup]:
@@ -294,6 +304,7 @@ def read_backup(path: Path) -> Backup:
         is_damaged=bool(notes.get("is_damaged")),
         last=(int(last[0]), str(last[1]), str(last[2])) if last else None,
         original=str(notes.get("file", "")),
+        generation=int(notes.get("generation", 0)),
     )
 
 

@@ -15,7 +15,7 @@ from secretariat.base.leftovers import passing
 from secretariat.base.writing import put_in_place, writing_fault
 from secretariat.store.engine import is_sound, make_private
 from secretariat.store.faults import WrongFile, is_damage, obstacle_of
-from secretariat.store.plain import raw_connection
+from secretariat.store.plain import has_trigger_or_view, raw_connection
 from secretariat.store.seal import digest_in, digest_of, is_to_seal, is_unaltered, make_alone, mark_altered, seal
 
 _ALTERED = N_(
@@ -115,7 +115,7 @@ def _is_sound(copy: Path, check: str) -> bool:
 def is_intact(copy: Path) -> bool:
     """Whether a copy is still what was written. Raises ``sqlite3.Error`` when it cannot be read."""
     with raw_connection(copy) as connection:
-        is_unchanged = is_unaltered(connection, digest_of(connection))
+        is_unchanged = is_unaltered(connection, digest_of(connection)) and not has_trigger_or_view(connection)
     return is_unchanged and _holds(copy)
 
 

@@ -16,7 +16,7 @@ from secretariat.base.errors import EnvironmentFault
 from secretariat.base.i18n import N_
 from secretariat.base.servers import password_of
 from secretariat.store.faults import DamagedFile, WrongFile, obstacle_of
-from secretariat.store.plain import BUSY_MS, raw_connection
+from secretariat.store.plain import BUSY_MS, has_trigger_or_view, raw_connection
 from secretariat.store.seal import break_seal
 
 APPLICATION_ID = 0x53435254  # "SCRT"
@@ -107,7 +107,7 @@ def server_engine(target: str) -> Engine:
 
 
 def check_file(file: Path) -> None:
-    """Refuse a file that is missing or foreign, without touching it."""
+    """Refuse a file that is missing, foreign, or contains a trigger or a view, without touching it."""
     is_there = os.path.exists(file)  # without an error where a share does not answer, or a folder is closed to us
     if _ADDRESS.match(str(file)) and not is_there:
         raise WrongFile(
@@ -129,6 +129,26 @@ def check_file(file: Path) -> None:
     if mark != APPLICATION_ID:
         raise WrongFile(N_("“{name}” belongs to another program. Choose the file of an association."), name=file.name)
     _take_back(file)
+    _refuse_triggers_and_views(file)
+
+
+def _refuse_triggers_and_views(file: Path) -> None:
+    try:
+        with raw_connection(file) as connection:  # not immutable: they may be in the write-ahead log only
+            connection.execute("PRAGMA writable_schema=ON")  # reads the schema of a damaged file too
+            is_unsafe = has_trigger_or_view(connection)
+    except sqlite3.Error as error:
+        if obstacle := obstacle_of(error, file.name):
+            raise obstacle from error
+        return  # the caller reports the damage when it reads the file
+    if is_unsafe:
+        raise WrongFile(
+            N_(
+                "“{name}” is refused: another program added instructions to it (a trigger or a view) that could"
+                " falsify your data. Choose another file, or a backup."
+            ),
+            name=file.name,
+        )
 
 
 def _take_back(file: Path) -> None:

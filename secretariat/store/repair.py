@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import re
 import sqlite3
 from collections import Counter
 from collections.abc import Iterator, Mapping
@@ -26,6 +27,7 @@ from secretariat.store.store import Store
 
 NOTHING = N_("Nothing can be read in “{name}” any more, and no copy of it was found. Choose another file.")
 _CHANGING = frozenset({journal_entry.name, counter.name, "alembic_version"})  # their rows change and have no version
+_TABLE_OR_INDEX = re.compile(r'CREATE (TABLE "?\w+"? ?\(|(UNIQUE )?INDEX )')
 _LAST_ID = 1 << 62
 _DEEPEST = 50  # references of references
 
@@ -47,7 +49,7 @@ class Repaired:
     copied_at: datetime | None
     kept: Path | None
     lost: Mapping[str, int] = field(default_factory=dict)
-    """How many rows each table may lack; 0 for one that lacks some, and nobody can tell how many."""
+    """How many rows each table may lack; 0 where the loss cannot be counted."""
 
     @property
     def missing(self) -> int:
@@ -145,15 +147,19 @@ class _Saving:
             self._new.execute(f"PRAGMA user_version={digest_of(self._new)}")
 
     def take_copy(self, ready: Path) -> None:
-        """Nothing was left: all comes from the copy."""
+        """Count every row as taken from the backup, and the loss of every table as unknown."""
         with raw_connection(ready) as whole:
             counts = (whole.execute(f'SELECT count(*) FROM "{name}"').fetchone()[0] for name in _tables(whole))
-            self.read, self.copied, self.lost, self.unsure = 0, sum(counts), Counter(), 0
+            self.read, self.copied, self.unsure = 0, sum(counts), 0
+            self.lost = Counter(dict.fromkeys(_tables(whole), 0))
 
     def _take_all(self, old: sqlite3.Connection) -> None:
         with contextlib.suppress(sqlite3.DatabaseError):
             self._ends = dict(old.execute("SELECT name, seq FROM sqlite_sequence").fetchall())
         made = old.execute("SELECT type, name, sql FROM sqlite_master WHERE sql IS NOT NULL ORDER BY rowid").fetchall()
+        # These statements are about to be run, and the type that the file gives them may be a lie.
+        if not all(_TABLE_OR_INDEX.match(str(sql)) for _kind, _name, sql in made):
+            raise sqlite3.DatabaseError("the schema holds more than tables and indexes")
         for _kind, _name, sql in (each for each in made if each[0] == "table" and not each[1].startswith("sqlite_")):
             self._new.execute(sql)
         with contextlib.ExitStack() as stack:
@@ -191,8 +197,13 @@ class _Saving:
             self._taken.update((table, row[0]) for row in found)
             end = min(last, self._ends.get(table, first - 1))  # the last id that was ever given
             self._lose(table, end - first + 1 - taken)
-            if not self._ends and copy is None:
+            if table not in self._ends and not (self._ends and self._has_sequence(table)):  # no last id to count to
                 self.lost[table] += 0
+
+    def _has_sequence(self, table: str) -> bool:
+        """Return whether SQLite records the last id of a table once it has had a row."""
+        (sql,) = self._new.execute("SELECT sql FROM sqlite_master WHERE name = ?", (table,)).fetchone()
+        return "AUTOINCREMENT" in sql
 
     def _count_changed_since(self, copy: sqlite3.Connection) -> None:
         """A row from the copy lacks what the journal says was done to it since: a payment is not cancelled there."""

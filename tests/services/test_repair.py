@@ -12,15 +12,17 @@ from pathlib import Path
 
 import pytest
 
+from secretariat.__main__ import main
 from secretariat.base.errors import SecretariatError
 from secretariat.members.records import Category
-from secretariat.store.backup import intact_backup, list_backups, make_backup
+from secretariat.store.backup import intact_backup, list_backups, make_backup, original_of
 from secretariat.store.copying import AlteredFile, copy_database
 from secretariat.store.engine import is_sound
 from secretariat.store.faults import DamagedFile, WrongFile
 from secretariat.store.repair import can_be_repaired, repair_file
 from secretariat.store.restoring import restore_backup, take_out
 from secretariat.store.seal import seal
+from secretariat.store.second_place import backups_elsewhere, choose_second_place, serve_second_place
 from secretariat.store.store import Store
 
 NOW = datetime(2027, 6, 1, 12)
@@ -310,4 +312,97 @@ def test_the_journal_of_a_deleted_file_is_not_played_over_what_takes_its_name(
     file.unlink()
     journal.write_bytes(left)
     way(backup.path, file)
+    assert len(_names(file)) == ROWS
+
+
+@pytest.mark.parametrize("is_restored", [False, True], ids=["one history", "after a restore"])
+def test_the_newest_backup_has_the_latest_work_whatever_the_clock_said(file: Path, is_restored: bool) -> None:
+    choose_second_place(file, file.parent)
+    first = make_backup(file, now=NOW - timedelta(days=1), member_count=0)
+    for name in ("Un", "Deux"):
+        _add(file, name)
+    make_backup(file, now=NOW + timedelta(days=400), member_count=0)
+    serve_second_place(file)
+    if is_restored:  # the abandoned history keeps the higher journal numbers
+        restore_backup(first.path, file, now=NOW)
+    _add(file, "Dernière")
+    latest = make_backup(file, now=NOW, member_count=0)
+    serve_second_place(file)
+    assert list_backups(file)[0].last == backups_elsewhere(file)[0].last == latest.last
+    _zero(file, page=0)
+    repair_file(file, now=NOW)
+    assert "Dernière" in _names(file)
+
+
+def test_repair_that_read_nothing_says_since_when_work_is_missing(
+    file: Path, capsys: pytest.CaptureFixture[str]
+) -> None:
+    make_backup(file, now=NOW, member_count=0)
+    _add(file, "Perdue")
+    _zero(file, page=0)
+    assert main(["repair", str(file)]) == 0
+    output = " ".join(capsys.readouterr().out.split())
+    assert "Aucune ligne" not in output
+    assert "juin 2027 à 12 h" in output
+
+
+def test_repair_that_cannot_count_reports_a_loss_even_with_a_backup(file: Path) -> None:
+    make_backup(file, now=NOW, member_count=0)
+    _add(file, "Perdue")
+    with closing(sqlite3.connect(file)) as connection:
+        roots = dict(connection.execute("SELECT name, rootpage FROM sqlite_master"))
+    for table in ("category", "sqlite_sequence"):
+        _zero(file, page=roots[table] - 1)
+    assert "category" in repair_file(file, now=NOW).lost
+    assert "Perdue" not in _names(file)
+
+
+TRIGGER = "CREATE TRIGGER extra AFTER INSERT ON category BEGIN DELETE FROM payment; END"
+RETYPED = f"{TRIGGER}; PRAGMA writable_schema=ON; UPDATE sqlite_master SET type = '{{}}' WHERE name = 'extra'"
+VIEW = "ALTER TABLE journal_entry RENAME TO hidden; CREATE VIEW journal_entry AS SELECT * FROM hidden"
+
+
+def _tamper(file: Path, script: str) -> None:
+    with closing(sqlite3.connect(file)) as connection:
+        connection.executescript(f"{script}; PRAGMA user_version=0")
+
+
+@pytest.mark.parametrize("script", [TRIGGER, VIEW, RETYPED.format("TRIGGER")], ids=["trigger", "view", "capitals"])
+@pytest.mark.parametrize("command", ["check", "repair", "restore"])
+def test_a_file_with_a_trigger_or_a_view_is_refused_untouched(
+    file: Path, script: str, command: str, capsys: pytest.CaptureFixture[str]
+) -> None:
+    _tamper(file, script)
+    before, target = file.read_bytes(), file.with_stem("restored")
+    arguments = {"check": ["--db", file, "check"], "repair": ["repair", file], "restore": ["restore", file, target]}
+    assert main([str(word) for word in arguments[command]]) != 0
+    assert "déclencheur ou vue" in capsys.readouterr().err
+    assert (file.read_bytes() == before, target.exists()) == (True, False)
+
+
+def test_a_trigger_that_is_only_in_the_write_ahead_log_is_refused(file: Path) -> None:
+    with closing(sqlite3.connect(file)) as connection:
+        connection.executescript(TRIGGER)
+        with pytest.raises(WrongFile, match="déclencheur ou vue"):
+            Store.open(file, read_only=True).close()
+
+
+def test_no_view_is_run_to_recognise_a_copy(file: Path) -> None:
+    copy = Path(shutil.copy(file, file.with_stem("received")))
+    _tamper(copy, VIEW)
+    assert original_of(copy, [str(file)]) is None
+
+
+def test_repair_does_not_rebuild_a_trigger_listed_as_an_index(file: Path) -> None:
+    _tamper(file, RETYPED.format("index"))
+    with pytest.raises(WrongFile):
+        repair_file(file, now=NOW)
+
+
+def test_a_file_with_a_trigger_is_restored_from_the_last_backup_without_one(file: Path) -> None:
+    clean = make_backup(file, now=NOW - timedelta(days=1), member_count=0)
+    _tamper(make_backup(file, now=NOW, member_count=0).path, TRIGGER)
+    _tamper(file, TRIGGER)
+    assert intact_backup(file) == clean
+    restore_backup(clean.path, file, now=NOW)
     assert len(_names(file)) == ROWS

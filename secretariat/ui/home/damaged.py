@@ -76,7 +76,7 @@ def repaired_text(repaired: Repaired) -> str:
     if repaired.copied_at is not None:
         day = formats.long_date(repaired.copied_at.date())
         said.append(_("{count} taken from the backup of {day}", count=formats.number(repaired.copied), day=day))
-    text = f"{', '.join(said)}. {losses_text(repaired.lost)}".strip()
+    text = f"{', '.join(said)}. {losses_text(repaired)}".strip()
     if not repaired.unsure:
         return text
     unsure = _(
