@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping
 
 from secretariat.dues.reads.debtors import bears_credited, counted_since, owed_since, unpaid_since
 from secretariat.events.service.letters import event_is_moot, place_is_given_up
+from secretariat.lives.reads.deceased import is_for_deceased
 from secretariat.mailing.reads import Leaving
 from secretariat.mailing.rules import Moot
 from secretariat.meetings.service.convocations import convocation_is_moot
@@ -49,4 +50,6 @@ def is_moot(it: Leaving) -> Moot | None:
     """Why it stays here, if it does."""
     if is_absorbed(it.session, it.party_ids):
         return Moot.MERGED
+    if is_for_deceased(it):
+        return Moot.DECEASED
     return next((why for holds, why in DOUBTS.get(it.mailing.kind, {}).items() if holds(it)), None)

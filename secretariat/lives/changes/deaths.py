@@ -15,6 +15,7 @@ from secretariat.events.rules import RegistrationState
 from secretariat.lives.changes.moving import AddItem, hand_over, remind, tell_board
 from secretariat.lives.commands import RecordDeath
 from secretariat.lives.reads.deaths import bereavement, own_membership, posts
+from secretariat.lives.reads.deceased import DEATH_RECORDED
 from secretariat.lives.reads.departures import departure, places
 from secretariat.lives.rules import CannotMove
 from secretariat.members.changes.editing import end_contact
@@ -39,7 +40,7 @@ def record_death(unit: WriteUnit, command: RecordDeath, today: date, add_item: A
     if contact.since is not None and day < contact.since <= today:
         said = N_("{person} is known there since {date} only: choose a later day.")
         raise Invalid({"died_on": Refusal(said, person=had.name, date=short_date(contact.since))})
-    unit.label(N_("Death of {person} recorded"), person=had.name)
+    unit.label(DEATH_RECORDED, person=had.name)
     mark_tasks_of_dead(unit, person_id)
     for post in posts(session, person_id, day):
         there = had if post is contact else departure(session, post.id, day, today)

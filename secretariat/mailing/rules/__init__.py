@@ -79,6 +79,7 @@ class Moot(Labelled):
     PLACE = "place", N_("Not sent: the registration was cancelled since")
     ANSWERED = "answered", N_("Not sent: the answer has come since")
     LEFT = "left", N_("Not sent: the membership has ended since")
+    DECEASED = "deceased", N_("Not sent: the recipient has died")
     TEXT = "text", N_("Not sent: the text has changed since")
     SIGNATURE = "signature", N_("Not sent: the signature no longer holds")
     RELEASE = "release", N_("Not sent: no longer accepts such releases")

@@ -66,7 +66,7 @@ class PostActions(OutboxPart):
                 if not (moot := self._moot(unit, mailing, claimed)):
                     content = reads.content(unit.session, message, others, ahead)
                     return DueMessage(number=number, kind=mailing.kind, content=content)
-                if moot is Moot.MERGED:  # the others who read there still get theirs
+                if moot in (Moot.MERGED, Moot.DECEASED):  # the others who read there still get theirs
                     ids = [row.id for row in claimed if self._moot(unit, mailing, [row]) is moot]
                     held = {"state": MessageState.WITHDRAWN, "reply": moot, "attempts": _COLUMNS.attempts - 1}
                     unit.session.connection().execute(_CHANGE.where(_COLUMNS.id.in_(ids)).values(held))

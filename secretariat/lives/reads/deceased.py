@@ -1,0 +1,82 @@
+"""Find out whether a queued message is addressed to someone who has died."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from sqlalchemy import bindparam, select
+
+from secretariat.base.i18n import N_
+from secretariat.base.text import is_named_in
+from secretariat.mailing.reads import Leaving
+from secretariat.mailing.records import Mailing
+from secretariat.members.records import Contact, Membership, Party
+from secretariat.members.rules import State
+from secretariat.store.journal import entry_images, journal_change, journal_entry
+
+DEATH_RECORDED = N_("Death of {person} recorded")
+"""The journal message is the only thing that tells the death of a contact from a departure (decision 053)."""
+
+# Built once, on plain columns: these run before every e-mail.
+_contact, _membership, _change = Contact.__table__.c, Membership.__table__.c, journal_change.c
+_LATEST_STATE = select(_membership.state).order_by(_membership.id.desc()).limit(1)
+_STATE_OF_PARTY = _LATEST_STATE.where(_membership.party_id == bindparam("party_id"))
+_CONTACTS_DECEASED_AS_MEMBERS = select(_contact.person_id, _contact.email).where(
+    _contact.organisation_id == bindparam("party_id"),
+    _contact.until.is_(None) | (_contact.until >= bindparam("queued_on")),
+    _LATEST_STATE.where(_membership.party_id == _contact.person_id).scalar_subquery() == State.DECEASED,
+)
+_QUEUING_ENTRY = select(_change.entry_id).where(
+    _change.table_name == Mailing.__tablename__,
+    _change.first_id == bindparam("mailing_id"),
+    _change.operation == "insert",
+)
+_DEATHS_SINCE_QUEUING = select(journal_entry.c.id).where(
+    journal_entry.c.id > _QUEUING_ENTRY.order_by(_change.entry_id).limit(1).scalar_subquery(),
+    journal_entry.c.message == DEATH_RECORDED,
+    journal_entry.c.kind == "do",
+    journal_entry.c.undone_by.is_(None),
+)
+
+
+def is_for_deceased(message: Leaving) -> bool:
+    """Return whether one of the recipients has died, be it a member or the contact addressed at an organisation."""
+    execute = message.session.connection().execute
+    for party_id in message.party_ids:
+        values = {"party_id": party_id, "queued_on": message.mailing.created_at.date()}
+        if execute(_STATE_OF_PARTY, values).scalar() is State.DECEASED:
+            return True
+        for person_id, email in execute(_CONTACTS_DECEASED_AS_MEMBERS, values).all():
+            if _is_addressed_to(message, person_id, email):
+                return True
+    is_for_guest = 0 in message.party_ids
+    return any(
+        person_id in message.party_ids
+        or ((is_for_guest or organisation_id in message.party_ids) and _is_addressed_to(message, person_id, email))
+        for organisation_id, person_id, email in _find_deceased_contacts(message)
+    )
+
+
+def _find_deceased_contacts(message: Leaving) -> Iterator[tuple[int, int, str]]:
+    """Yield (organisation id, person id, work e-mail) for each contact whose death was recorded after the queuing.
+
+    Earlier deaths are left out: a successor may have taken over the address.
+    """
+    session = message.session
+    for entry_id in session.connection().scalars(_DEATHS_SINCE_QUEUING, {"mailing_id": message.mailing.id}).all():
+        for image in entry_images(session, entry_id):
+            if image.table != Contact.__tablename__ or not image.before:
+                continue
+            if image.operation == "delete":
+                yield image.before["organisation_id"], image.before["person_id"], image.before["email"]
+            elif "until" in image.before and (contact := session.get(Contact, image.first_id)) is not None:
+                yield contact.organisation_id, contact.person_id, contact.email
+
+
+def _is_addressed_to(message: Leaving, person_id: int, work_email: str) -> bool:
+    person = message.session.get(Party, person_id)
+    if person is None:
+        return False
+    if "@" in message.address:
+        return message.address.casefold() in (work_email.casefold(), person.email.casefold())
+    return is_named_in(person.name, message.address)

@@ -1,0 +1,116 @@
+"""No queued message leaves for someone who has died."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+
+import pytest
+
+from secretariat.application import Application
+from secretariat.application.moot import DOUBTS
+from secretariat.lives.commands import RecordDeath
+from secretariat.mailing.records import Mailing
+from secretariat.mailing.rules import MessageState
+from secretariat.members.commands import AddContact, AddMember, ChangeState, NewContact
+from secretariat.members.records import Category
+from secretariat.members.rules import Channel, PartyKind, Role, State
+from tests.helpers.mail_server import USER
+from tests.services.mail_sample import founded, take, to
+
+ADDRESS = "marc@abeille.example"
+JOINED_ON = date(2020, 1, 1)
+
+
+@pytest.fixture(autouse=True)
+def association(app: Application) -> None:
+    founded(app)
+    with app.store.write("Category added") as unit:
+        unit.add(Category(id=1, name="Adhérents"))
+
+
+def add_person(app: Application, first_name: str) -> int:
+    return app.members.add_member(
+        AddMember(
+            category_id=1,
+            kind=PartyKind.PERSON,
+            first_name=first_name,
+            last_name="Roux",
+            email=ADDRESS,
+            joined_on=JOINED_ON,
+        )
+    )
+
+
+def add_firm(app: Application, since: date = JOINED_ON, person_id: int | None = None) -> tuple[int, int]:
+    """Return the ids of a new firm and of its contact Marc."""
+    firm = app.members.add_member(
+        AddMember(category_id=1, name="Abeille", street="1 rue Haute", postcode="46000", city="Cahors")
+    )
+    marc = NewContact(
+        person_id=person_id, first_name="Marc", last_name="Roux", email=ADDRESS, since=since, roles=(Role.CONVOCATIONS,)
+    )
+    return firm, app.members.add_contact(AddContact(organisation_id=firm, contact=marc))
+
+
+def mark_deceased(app: Application, party_id: int) -> None:
+    app.members.change_state(ChangeState(party_id=party_id, state=State.DECEASED, since=app.today))
+
+
+def send_all(app: Application) -> list[str]:
+    """Empty the queue and return the names on the e-mails that left."""
+    names = []
+    while (due := app.outbox.next_message(USER)) is not None:
+        names.append(due.content.name)
+        app.outbox.end(due.number, MessageState.ACCEPTED)
+    return names
+
+
+def test_no_kind_of_email_leaves_for_a_deceased_member(app: Application) -> None:
+    marc = add_person(app, "Marc")
+    mailings = {take(app, to(marc, "Marc", ADDRESS)): kind for kind in DOUBTS}
+    with app.store.write("Kinds set") as unit:  # queuing each kind as such would need its meeting, debt or event
+        for mailing, kind in mailings.items():
+            row = unit.get(Mailing, mailing)
+            row.kind, row.about_id = kind, 0
+    mark_deceased(app, marc)
+    assert send_all(app) == []
+    assert {row.reply for mailing in mailings for row in app.outbox.messages(mailing)} == {"deceased"}
+
+
+def test_an_email_shared_with_a_deceased_member_leaves_for_the_survivor(app: Application) -> None:
+    marc, anne = add_person(app, "Marc"), add_person(app, "Anne")
+    take(app, replace(to(marc, "Marc", ADDRESS), also_for=(to(anne, "Anne", ADDRESS),)))
+    mark_deceased(app, marc)
+    assert send_all(app) == ["Anne"]
+
+
+@pytest.mark.parametrize("is_new", [False, True], ids=["contact ended", "contact deleted"])
+def test_no_email_leaves_for_a_deceased_contact(app: Application, is_new: bool) -> None:
+    firm, contact = add_firm(app, since=app.today if is_new else JOINED_ON)
+    person = app.members.member(firm).contacts[0].person_id
+    take(app, to(firm, "Firm", ADDRESS))
+    take(app, to(person, "Board member", "marc@home.example"))
+    take(app, to(0, "Guest", ADDRESS.upper()))
+    take(app, to(firm, "Colleague", "lucas@abeille.example"))
+    app.lives.record_death(RecordDeath(contact_id=contact, died_on=app.today))
+    take(app, to(firm, "Successor", ADDRESS))
+    assert send_all(app) == ["Colleague", "Successor"]
+
+
+def test_no_email_leaves_for_a_deceased_member_as_the_contact_of_a_firm(app: Application) -> None:
+    marc = add_person(app, "Marc")
+    firm, _contact = add_firm(app, person_id=marc)
+    take(app, to(firm, "Firm", ADDRESS))
+    mark_deceased(app, marc)
+    assert send_all(app) == []
+
+
+def test_a_letter_to_a_deceased_contact_is_flagged_until_the_death_is_undone(app: Application) -> None:
+    firm, contact = add_firm(app)
+    text = app.member_letters.to([firm]).with_body("Bonjour")
+    mailing = app.write_out(text, {firm: (Channel.PAPER,)}, enclosures=(), sender=USER)
+    app.lives.record_death(RecordDeath(contact_id=contact, died_on=app.today))
+    assert len(app.outbox.untrue_letters(mailing)) == 1
+    app.undo()
+    assert app.outbox.untrue_letters(mailing) == ()
