@@ -85,10 +85,10 @@ def test_several_persons_hold_the_same_function_and_titles_are_printed_as_given(
     seat(app, board, add_person(app, "Zoé Abel"), function=Function.CO_PRESIDENT, title="Co-présidente")
     seat(app, board, add_person(app, "Luc Petit"))
     rows = app.bodies.mandates(board)
-    assert [(row.person, row.title) for row in rows[:2]] == [
-        ("Ali Zeller", "Co-président"),
-        ("Zoé Abel", "Co-présidente"),
-    ] or {row.title for row in rows[:2]} == {"Co-président", "Co-présidente"}
+    assert {(row.person, row.function, row.title) for row in rows[:2]} == {
+        ("Ali Zeller", Function.CO_PRESIDENT, "Co-président"),
+        ("Zoé Abel", Function.CO_PRESIDENT, "Co-présidente"),
+    }
     assert rows[2].function is Function.MEMBER
     assert rows[2].title
 

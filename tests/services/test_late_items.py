@@ -114,9 +114,8 @@ def test_who_was_not_sent_the_correction_was_not_told(app: Application, clock: F
 def test_withdrawing_the_correction_brings_the_flag_back(app: Application, clock: FixedClock, tmp_path: Path) -> None:
     sample, resolution = convened_with_a_late_item(app, clock, tmp_path, date(2027, 5, 28))
     send(app, sample, tmp_path, corrected=True)
+    assert flags(app, sample, resolution) == (False, False)
     app.undo()  # it was not sent after all
-    assert flags(app, sample, resolution) == (True, True)
-    app.undo()
     assert flags(app, sample, resolution) == (True, True)
 
 

@@ -9,7 +9,7 @@ from pathlib import Path
 from zoneinfo import ZoneInfo
 
 import pytest
-from PySide6.QtCore import QPoint, QRect, Qt
+from PySide6.QtCore import QEvent, QPoint, QRect, Qt
 from PySide6.QtGui import QPainter, QPixmap
 from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication, QDialog, QLabel, QLineEdit
@@ -471,10 +471,16 @@ def test_a_document_that_is_expected_is_shown_so(
     assert page.view.papers.text().endswith("1")
 
 
-def test_no_dialog_stays_when_the_page_is_left(page: MeetingsPage, settle: Settle) -> None:
-    page.step_back()
+def test_no_dialog_stays_after_escape(page: MeetingsPage, settle: Settle) -> None:
+    page.actions_of.show_ties()
     settle()
-    assert not [w for w in QApplication.topLevelWidgets() if isinstance(w, QDialog) and w.isVisible()]
+    (dialog,) = page.window().findChildren(QDialog)
+    assert dialog.isVisible()
+    assert dialog.isModal(), "the page cannot be left while its dialog is open"
+    QTest.keyClick(dialog, Qt.Key.Key_Escape)
+    settle()
+    QApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
+    assert page.window().findChildren(QDialog) == []
 
 
 @pytest.mark.parametrize("size", [(900, 452), (1366, 600), (1920, 980)])
