@@ -47,7 +47,9 @@ def findings(session: Session, meeting: Meeting, now: datetime, today: date) -> 
         hands = {each: each for each in moment.present} | dict(moment.represented)
     else:
         hands = {each: each for each in voters} | {
-            each.giver_id: each.holder_id for each in moment.judged if each.standing in _GOOD and each.holder_id
+            each.giver_id: each.holder_id
+            for each in moment.judged
+            if each.standing in _GOOD and each.holder_id and each.giver_id in voters
         }
     votes = sum(voters[each].votes for each in hands)
     on = min(today, meeting.held_on)

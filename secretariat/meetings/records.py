@@ -45,6 +45,8 @@ class Meeting(Record):
     convened_on: Mapped[date | None] = mapped_column(default=None)
     first_meeting_id: Mapped[int | None] = mapped_column(ForeignKey("meeting.id"), default=None, index=True)
     candidacies_due_on: Mapped[date | None] = mapped_column(default=None)
+    # Set only by migration 0027: meetings opened before it keep the figures that they announced.
+    quorum_counts_voters_only: Mapped[bool] = mapped_column(default=False)
 
 
 class AgendaItem(Record):

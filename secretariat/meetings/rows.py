@@ -126,13 +126,19 @@ class DocumentRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RollSheet:
-    """The roll: frozen when ``frozen_at`` is set, else the forecast of this moment."""
+    """The roll: frozen when ``frozen_at`` is set, else the forecast of this moment.
+
+    ``quorum`` is that of the opening. ``non_voter_ids`` have no vote but count in at least one quorum of the meeting;
+    ``non_voting_giver_ids`` are those of them who also count when represented.
+    """
 
     meeting_id: int
     reference_on: date
     frozen_at: datetime | None
     entries: tuple[RollEntry, ...]
     quorum: QuorumFigures
+    non_voter_ids: frozenset[int] = frozenset()
+    non_voting_giver_ids: frozenset[int] = frozenset()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -262,6 +268,7 @@ class RecipientRow:
     sent_on: date | None
     organisation_id: int | None = None
     organisation: str = ""
+    counts_without_vote: bool = False
     facts: tuple[Any, ...] = ()  # the values of ``SAID_FACTS``, for letters that name them
 
 

@@ -28,6 +28,8 @@ def moment(weights: dict[int, int], present: dict[int, Mode], represented: dict[
         judged=(),
         quorum=QUORUM,
         guests={},
+        all_present=present,
+        all_represented=represented,
     )
 
 

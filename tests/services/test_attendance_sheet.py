@@ -188,7 +188,8 @@ def test_members_without_a_vote_sign_in_a_part_of_their_own_and_are_not_counted(
     sample = prepare(app)
     clock.instant = at(18, 0)
     sheet = app.writing.attendance_sheet(sample.meeting_id)
-    assert [row.name for row in sheet.silent] == ["Atelier Brume", "L’Amie du numérique"]
+    assert [row.name for row in sheet.silent] == ["L’Amie du numérique"]
+    assert {row.name: row.votes for row in sheet.rows}["Atelier Brume"] == "—"
     assert "L’Amie du numérique" not in [row.name for row in sheet.rows]
     for name in ("Abeille", "Amie"):
         app.sitting.check_in(CheckIn(meeting_id=sample.meeting_id, party_id=sample.members[name]))

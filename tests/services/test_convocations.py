@@ -200,7 +200,8 @@ def test_the_pouvoir_carries_a_code_that_verifies(app: Application) -> None:
     token = rows["Abeille Data"].proxy_token
     assert token.startswith("POUV1|2027-AGO-01|0001|")
     assert is_genuine(app.association.sheet().card_key, token)
-    assert rows["Atelier Brume"].proxy_token == ""
+    assert is_genuine(app.association.sheet().card_key, rows["Atelier Brume"].proxy_token)
+    assert rows["L’Amie du numérique"].proxy_token == ""
 
 
 def test_making_the_letters_fills_the_register(app: Application, tmp_path: Path) -> None:

@@ -46,9 +46,7 @@ def test_who_voted_before_the_sitting_is_said_to_have(app: Application, clock: F
     app.voting.unanimous(resolution)
     app.voting.proclaim(resolution)
     text = written(app, sample.meeting_id)
-    assert (
-        "2 membres présents en salle, un qui a seulement voté avant la séance, un absent et un sans droit de vote"
-    ) in text
+    assert ("2 membres présents en salle, un qui a seulement voté avant la séance et 2 absents") in text
     assert (
         "3 voix peuvent s’exprimer : 2 détenues par 2 membres présents et une exprimée en ligne."
         " Cette résolution, mise aux voix, est **adoptée** à l’unanimité (3 voix)."
@@ -244,6 +242,6 @@ def test_what_a_lost_quorum_left_unvoted_is_told_after_the_votes_that_had_one(
 
 def test_a_member_without_a_vote_is_named_as_one_with_who_came_for_it(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
-    in_session(app, clock, sample.meeting_id, *(sample.members[each] for each in ("Perdue", "Tramontane", "Brume")))
+    in_session(app, clock, sample.meeting_id, *(sample.members[each] for each in ("Perdue", "Tramontane", "Amie")))
     app.sitting.close_sitting(sample.meeting_id)
-    assert re.match(r"sans voix : [^,(]*Brume[^,(]* \([^,)]+\)\.", written(app, sample.meeting_id, "sans voix"))
+    assert re.match(r"sans voix : [^,(]*Amie[^,(]* \([^,)]+\)\.", written(app, sample.meeting_id, "sans voix"))

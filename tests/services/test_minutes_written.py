@@ -128,7 +128,7 @@ def test_an_assembly_whose_attendance_was_typed_is_told_in_figures(app: Applicat
         "se sont réunis en assemblée générale ordinaire. La réunion se tient",  # nobody noted a convocation
         "La réunion se tient au lieu suivant : Amphi Cassin, 2, allée des Tilleuls, Clermont-Ferrand, et à distance",
         "La séance est présidée par Mme Claire Aubert. M. Karim Khelifi assure le secrétariat de séance.",
-        "un membre présent en salle, un représenté, un excusé, un absent et un sans droit de vote.",
+        "un membre présent en salle, un représenté, un excusé et 2 absents.",
         "- Mme Claire Aubert détient le pouvoir de Tramontane (M. Karim Khelifi)",
         "1. Rapport moral 2. Comptes 2026 et quitus",
         "## 2. Comptes 2026 et quitus",

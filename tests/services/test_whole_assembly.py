@@ -124,14 +124,14 @@ def prepare(app: Application, network: Network) -> tuple[int, tuple[int, ...], i
 
 
 def receive_pouvoirs(app: Application, network: Network, meeting: int) -> None:
-    """Twelve count; a third one in the same hand and one of a member who has not paid are refused."""
+    """Twelve count; one given to a member who has not paid is refused."""
     givers = network.members[130 : 130 + PROXIES]
     for rank, giver in enumerate(givers):
         app.proxies.record(
             RecordProxy(meeting_id=meeting, giver_id=giver, holder_id=network.members[rank // 2], dated_on=HELD_ON)
         )
     with pytest.raises(PouvoirRefused):
-        app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=network.members[-1], holder_id=network.members[9]))
+        app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=network.members[9], holder_id=network.members[-1]))
 
 
 def vote_all(app: Application, clock: FixedClock, network: Network, meeting: int, resolutions: tuple[int, ...]) -> None:

@@ -155,7 +155,7 @@ def test_an_empty_holder_is_a_blank_one(desk: ProxiesView, settle: Settle, app: 
 def test_a_pouvoir_that_does_not_count_is_refused_with_its_reason_and_kept_on_demand(
     desk: ProxiesView, settle: Settle, app: Application, sample: Sample
 ) -> None:
-    type_proxy(desk, settle, "bru", "abe")
+    type_proxy(desk, settle, "amie", "abe")
     assert "n’a pas de voix" in desk.said.text.text() or "voix" in desk.said.text.text()
     assert desk.anyway.isVisible()
     assert not app.proxies.desk(sample.meeting_id).rows
@@ -169,7 +169,7 @@ def test_a_pouvoir_that_does_not_count_is_refused_with_its_reason_and_kept_on_de
 def test_the_form_after_a_refused_one_does_not_take_its_holder(
     desk: ProxiesView, settle: Settle, app: Application, sample: Sample
 ) -> None:
-    type_proxy(desk, settle, "bru", "abe")
+    type_proxy(desk, settle, "amie", "abe")
     desk.giver.field.selectAll()
     type_proxy(desk, settle, "per", "")
     assert [row.holder for row in app.proxies.desk(sample.meeting_id).rows] == [""]
@@ -272,7 +272,7 @@ def test_no_word_of_the_desk_is_cut(
 ) -> None:
     page.resize(*size)
     type_proxy(desk, settle, "abe", "tra")
-    type_proxy(desk, settle, "bru", "tra")
+    type_proxy(desk, settle, "amie", "tra")
     assert page.width() == size[0]
     assert_no_cut_text(page, allow_elided=True)
 

@@ -78,9 +78,9 @@ def test_a_correction_is_given_up_by_escape(assembly: Held, size: tuple[int, int
     assert assembly.page.focusWidget() is door.arrival.field
 
 
-def test_who_is_there_without_a_vote_is_said_not_to_count(assembly: Held) -> None:  # noqa: F811
+def test_only_who_is_outside_the_base_is_said_not_to_count(assembly: Held) -> None:  # noqa: F811
     rule(assembly, quorum=Fraction(1, 2), quorum_base="roll")
-    come(assembly, "Abeille", "Perdue", "Brume")
+    come(assembly, "Abeille", "Brume", "Amie")
     assert assembly.page.opening.strip.detail.text() == "2 sur 3 requis. 1 présent sans voix n’est pas compté."
 
 

@@ -76,7 +76,7 @@ FACTS = (
     "La séance est présidée par Mme Claire Aubert-Aubert. M. Basile Bonneau-Aubert assure le secrétariat de séance.",
     "10. Adhésion à la fédération 11. Pouvoirs pour les formalités 12. Questions diverses",
     # attendance, pouvoirs and quorum
-    "110 membres présents en salle, 10 à distance, 8 représentés, 46 absents et 6 sans droit de vote",
+    "110 membres présents en salle, 10 à distance, 8 représentés et 52 absents",
     "Abeille Data (M. Basile Bonneau-Aubert) détient les pouvoirs de Nacre Études (Mme Édith Aubert-Évrard) et de Nacre"
     " Formation (M. Karim Bonneau-Évrard)",
     "Le quorum est fixé au quart au moins des membres (art. 12)."

@@ -59,6 +59,7 @@ FROZEN = {
     "0023_reminder_cycle.py": "189d6cd71541569c",
     "0024_assemblies_as_lived.py": "5b4e52e99f2b2bcb",
     "0025_every_day.py": "1e330ebabce2467a",
+    "0026_the_year.py": "debc48b1a52ac5d5",
 }
 
 
@@ -267,8 +268,17 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
     with store.write("Convocations made") as unit:
         party = unit.add(Party(kind=PartyKind.ORGANISATION, name="Abeille", sort_key="abeille", folded_name="abeille"))
         body = unit.add(Body(kind=BodyKind.ASSEMBLY, name="AG"))
-        meeting = unit.add(
-            Meeting(
+        # The model has columns that this revision lacks.
+        columns = {column["name"] for column in sa.inspect(unit.session.connection()).get_columns("meeting")}
+        meetings = sa.Table(
+            "meeting",
+            sa.MetaData(),
+            *(column._copy() for column in Meeting.__table__.columns if column.name in columns),
+        )
+        unit.session.execute(
+            meetings.insert().values(
+                id=1,
+                version=1,
                 reference="2027-AGO-01",
                 body_id=body.id,
                 kind=MeetingKind.ORDINARY,
@@ -282,7 +292,7 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
         table = sa.Table("convocation_issued", sa.MetaData(), autoload_with=unit.session.connection())
         shared = {
             "version": 1,
-            "meeting_id": meeting.id,
+            "meeting_id": 1,
             "party_id": party.id,
             "address": "rue Haute",
             "digest": "d",

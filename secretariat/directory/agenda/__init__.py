@@ -114,6 +114,7 @@ class AssemblyFigures:
     proxy_weight: int
     threshold: int | None
     counted: int | None = None
+    non_voter_count: int = 0  # members who count for the quorum without voting
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -329,7 +329,9 @@ def quorum_steps(figures: QuorumFigures) -> tuple[str, ...]:
         steps.append(_("Members present and represented count."))
     else:
         steps.append(_("Only members present count."))
-    if figures.base > figures.voter_count and not figures.counts_votes:
+    if figures.non_voter_ids:
+        steps.append(_("Members who are late with their dues count for the quorum, but do not vote."))
+    elif figures.base > figures.voter_count and not figures.counts_votes:
         steps.append(_("Who has no vote stays in the base, and is not counted as present."))
     return tuple(steps)
 

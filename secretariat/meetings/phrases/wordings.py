@@ -124,6 +124,11 @@ MERGE_FIELDS = with_common(
         ),
         "blank_rule": MergeField(label=N_("What becomes of a proxy without a holder")),
         "may_vote": MergeField(is_personal=True, if_so=N_("the member votes"), if_not=N_("the member does not vote")),
+        "counts_without_vote": MergeField(
+            is_personal=True,
+            if_so=N_("the member counts for the quorum without voting"),
+            if_not=N_("the member votes or is outside the quorum"),
+        ),
         "has_video": MergeField(if_so=N_("the meeting has a video link"), if_not=N_("the meeting has no video link")),
         "is_first": MergeField(if_so=N_("it is the first convocation"), if_not=N_("it is the second convocation")),
         "has_quorum": MergeField(

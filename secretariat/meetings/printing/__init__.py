@@ -140,7 +140,9 @@ class Letters:
             giver="\n".join(giver),
             number_text=number,
             votes_text=votes,
-            proxy_token=self.token(row) if self._has_codes and row.may_vote and row.number else "",
+            proxy_token=self.token(row)
+            if self._has_codes and (row.may_vote or row.counts_without_vote) and row.number
+            else "",
         )
 
     def values(self, row: RecipientRow) -> dict[str, Any]:
@@ -328,6 +330,7 @@ class _Nobody:
     is_organisation: bool = True
     votes: int = 0
     may_vote: bool = True
+    counts_without_vote: bool = False
     reasons: tuple[Any, ...] = ()
     address: PostalAddress = field(default_factory=PostalAddress)
     facts: tuple[Any, ...] = ()
@@ -344,5 +347,6 @@ def member_values(row: RecipientRow | _Nobody, facts: Collection[str] = FACTS) -
         "giver": values["giver"] or "………………………………………",
         "votes": row.votes,
         "may_vote": row.may_vote,
+        "counts_without_vote": row.counts_without_vote,
         "why_no_vote": reasons_text(row.reasons),
     }

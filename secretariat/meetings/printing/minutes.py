@@ -109,8 +109,7 @@ def quorum_text(figures: QuorumFigures, attendance: tuple[AttendanceRow, ...]) -
     counted = {Presence.PRESENT, Presence.REMOTE}
     if figures.counts_represented:
         counted.add(Presence.REPRESENTED)
-    voters = [row for row in attendance if row.presence in counted and row.votes > 0]
-    there = sum(row.votes for row in voters) if figures.counts_votes else len(voters)
+    there = sum(figures.weigh(row.party_id, row.votes) for row in attendance if row.presence in counted)
     if figures.threshold is None:
         return ngettext("{count} member attending", "{count} members attending", there)
     verdict = _("reached") if there >= figures.threshold else _("not reached")

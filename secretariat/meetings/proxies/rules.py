@@ -111,6 +111,7 @@ class Desk:
 
     ``voter_ids`` have a vote; ``president_id`` receives the blank ones where the statutes say so; ``due_at`` is the
     deadline; ``stays`` are the times each person spent in the sitting, empty while nobody has come.
+    ``non_voting_giver_ids`` have no vote, but may be represented for the quorum.
     """
 
     statutes: Statutes
@@ -119,6 +120,7 @@ class Desk:
     president_id: int | None = None
     due_at: datetime | None = None
     opened_at: datetime | None = None
+    non_voting_giver_ids: Collection[int] = ()
 
     def is_present(self, party_id: int, at: datetime) -> bool:
         return any(stay.covers(at) for stay in self.stays.get(party_id, ()))
@@ -173,7 +175,7 @@ def _of_giver(pouvoir: Pouvoir, desk: Desk, at: datetime) -> ProxyStanding:
         return ProxyStanding.WITHDRAWN
     if not desk.statutes.proxies_allowed:
         return ProxyStanding.FORBIDDEN
-    if pouvoir.giver_id not in desk.voter_ids:
+    if pouvoir.giver_id not in desk.voter_ids and pouvoir.giver_id not in desk.non_voting_giver_ids:
         return ProxyStanding.GIVER_REFUSED
     came_since = any(
         stay.arrived_at <= at and (stay.left_at is None or stay.left_at > pouvoir.received_at)

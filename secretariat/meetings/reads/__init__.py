@@ -32,7 +32,14 @@ from secretariat.meetings.records import (
     Roll,
 )
 from secretariat.meetings.rows import AgendaRow, DocumentRow, Leaving, MeetingRow, MeetingSheet, MinutesRow
-from secretariat.meetings.rules import MeetingState, Reason, convocation_gaps, presence_counts, sending_limit
+from secretariat.meetings.rules import (
+    MeetingState,
+    QuorumFigures,
+    Reason,
+    convocation_gaps,
+    presence_counts,
+    sending_limit,
+)
 from secretariat.meetings.rules.subjects import GRAVE, opening_for
 from secretariat.members.rules import Channel
 from secretariat.store.statements import Query, built_once, record_with, records_with
@@ -144,8 +151,11 @@ def statutes_of(session: Session, meeting: Meeting) -> Statutes:
     return statutes.on_second_call() if meeting.rank == 2 else statutes
 
 
-def meeting_sheet(session: Session, meeting: Meeting, today: date) -> MeetingSheet:
-    """Everything about one meeting but its roll (:func:`secretariat.meetings.reads.electors.roll_sheet`)."""
+def meeting_sheet(session: Session, meeting: Meeting, today: date, quorum: QuorumFigures | None = None) -> MeetingSheet:
+    """Everything about one meeting but its roll (:func:`secretariat.meetings.reads.electors.roll_sheet`).
+
+    Pass the roll's ``quorum`` to compare ``presences`` with a threshold: without it only voters are counted.
+    """
     association = association_reads.association_sheet(session)
     statutes = statutes_of(session, meeting)
     made = session.execute(_convocations(meeting.id)).all()
@@ -156,7 +166,10 @@ def meeting_sheet(session: Session, meeting: Meeting, today: date) -> MeetingShe
     sending = sending_limit(meeting.held_on, statutes, association.territory, leaves_on)
     agenda = agenda_rows(session, meeting, sending.adding_until)
     newcomers = set(session.scalars(joined_after(sending.last_on)) if made else ())
-    attended = session.execute(_presences(meeting.id))
+    attended = [
+        (row.presence, quorum.weigh(row.party_id, row.votes) if quorum else row.votes)
+        for row in session.execute(_presences(meeting.id))
+    ]
     body, frozen_at = session.execute(_body_and_roll(meeting.id, meeting.body_id)).one()
     return made_from(
         MeetingSheet,
@@ -177,7 +190,7 @@ def meeting_sheet(session: Session, meeting: Meeting, today: date) -> MeetingShe
         unconvened=missing,
         sending=sending,
         roll_frozen_at=frozen_at,
-        presences=presence_counts(((row.presence, row.votes) for row in attended), statutes.quorum_base),
+        presences=presence_counts(attended, statutes.quorum_base),
         gaps=gaps_of(session, meeting, len(agenda)),
         latest_on=_latest_day(meeting, statutes, association),
     )
@@ -308,7 +321,7 @@ def _convocations(meeting_id: int) -> Query:
 
 @built_once
 def _presences(meeting_id: int) -> Query:
-    return select(Attendance.presence, Attendance.votes).where(Attendance.meeting_id == meeting_id)
+    return select(Attendance.party_id, Attendance.presence, Attendance.votes).where(Attendance.meeting_id == meeting_id)
 
 
 @built_once

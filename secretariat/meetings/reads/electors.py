@@ -17,6 +17,7 @@ from secretariat.dues.reads import standings
 from secretariat.dues.rules import StandingResult
 from secretariat.meetings import reads
 from secretariat.meetings.reads.convened import stays_until
+from secretariat.meetings.reads.ruling import list_vote_statutes
 from secretariat.meetings.reads.seats import seats_at
 from secretariat.meetings.records import Attendance, Meeting, RollLine
 from secretariat.meetings.rows import RollSheet
@@ -41,12 +42,21 @@ def roll_sheet(session: Session, meeting: Meeting, statutes: Statutes, today: da
     else:
         reference_on = frozen.reference_on
         entries = frozen_entries(session, frozen.id)
+    quorums = [quorum_figures(entries, statutes)]
+    if meeting.quorum_counts_voters_only:
+        quorums = [replace(quorums[0], non_voter_ids=frozenset())]
+    elif quorums[0].without_vote_count:
+        quorums += [quorum_figures(entries, rules) for rules in list_vote_statutes(session, meeting)]
     return RollSheet(
         meeting_id=meeting.id,
         reference_on=reference_on,
         frozen_at=None if frozen is None else frozen.frozen_at,
         entries=entries,
-        quorum=quorum_figures(entries, statutes),
+        quorum=quorums[0],
+        non_voter_ids=frozenset(party_id for quorum in quorums for party_id in quorum.non_voter_ids),
+        non_voting_giver_ids=frozenset(
+            party_id for quorum in quorums if quorum.counts_represented for party_id in quorum.non_voter_ids
+        ),
     )
 
 

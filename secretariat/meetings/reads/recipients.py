@@ -55,6 +55,7 @@ def recipients(
             party,
             number=number,
             entry=entries.get(party.id),
+            counts_without_vote=party.id in roll.non_voter_ids,
             email=(
                 mailboxes.of_organisation(party.id, party.email)
                 if party.kind is PartyKind.ORGANISATION
@@ -133,6 +134,7 @@ def _recipient(
     *,
     number: str,
     entry: RollEntry | None,
+    counts_without_vote: bool,
     email: str,
     people: Sequence[ContactInfo],
     postal: PartyAddress | None,
@@ -156,6 +158,7 @@ def _recipient(
         votes=entry.votes if entry else 0,
         may_vote=entry is not None and entry.may_vote,
         reasons=reasons,
+        counts_without_vote=counts_without_vote,
         is_candidate=is_candidate,
         made_on=made_on,
         sent_on=sent_on,

@@ -60,6 +60,14 @@ def statutes_of_subject(session: Session, meeting: Meeting, part: Part, subject:
     return for_subject(rules, subject)
 
 
+def list_vote_statutes(session: Session, meeting: Meeting) -> list[Statutes]:
+    """Return the rules that a vote may follow besides the meeting's own: by part, and by subject on the agenda."""
+    subjects = {item.subject for item in reads.agenda_records(session, meeting.id)} & GRAVE
+    if meeting.kind is MeetingKind.MIXED:
+        subjects.add(Subject.OTHER)
+    return [statutes_of_subject(session, meeting, Part.EXTRAORDINARY, subject) for subject in subjects]
+
+
 def _extraordinary(session: Session, meeting: Meeting) -> Statutes:
     if meeting.statutes is not None and _OF_PART in meeting.statutes:
         return Statutes.from_json(meeting.statutes[_OF_PART])

@@ -238,6 +238,7 @@ class QuorumFigures:
 
     ``member_count`` members are on the roll, ``without_vote_count`` of them without a vote; ``base`` is what the
     fraction is taken of: votes when ``counts_votes``, members otherwise. ``floor`` and ``cap`` bound it.
+    ``non_voter_ids`` are the parties who count towards the threshold without voting, such as late payers.
     """
 
     member_count: int
@@ -255,6 +256,11 @@ class QuorumFigures:
     is_plus_one: bool = False
     floor: int | None = None
     cap: int | None = None
+    non_voter_ids: frozenset[int] = frozenset()
+
+    def weigh(self, party_id: int | None, votes: int) -> int:
+        """Return what a party with ``votes`` adds to the quorum when present or represented."""
+        return votes if self.counts_votes else int(votes > 0 or party_id in self.non_voter_ids)
 
 
 def quorum_figures(roll: Iterable[RollEntry], statutes: Statutes) -> QuorumFigures:
@@ -262,11 +268,14 @@ def quorum_figures(roll: Iterable[RollEntry], statutes: Statutes) -> QuorumFigur
     entries = tuple(roll)
     voters = [entry for entry in entries if entry.may_vote]
     votes = sum(entry.votes for entry in voters)
-    base = {
-        QuorumBase.ROLL: sum(not any(message in _NO_RIGHT for message, _values in entry.reasons) for entry in entries),
-        QuorumBase.ROLL_UP_TO_DATE: len(voters),
-        QuorumBase.VOTES: votes,
-    }[statutes.quorum_base]
+    non_voter_ids = [
+        entry.party_id
+        for entry in entries
+        if statutes.quorum_base is QuorumBase.ROLL
+        and not entry.may_vote
+        and not any(message in _NO_RIGHT for message, _values in entry.reasons)
+    ]
+    base = votes if statutes.quorum_base is QuorumBase.VOTES else len(voters) + len(non_voter_ids)
     fraction, threshold = statutes.quorum, None
     if fraction is not None:
         share = quorum_threshold(base, fraction, statutes.quorum_is_strict)
@@ -287,6 +296,7 @@ def quorum_figures(roll: Iterable[RollEntry], statutes: Statutes) -> QuorumFigur
         is_plus_one=statutes.quorum_plus_one,
         floor=statutes.quorum_floor,
         cap=statutes.quorum_cap,
+        non_voter_ids=frozenset(() if threshold is None else non_voter_ids),
     )
 
 

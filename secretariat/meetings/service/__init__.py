@@ -60,7 +60,9 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, MinutesAct
     def sheet_and_roll(self, meeting_id: int) -> tuple[MeetingSheet, RollSheet]:
         """One meeting with its roll, of the same moment."""
         with self._store.read() as unit:
-            return self._sheet(unit, meeting_id), self._roll(unit, unit.get(Meeting, meeting_id))
+            meeting = unit.get(Meeting, meeting_id)
+            roll = self._roll(unit, meeting)
+            return reads.meeting_sheet(unit.session, meeting, self._today(unit), roll.quorum), roll
 
     def watch(self, meeting_id: int) -> tuple[Reason, ...]:
         """What to look at before an assembly that could be taken over, or before a board: seats lost by absences."""

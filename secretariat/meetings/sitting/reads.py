@@ -65,7 +65,7 @@ def sitting_sheet(
     electors = electors_of(roll)
     movements, is_opened = movement_rows(session, meeting.id, electors), sitting and sitting.opened_at
     return SittingSheet(
-        meeting=meeting_reads.meeting_sheet(session, meeting, today),
+        meeting=meeting_reads.meeting_sheet(session, meeting, today, roll.quorum),
         version=sitting.version if sitting else None,
         opened_at=sitting.opened_at if sitting else None,
         closed_at=sitting.closed_at if sitting else None,
@@ -73,6 +73,8 @@ def sitting_sheet(
         tellers=sitting.tellers if sitting else "",
         statutes=statutes,
         figures=roll.quorum,
+        non_voter_ids=roll.non_voter_ids,
+        non_voting_giver_ids=roll.non_voting_giver_ids,
         electors=electors,
         movements=movements,
         noted=() if is_opened else _noted(session, meeting, electors, movements),

@@ -92,6 +92,12 @@ class SittingSheet:
     codes: CodeReader
     noted: tuple[tuple[int, Mode, str], ...] = ()
     advance: frozenset[int] = frozenset()
+    non_voter_ids: frozenset[int] = frozenset()
+    non_voting_giver_ids: frozenset[int] = frozenset()
+
+    def is_counted(self, elector: Elector) -> bool:
+        """Return whether a member votes, or counts for a quorum of the meeting without voting."""
+        return elector.may_vote or elector.party_id in self.non_voter_ids
 
     def officers_at(self, at: datetime) -> Officers:
         """Who chaired and kept the minutes at an instant."""
@@ -126,6 +132,8 @@ class SittingSheet:
             proxies_due_at=self.proxies_due_at,
             opened_at=self.opened_at,
             advance=self.advance,
+            non_voter_ids=self.non_voter_ids,
+            non_voting_giver_ids=self.non_voting_giver_ids,
         )
 
 

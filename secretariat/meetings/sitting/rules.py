@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from secretariat.association.rules import QuorumBase, Statutes
+from secretariat.association.rules import Statutes
 from secretariat.base.i18n import N_
 from secretariat.base.text import is_same_name
 from secretariat.meetings.proxies.rules import Desk, JudgedProxy, Pouvoir, Stay, judge
@@ -123,6 +123,7 @@ class Moment:
 
     ``electors`` are everybody with a vote; ``present`` those there in person; ``represented`` maps who gave a
     pouvoir that counts to who votes with it; ``guests`` are others who are there.
+    ``all_present`` and ``all_represented`` add the members who count for a quorum without voting.
     """
 
     at: datetime
@@ -132,6 +133,8 @@ class Moment:
     judged: tuple[JudgedProxy, ...]
     quorum: QuorumNow
     guests: Mapping[int, Mode]
+    all_present: Mapping[int, Mode]
+    all_represented: Mapping[int, int]
 
     def voters(self) -> frozenset[int]:
         """Those whose votes may be cast now, in person or by a pouvoir."""
@@ -203,11 +206,13 @@ def moment_at(
     proxies_due_at: datetime | None = None,
     opened_at: datetime | None = None,
     advance: Collection[int] = (),
+    non_voter_ids: Collection[int] = (),
+    non_voting_giver_ids: Collection[int] = (),
 ) -> Moment:
     """What is true at an instant, from what was recorded; ``figures`` are the base and threshold of the roll.
 
     ``advance`` are those who voted online or by post: each counts once for the quorum, and only where the statutes
-    say so (AG-19, AG-29).
+    say so (AG-19, AG-29). ``non_voter_ids`` and ``non_voting_giver_ids`` come from the ``RollSheet``.
     """
     everybody = {each.party_id: each for each in electors}
     voting = {party_id: each for party_id, each in everybody.items() if each.may_vote}
@@ -225,21 +230,24 @@ def moment_at(
             president_id=president_id,
             due_at=proxies_due_at,
             opened_at=opened_at,
+            non_voting_giver_ids=non_voting_giver_ids,
         ),
         at,
     )
     present = {party_id: mode for party_id, mode in modes.items() if party_id in voting}
-    represented = {each.giver_id: each.holder_id for each in judged if each.counts and each.holder_id is not None}
-    counts_votes = statutes.quorum_base is QuorumBase.VOTES
+    all_represented = {each.giver_id: each.holder_id for each in judged if each.counts and each.holder_id is not None}
+    represented = {giver: holder for giver, holder in all_represented.items() if giver in voting}
 
     def weight(party_ids: Iterable[int]) -> int:
-        return sum(voting[party_id].votes if counts_votes else 1 for party_id in party_ids)
+        return sum(
+            figures.weigh(party_id, everybody[party_id].votes) for party_id in party_ids if party_id in everybody
+        )
 
-    room = weight(party_id for party_id, mode in present.items() if mode is Mode.ROOM)
-    remote = weight(party_id for party_id, mode in present.items() if mode is Mode.REMOTE)
+    room = weight(party_id for party_id, mode in modes.items() if mode is Mode.ROOM)
+    remote = weight(party_id for party_id, mode in modes.items() if mode is Mode.REMOTE)
     ahead = _ahead(advance, voting, present, represented, statutes)
     in_advance = weight(ahead)
-    by_proxy = weight(party_id for party_id in represented if party_id not in ahead)
+    by_proxy = weight(party_id for party_id in all_represented if party_id not in ahead)
     return Moment(
         at=at,
         electors=voting,
@@ -256,10 +264,14 @@ def moment_at(
             + (remote if statutes.quorum_counts_remote or figures.threshold is None else 0)
             + (by_proxy if statutes.quorum_counts_represented else 0)
             + in_advance,
-            counts_votes=counts_votes,
+            counts_votes=figures.counts_votes,
             advance=in_advance,
         ),
         guests={party_id: mode for party_id, mode in modes.items() if party_id not in voting},
+        all_present={
+            party_id: mode for party_id, mode in modes.items() if party_id in voting or party_id in non_voter_ids
+        },
+        all_represented=all_represented,
     )
 
 

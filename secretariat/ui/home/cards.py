@@ -200,7 +200,12 @@ class Figures(QWidget):
                 text=ngettext("{count} proxy", "{count} proxies", figures.proxy_count),
             ),
         )
-        self.quorum_bar.set_parts(parts, total=max(figures.voter_count, 1), mark=figures.threshold, sentence=sentence)
+        self.quorum_bar.set_parts(
+            parts,
+            total=max(figures.voter_count + figures.non_voter_count, 1),
+            mark=figures.threshold,
+            sentence=sentence,
+        )
         self.quorum_legend.set_parts(parts)
 
 

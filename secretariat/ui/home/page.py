@@ -22,7 +22,7 @@ from secretariat.directory.agenda.prefecture import to_declare
 from secretariat.directory.places import Events, History, MyTasks, NewEvent, NewMember, NewPayment, NewTask, Place
 from secretariat.meetings.proxies.rules import ANNOUNCED_STANDINGS
 from secretariat.meetings.rows import MeetingRow
-from secretariat.meetings.rules import MeetingState, Presence, presence_counts
+from secretariat.meetings.rules import MeetingState, Presence
 from secretariat.notes.rows import TaskRow
 from secretariat.ui.act import act
 from secretariat.ui.context import UiContext
@@ -139,15 +139,15 @@ def _assembly(app: Application, meetings: tuple[MeetingRow, ...], today: date) -
     presences, votes = sitting.meeting.presences, {each.party_id: each.votes for each in sitting.electors}
     moment = sitting.moment()
     givers = [each.giver_id for each in moment.judged if each.standing in ANNOUNCED_STANDINGS]
-    represented = ((Presence.REPRESENTED, votes.get(giver, 0)) for giver in givers)
     figures = AssemblyFigures(
         meeting_id=found.id,
         held_on=found.held_on,
         days_left=(found.held_on - today).days,
         voter_count=sitting.figures.voter_count,
+        non_voter_count=len(sitting.figures.non_voter_ids),
         present_count=presences.get(Presence.PRESENT, 0) + presences.get(Presence.REMOTE, 0),
         proxy_count=len(givers),
-        proxy_weight=presence_counts(represented, sitting.statutes.quorum_base)[Presence.REPRESENTED],
+        proxy_weight=sum(sitting.figures.weigh(giver, votes.get(giver, 0)) for giver in givers),
         threshold=sitting.figures.threshold,
     )
     if not sitting.movements:
@@ -156,7 +156,7 @@ def _assembly(app: Application, meetings: tuple[MeetingRow, ...], today: date) -
     return replace(
         figures,
         present_count=now.room + now.remote,
-        proxy_count=len(moment.represented),
+        proxy_count=len(moment.all_represented),
         proxy_weight=now.represented,
         threshold=now.threshold,
         counted=now.counted,

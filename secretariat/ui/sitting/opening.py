@@ -112,7 +112,7 @@ class OpeningCard(Card):
         elif quorum.is_reached:
             self.strip.set_result("ok", _("The quorum is reached"), words.missing_text(quorum))
         else:
-            why = f"{words.missing_text(quorum)} {words.uncounted_text(live.moment)}"
+            why = f"{words.missing_text(quorum)} {words.uncounted_text(live)}"
             self.strip.set_result("warn", _("The quorum is not reached yet"), why.strip())
         self.strip.setVisible(not is_open)
         names = [live.name(each.party_id) for each in _noted(live)]

@@ -317,7 +317,8 @@ class DoorPanel(Panel):
         if live is None or not party_id:
             return
         self._leaving = party_id
-        if party_id in live.moment.present and live.sheet.statutes.proxies_allowed:
+        may_give_proxy = party_id in live.moment.present or party_id in live.sheet.non_voting_giver_ids
+        if may_give_proxy and live.sheet.statutes.proxies_allowed:
             said = _("{name} leaves.", name=live.name(party_id))
             if givers := [live.name(each) for each in live.moment.givers_of(party_id)]:
                 said += " " + ngettext(

@@ -210,9 +210,9 @@ def missing_text(quorum: QuorumNow) -> str:
     return _("{counted} of the {threshold} required.", counted=quorum.counted, threshold=quorum.threshold)
 
 
-def uncounted_text(moment: Moment) -> str:
+def uncounted_text(live: LiveSitting) -> str:
     """Why there are more people in the room than the quorum counts; empty when there are not."""
-    count = len(moment.guests)
+    count = len(live.moment.guests.keys() - live.sheet.figures.non_voter_ids)
     said = ngettext(
         "{count} present without a vote is not counted.", "{count} present without a vote are not counted.", count
     )

@@ -26,13 +26,13 @@ def draw_attendance(
     came = {row.party_id: row for row in reversed(sheet.movements) if row.kind is MovementKind.ARRIVED}
     drawn = {party_id: (PRESENCES[row.mode], "") for party_id, row in came.items()}
     for at in (closed_at, opened_at):
-        for giver_id, holder_id in sheet.moment(at).represented.items():
+        for giver_id, holder_id in sheet.moment(at).all_represented.items():
             if giver_id not in came:
                 holder = names.get(holder_id)
                 drawn[giver_id] = (Presence.REPRESENTED, holder.name if holder else unit.get(Party, holder_id).name)
     for each in sheet.electors:
         noted = known.get(each.party_id)
-        if each.may_vote and each.party_id not in drawn and noted and noted.presence in PRESENCES.values():
+        if sheet.is_counted(each) and each.party_id not in drawn and noted and noted.presence in PRESENCES.values():
             noted.presence = Presence.ABSENT
     for party_id, (presence, represented_by) in drawn.items():
         elector = names.get(party_id)

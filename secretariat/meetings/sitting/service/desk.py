@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Mapping
 from datetime import datetime
 
@@ -101,7 +102,8 @@ class ProxiesDesk(SittingPart):
             refuse_ended(meeting)
             sheet = self._sitting(unit, meeting)
             moment = sheet.moment(unit.now)
-            held = {party_id: len(moment.givers_of(party_id)) for party_id in moment.present}
+            proxy_counts = Counter(moment.all_represented.values())
+            held = {party_id: proxy_counts[party_id] for party_id in moment.present}
             waiting = [each for each in moment.judged if each.standing in OPEN_STANDINGS]
             limit = sheet.statutes.max_proxies
             shared = 0

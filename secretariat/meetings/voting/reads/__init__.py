@@ -108,6 +108,7 @@ def _quorum_without(
     """In a commission who steps aside is in neither the base nor the count of the quorum of that item (NET-35)."""
     entries = rolls.roll_sheet(session, meeting, sheet.statutes, today).entries
     figures = quorum_figures((each for each in entries if each.party_id not in aside), sheet.statutes)
+    figures = replace(figures, non_voter_ids=sheet.figures.non_voter_ids - aside)
     electors = tuple(each for each in sheet.electors if each.party_id not in aside)
     return replace(sheet, electors=electors, figures=figures).moment(at).quorum
 

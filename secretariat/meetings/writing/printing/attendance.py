@@ -31,7 +31,7 @@ def attendance_sheet(
 ) -> AttendanceSheet:
     """Everybody, the company then the person; pouvoirs stand at the line of who holds them.
 
-    Who attends without a vote signs in a part apart, where nothing is counted.
+    Who neither votes nor counts for a quorum signs in a part apart, where nothing is counted.
 
     Once somebody came and the sitting was opened, votes and totals are those of the opening, and each line tells what
     came later.
@@ -44,8 +44,8 @@ def attendance_sheet(
     rows = _rows_to_sign(draft, sheet, timeline)
     return replace(
         plain,
-        rows=tuple(row for each, row in zip(sheet.electors, rows, strict=True) if each.may_vote),
-        silent=tuple(row for each, row in zip(sheet.electors, rows, strict=True) if not each.may_vote),
+        rows=tuple(row for each, row in zip(sheet.electors, rows, strict=True) if sheet.is_counted(each)),
+        silent=tuple(row for each, row in zip(sheet.electors, rows, strict=True) if not sheet.is_counted(each)),
     )
 
 
@@ -77,7 +77,7 @@ def _rows_to_sign(draft: MinutesDraft, sheet: SittingSheet, timeline: Timeline) 
             if each.may_vote
             else NOTHING,
             note=note(each.party_id),
-            proxies=_proxies([of(names.get(giver, "")) for giver in held.get(each.party_id, ())]),
+            proxies=_proxies([_describe_giver(sheet, giver, names) for giver in held.get(each.party_id, ())]),
         )
         for each in sheet.electors
     )
@@ -89,12 +89,13 @@ class _Held:
     def __init__(self, draft: MinutesDraft, sheet: SittingSheet, timeline: Timeline, opened_at: datetime) -> None:
         self._sheet, self._timeline, self._opened_at = sheet, timeline, opened_at
         self._opening = sheet.moment(opened_at)
-        self._voters = [each for each in sheet.electors if each.may_vote]
+        self._members = [each for each in sheet.electors if sheet.is_counted(each)]
         self._names = {each.party_id: each.name for each in sheet.electors}
+        self._votes = {each.party_id: each.votes for each in sheet.electors}
         self._typed = {row.party_id: row for row in draft.attendance}
         self._room, self._remote = (self._during(stays(sheet, mode)) for mode in (Mode.ROOM, Mode.REMOTE))
         self._pouvoirs = pouvoirs_held(sheet, opened_at)
-        ids = {each.party_id for each in self._voters}
+        ids = {each.party_id for each in self._members}
         self._came = (self._room.keys() | self._remote.keys()) & ids
         self._represented = {each.giver_id for each in self._pouvoirs} & ids - self._came
 
@@ -107,19 +108,19 @@ class _Held:
         missing = self._missing()
         there = self._room.keys() | self._remote.keys()
         is_over = self._sheet.closed_at is not None
-        came = len(self._came - self._opening.present.keys())
-        represented = len(self._represented - self._opening.represented.keys())
+        came = len(self._came - self._opening.all_present.keys())
+        represented = len(self._represented - self._opening.all_represented.keys())
         return replace(
             plain,
             facts=(*plain.facts, opened),
-            rows=tuple(self._row(each) for each in self._voters if each.party_id not in missing),
+            rows=tuple(self._row(each) for each in self._members if each.party_id not in missing),
             silent=tuple(
                 self._row(each)
                 for each in self._sheet.electors
-                if not each.may_vote and (each.party_id in there or not is_over)
+                if not self._sheet.is_counted(each) and (each.party_id in there or not is_over)
             ),
             missing=tuple(
-                (_(label), tuple(each.name for each in self._voters if missing.get(each.party_id) is presence))
+                (_(label), tuple(each.name for each in self._members if missing.get(each.party_id) is presence))
                 for presence, label in _AWAY.items()
                 if presence in missing.values()
             ),
@@ -157,21 +158,21 @@ class _Held:
         if own and party_id in self._opening.electors.keys() - self._opening.present.keys():
             start, text = min(own)
             own[own.index((start, text))] = (start, _with_votes(text, self._votes_at(party_id, start)))
-        elif party_id in self._represented - self._opening.represented.keys():
-            found[0] = (found[0][0], _with_votes(found[0][1], self._opening.electors[party_id].votes))
+        elif party_id in self._represented - self._opening.all_represented.keys():
+            found[0] = (found[0][0], _with_votes(found[0][1], self._votes[party_id]))
         return [text for _start, text in sorted(found + own)]
 
     def _votes_at(self, party_id: int, at: datetime) -> int:
         """The votes in hand of somebody who is there: their own, and those of the pouvoirs that count."""
         held = [each for each in self._pouvoirs if each.holder_id == party_id and each.span.covers(at)]
-        return sum(self._opening.electors[each].votes for each in (party_id, *(pouvoir.giver_id for pouvoir in held)))
+        return sum(self._votes[each] for each in (party_id, *(pouvoir.giver_id for pouvoir in held)))
 
     def _missing(self) -> dict[int, Presence]:
         """Who neither came nor was represented, excused or not; nobody before the closing."""
         if self._sheet.closed_at is None:
             return {}
         typed = {party_id: row.presence for party_id, row in self._typed.items()}
-        away = {each.party_id for each in self._voters} - self._came - self._represented
+        away = {each.party_id for each in self._members} - self._came - self._represented
         return {id_: Presence.EXCUSED if typed.get(id_) is Presence.EXCUSED else Presence.ABSENT for id_ in away}
 
     def _representation(self, held: Held) -> str:
@@ -186,9 +187,7 @@ class _Held:
         for each in self._pouvoirs:
             if each.holder_id == holder_id:
                 fates.setdefault(each.giver_id, []).extend(self._fate(each))
-        return [
-            of(self._names.get(giver, "")) + (f" ({', '.join(said)})" if said else "") for giver, said in fates.items()
-        ]
+        return [_describe_giver(self._sheet, giver, self._names, said) for giver, said in fates.items()]
 
     def _fate(self, held: Held) -> list[str]:
         said = []
@@ -207,20 +206,20 @@ class _Held:
     def _certification(self, came: int, represented: int) -> str:
         """« La présente feuille de présence, faisant apparaître … » (13.6), and of which moment."""
         moment = self._opening
-        present = ngettext("one member present", "{count} members present", len(moment.present))
-        parts = [present if moment.present else _("no member present")]
-        remote = sum(mode is Mode.REMOTE for mode in moment.present.values())
+        present = ngettext("one member present", "{count} members present", len(moment.all_present))
+        parts = [present if moment.all_present else _("no member present")]
+        remote = sum(mode is Mode.REMOTE for mode in moment.all_present.values())
         if remote:
             parts[0] = _("{present} ({count} of them remotely)", present=parts[0], count=remote)
-        if moment.represented:
-            parts.append(ngettext("one member represented", "{count} members represented", len(moment.represented)))
+        if moment.all_represented:
+            parts.append(ngettext("one member represented", "{count} members represented", len(moment.all_represented)))
         people = enumeration(parts)
         later = []
         if came:
             later.append(ngettext("one member who came later", "{count} members who came later", came))
         if represented:
             later.append(ngettext("one member represented later", "{count} members represented later", represented))
-        total = sum(each.votes for each in self._voters)
+        total = sum(each.votes for each in self._members)
         values = {"people": people, "votes": votes_text(moment.votes), "total": total}
         if not later:
             return _(
@@ -272,7 +271,7 @@ def _hours(spans: Sequence[Span], sheet: SittingSheet, timeline: Timeline) -> st
 
 def _connections(sheet: SittingSheet, timeline: Timeline) -> tuple[tuple[str, str, str], ...]:
     """Of each voter who was connected: the name, from when and until when."""
-    names = {each.party_id: each.name for each in sheet.electors if each.may_vote}
+    names = {each.party_id: each.name for each in sheet.electors if sheet.is_counted(each)}
     order = {each.party_id: each.sort_key for each in sheet.electors}
 
     def hours(instants: Iterable[datetime | None]) -> str:
@@ -298,6 +297,12 @@ def _detail(elector: Elector, sheet: SittingSheet, title: str) -> str:
     return came or elector.representative
 
 
+def _describe_giver(sheet: SittingSheet, giver_id: int, names: Mapping[int, str], notes: Sequence[str] = ()) -> str:
+    if giver_id in sheet.non_voter_ids:
+        notes = [_("without the right to vote"), *notes]
+    return of(names.get(giver_id, "")) + (f" ({', '.join(notes)})" if notes else "")
+
+
 def _proxies(givers: Sequence[str]) -> str:
     if not givers:
         return ""
@@ -305,12 +310,12 @@ def _proxies(givers: Sequence[str]) -> str:
 
 
 def _totals(opening: Moment, came: int, represented: int) -> tuple[tuple[str, str], ...]:
-    room = sum(mode is Mode.ROOM for mode in opening.present.values())
+    room = sum(mode is Mode.ROOM for mode in opening.all_present.values())
     later = ((pgettext("total", "Came later"), came), (pgettext("total", "Represented later"), represented))
     return (
         (pgettext("total", "Present at the opening"), str(room)),
-        (pgettext("total", "Remote at the opening"), str(len(opening.present) - room)),
-        (pgettext("total", "Represented at the opening"), str(len(opening.represented))),
+        (pgettext("total", "Remote at the opening"), str(len(opening.all_present) - room)),
+        (pgettext("total", "Represented at the opening"), str(len(opening.all_represented))),
         (pgettext("total", "Votes at the opening"), str(opening.votes)),
         *((label, str(count)) for label, count in later if count),
     )

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.association import reads as association_reads
 from secretariat.association.printing import seat_line
-from secretariat.association.rules import ASSEMBLIES
+from secretariat.association.rules import ASSEMBLIES, Statutes
 from secretariat.association.rules.statutes import in_force, resolve
 from secretariat.base.fields import made_from
 from secretariat.mailing.records import Mailing, Message
@@ -18,7 +18,7 @@ from secretariat.meetings import reads as meeting_reads
 from secretariat.meetings.decisions import reads as decision_reads
 from secretariat.meetings.reads.convocations import convocations
 from secretariat.meetings.records import Annex, Attendance, Meeting
-from secretariat.meetings.rules import MeetingState, Presence
+from secretariat.meetings.rules import MeetingState, Presence, QuorumFigures
 from secretariat.meetings.sitting import reads as sitting_reads
 from secretariat.meetings.sitting.rows import SittingSheet
 from secretariat.meetings.sitting.rules import Mode, Moment
@@ -55,7 +55,7 @@ def meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: d
     at_first = replace(sheet, advance=sheet.advance - later)
     opening = at_first.moment(sheet.opened_at) if sheet.opened_at is not None and sheet.movements else None
     attended = list(meeting_reads.attendance_records(session, meeting.id))
-    quorum = _quorum(sheet, opening, attended)
+    quorum = count_quorum(sheet.figures, sheet.statutes, opening, attended)
     votes = Votes(session, meeting, sheet, names, timeline, quorum)
     since, until = sheet.opened_at or now, sheet.closed_at or now
     instants = {note.id: note.at if since <= note.at <= until else None for note in sheet.notes}
@@ -169,8 +169,10 @@ def _asks_no_quorum(session: Session, meeting: Meeting) -> bool:
     )
 
 
-def _quorum(sheet: SittingSheet, opening: Moment | None, attended: Iterable[Attendance]) -> QuorumFact | None:
-    figures, statutes = sheet.figures, sheet.statutes
+def count_quorum(
+    figures: QuorumFigures, statutes: Statutes, opening: Moment | None, attended: Iterable[Attendance]
+) -> QuorumFact | None:
+    """Return the quorum of the opening or, without one, of the attendance list; None if that list counts nobody."""
     common = made_from(QuorumFact, figures, room=0, remote=0, represented=0, counted=0, is_reached=False)
     if opening is not None:
         found = opening.quorum
@@ -185,7 +187,7 @@ def _quorum(sheet: SittingSheet, opening: Moment | None, attended: Iterable[Atte
         )
     weights = dict.fromkeys(Presence, 0)
     for row in attended:
-        weights[row.presence] += row.votes if figures.counts_votes else min(row.votes, 1)
+        weights[row.presence] += figures.weigh(row.party_id, row.votes)
     if not any(weights[each] for each in (Presence.PRESENT, Presence.REMOTE, Presence.REPRESENTED)):
         return None
     counted = weights[Presence.PRESENT]
@@ -210,33 +212,40 @@ def _attendance(
 ) -> AttendanceFact:
     lists_names = sheet.meeting.kind not in ASSEMBLIES
     rows = list(attended)
-    voters = {each.party_id for each in sheet.electors if each.may_vote}
+    members = {each.party_id for each in sheet.electors if sheet.is_counted(each)}
 
     def of(*presences: Presence) -> list[int]:
-        return [row.party_id for row in rows if row.presence in presences and row.party_id in voters]
+        return [row.party_id for row in rows if row.presence in presences and row.party_id in members]
 
-    others = [row for row in rows if row.party_id not in voters and row.presence in (Presence.PRESENT, Presence.REMOTE)]
+    others = [
+        row for row in rows if row.party_id not in members and row.presence in (Presence.PRESENT, Presence.REMOTE)
+    ]
     came = {row.party_id for row in sheet.movements}
     typed = [row for row in others if lists_names or row.party_id not in came]
     guests = tuple(Named(text=", ".join(filter(None, (row.name, row.title, row.organisation)))) for row in typed)
-    at_door = came.intersection(row.party_id for row in others).union(opening.guests if opening else ())
+    at_door = came.intersection(row.party_id for row in others).union(
+        opening.guests.keys() - members if opening else ()
+    )
     guests += names.all_of(at_door.difference(row.party_id for row in typed))
     if opening is None:
         room, remote = of(Presence.PRESENT), of(Presence.REMOTE)
         represented, pouvoirs = of(Presence.REPRESENTED), _typed_pouvoirs(rows, names)
     else:
-        room = [each for each, mode in opening.present.items() if mode is Mode.ROOM]
-        remote = [each for each, mode in opening.present.items() if mode is Mode.REMOTE]
-        represented = list(opening.represented)
+        room = [each for each, mode in opening.all_present.items() if mode is Mode.ROOM]
+        remote = [each for each, mode in opening.all_present.items() if mode is Mode.REMOTE]
+        represented = list(opening.all_represented)
         pouvoirs = tuple(
-            Pouvoirs(holder=names.of(holder), givers=names.all_of(opening.givers_of(holder)))
-            for holder in names.ordered(set(opening.represented.values()))
+            Pouvoirs(
+                holder=names.of(holder),
+                givers=names.all_of(giver for giver in represented if opening.all_represented[giver] == holder),
+            )
+            for holder in names.ordered(set(opening.all_represented.values()))
         )
     excused = of(Presence.EXCUSED)
     there = {*room, *remote, *represented}
-    advance = (in_advance & voters) - there
+    advance = (in_advance & members) - there
     excused = [each for each in excused if each not in there | advance]
-    absent = voters - there - advance - set(excused)
+    absent = members - there - advance - set(excused)
     return AttendanceFact(
         room=names.all_of(room),
         remote=names.all_of(remote),
@@ -247,7 +256,10 @@ def _attendance(
         guests=guests,
         pouvoirs=pouvoirs,
         lists_names=lists_names,
-        without_vote=0 if sheet.figures.counts_votes else sheet.figures.base - sheet.figures.voter_count,
+        without_vote=0
+        if sheet.figures.counts_votes or sheet.non_voter_ids
+        else sheet.figures.base - sheet.figures.voter_count,
+        non_voter_count=len(there & sheet.non_voter_ids),
     )
 
 

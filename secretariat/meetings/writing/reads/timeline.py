@@ -61,8 +61,8 @@ class Timeline:
         if way is not None:
             # A change of way is no arrival: the stay goes on, and the pouvoirs with it.
             return None if way is row.mode else self._passing(row, who)
-        holder = before.represented.get(row.party_id)
-        resumed = [g for g, h in after.represented.items() if h == row.party_id and g not in before.represented]
+        holder = before.all_represented.get(row.party_id)
+        resumed = [g for g, h in after.all_represented.items() if h == row.party_id and g not in before.all_represented]
         has_left = any(
             each.party_id == row.party_id and each.kind is MovementKind.LEFT and each.at <= row.at
             for each in self._sheet.movements

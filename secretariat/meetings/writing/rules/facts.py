@@ -52,7 +52,8 @@ class Pouvoirs:
 class AttendanceFact:
     """Who was there at the opening; ``guests`` have no vote and are in no count, ``advance`` voted without coming.
 
-    ``without_vote`` is how many have none and are in the base of the quorum: with them the figures make that base.
+    ``without_vote`` members are in the base but in no list, because no quorum counts them. ``non_voter_count`` of
+    those listed as present or represented count for a quorum without voting.
     """
 
     room: tuple[Named, ...] = ()
@@ -65,6 +66,7 @@ class AttendanceFact:
     pouvoirs: tuple[Pouvoirs, ...] = ()
     lists_names: bool = False
     without_vote: int = 0
+    non_voter_count: int = 0
     voters_ahead: tuple[Named, ...] = ()  # all whose votes came in a file, whether they came too or not
     pouvoirs_ahead: tuple[Pouvoirs, ...] = ()  # those that were used in a file
 

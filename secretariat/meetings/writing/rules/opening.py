@@ -136,6 +136,14 @@ def attendance_blocks(facts: MeetingFacts) -> list[str]:
         return [*facts.online, *_pouvoirs_ahead(there)]
     blocks = [heading(_("Attendance and quorum"))]
     blocks += _attendance_names(there) if there.lists_names else _attendance_figures(there)
+    if there.non_voter_count:
+        blocks.append(
+            ngettext(
+                "One of the members present or represented has no right to vote.",
+                "Of the members present or represented, {count} have no right to vote.",
+                there.non_voter_count,
+            )
+        )
     if there.pouvoirs:
         blocks.append(_("Proxies:"))
         blocks.append(

@@ -228,7 +228,7 @@ class CourseActions(TextActions):
 
 
 def _there(sheet: SittingSheet) -> set[int]:
-    represented = (giver for at in (sheet.opened_at, sheet.closed_at) for giver in sheet.moment(at).represented)
+    represented = (giver for at in (sheet.opened_at, sheet.closed_at) for giver in sheet.moment(at).all_represented)
     return {*represented, *(each.party_id for each in sheet.movements)}
 
 

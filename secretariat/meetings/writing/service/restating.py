@@ -9,6 +9,8 @@ from secretariat.base.errors import Refusal
 from secretariat.base.fields import made_from
 from secretariat.base.i18n import N_
 from secretariat.meetings import reads as meeting_reads
+from secretariat.meetings.reads.electors import roll_sheet
+from secretariat.meetings.reads.ruling import statutes_of_part
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.rules import Part, Presence
 from secretariat.meetings.sitting import reads as sitting_reads
@@ -23,7 +25,7 @@ from secretariat.meetings.voting.rules.majority import Tally, fraction_text
 from secretariat.meetings.voting.rules.questions import Stage
 from secretariat.meetings.voting.rules.words import Choice, CountedAs, ResolutionState
 from secretariat.meetings.voting.service.votes import ChairUndecided, CountsDiffer, TooManyVotes, label_result
-from secretariat.meetings.writing.reads import meeting_facts
+from secretariat.meetings.writing.reads import count_quorum
 from secretariat.store.statements import records_with
 from secretariat.store.units import WriteUnit
 
@@ -164,5 +166,8 @@ def _voters(unit: WriteUnit, meeting: Meeting, resolution: Resolution, at: datet
         for row in meeting_reads.attendance_records(session, meeting.id)
         if row.party_id is not None and row.party_id in voters.electors and row.presence in _WAYS
     }
-    typed = meeting_facts(session, meeting, now=unit.now, today=meeting.held_on).quorum
+    # The vote may have another base than the opening, so the list is counted by the vote's own rules.
+    statutes = statutes_of_part(session, meeting, resolution.part, resolution.agenda_item_id)
+    figures = roll_sheet(session, meeting, statutes, meeting.held_on).quorum
+    typed = count_quorum(figures, statutes, None, meeting_reads.attendance_records(session, meeting.id))
     return replace(voters, ways={**ways, **voters.ways}), replace(quorum, counted=typed.counted if typed else 0)

@@ -196,9 +196,13 @@ class Ground:
 
     @cached_property
     def holders(self) -> dict[int, int]:
-        """Who gave a valid pouvoir to whom."""
+        """Map each voter who gave a valid proxy to its holder."""
         valid = (each for each in self.moment.judged if each.standing in ANNOUNCED_STANDINGS)
-        return {each.giver_id: each.holder_id for each in valid if each.holder_id is not None}
+        return {
+            each.giver_id: each.holder_id
+            for each in valid
+            if each.holder_id is not None and each.giver_id in self.moment.electors
+        }
 
     @cached_property
     def by_key(self) -> dict[str, Poll]:
