@@ -198,3 +198,28 @@ def test_each_transfer_of_helloasso_asks_for_its_own_payments() -> None:
     lessons = [Lesson(line._replace(booked_on=MAY.replace(month=each)), heading=Heading.TRANSFER) for each in (3, 4)]
     (paid_out,) = propose([line], Known(lessons=lessons))[1]
     assert (paid_out.is_certain, paid_out.clues[0].verdict) == (False, "against")
+
+
+@pytest.mark.parametrize("reference", ["", "COT-2027-0002"])
+@pytest.mark.parametrize("purpose", ["DON", "DONATION", "MÉCÉNAT", "SPONSORING", "PARRAINAGE", "FORMATION", "STAGE"])
+def test_a_gift_sponsoring_or_training_is_never_certain_as_dues(purpose: str, reference: str) -> None:
+    """TRE-02."""
+    assert not first(line(f"VIR ORME {purpose} {reference}", iban=IBAN), lessons=paid_before(2)).is_certain
+
+
+def test_a_purpose_word_in_the_name_of_the_member_leaves_its_reference_certain() -> None:
+    members = (Member(1, "Vigie Formation"),)
+    assert first(line("VIR VIGIE FORMATION COT-2027-0001"), members=members, dues=DUES[:1]).is_certain
+
+
+@pytest.mark.parametrize(
+    ("campaign_type", "proof"), [("Adhésion", Proof.EMAIL), ("Billetterie", Proof.TICKET), ("Don", None)]
+)
+def test_the_campaign_type_decides_between_dues_and_a_place_of_the_same_price(
+    campaign_type: str, proof: Proof | None
+) -> None:
+    """TRE-02."""
+    email = "karim@ardoise.example"
+    payment = line(f"Voile (type : {campaign_type})", email=email, is_online=True)
+    found = first(payment, tickets=[Ticket(email, Decimal(600), "Voile")])
+    assert (found.proof, found.is_certain) == (proof, proof is not None)

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
-from secretariat.bank.rules.kinds import MatchKind
+from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.dues.commands import CorrectCalls, NoteHeadcounts
 from secretariat.members.transfer.rows import ImportMembers
 from tests.services.bank_sample import take
@@ -68,3 +68,45 @@ def test_a_known_order_that_a_later_file_calls_refunded_is_money_out_once(app: A
     assert (row.line.amount, row.proposals[0].shares[0].kind) == (-600, MatchKind.REFUND)
     take(app, row)
     assert [due.balance for due in app.dues.debts() if "Brume" in due.name] == [600]
+
+
+def payment_export(campaign_type: str, *, extra_gift: int = 0) -> bytes:
+    """Return a HelloAsso export with one payment by Atelier Brume, which owes 600."""
+    return (
+        "Référence commande;Montant total;Date du paiement;Statut du paiement;Nom payeur;Prénom payeur;Email payeur;"
+        "Raison sociale;Campagne;Type de campagne;Montant du tarif;Don supplémentaire\n"
+        f"1;{600 + extra_gift},00;15/05/2027 10:12:00;Payé;Martin;Luc;luc@ailleurs.example;"
+        f"Atelier Brume;Voile;{campaign_type};600,00;{extra_gift},00\n"
+    ).encode()
+
+
+@pytest.mark.parametrize(
+    ("campaign_type", "heading"), [("Billetterie", Heading.EVENT), ("Don", Heading.GIFT), ("Boutique", Heading.OTHER)]
+)
+def test_a_payment_of_another_type_than_membership_is_not_proposed_as_dues(
+    app: Application, campaign_type: str, heading: Heading
+) -> None:
+    """TRE-02."""
+    called(app)
+    app.bank.import_file(payment_export(campaign_type))
+    (row,) = app.bank.waiting()
+    assert [share.heading for proposal in row.proposals for share in proposal.shares] == [heading]
+    assert not row.is_certain
+
+
+@pytest.mark.parametrize(("extra_gift", "gift_shares"), [(0, []), (20, [(Heading.GIFT, 20)])])
+def test_a_membership_payment_settles_dues_and_its_extra_gift_is_a_gift(
+    app: Application, extra_gift: int, gift_shares: list[tuple[Heading, int]]
+) -> None:
+    """TRE-02."""
+    called(app)
+    app.bank.import_file(payment_export("Adhésion", extra_gift=extra_gift))
+    dues, *others = app.bank.waiting()[0].proposals[0].shares
+    assert (dues.kind, dues.amount, dues.left) == (MatchKind.PAYMENT, 600, 0)
+    assert [(share.heading, share.amount) for share in others] == gift_shares
+
+
+def test_a_payment_imported_without_its_type_is_not_imported_twice(app: Application) -> None:
+    called(app)
+    without_reference = (payment_export(kind).replace(b"\n1;", b"\n;") for kind in ("", "Don"))
+    assert [app.bank.import_file(export).added_count for export in without_reference] == [1, 0]

@@ -118,6 +118,13 @@ class _Matcher:
         found += (*places, *self._online(said))
         if line.amount > 0 and ticket_of(line):  # no dues, unless the user names the member
             found = [*places, *self._hinted(said)]
+        elif (heading := said.campaign_heading) is not None:
+            clue = Clue(About.TEXT, "for", N_("“{name}” is in the text"), {"name": said.campaign_type})
+            share = classed(line.amount, heading if heading.fits(line.amount) else Heading.OTHER)
+            found = [Proposal((share,), _HINTED, (clue,))]
+            found += places if places and heading is Heading.EVENT else self._as_before(said, leads)
+        elif line.amount > 0 and said.campaign_type:  # a membership, whatever the campaign is called
+            found = [*self._owing.proposals(said, leads)]
         elif line.amount > 0:
             found += (*self._owing.proposals(said, leads), *self._deposited(said, leads))
         elif line.amount < 0:

@@ -188,6 +188,8 @@ def typed_clue(paid: Paid, line: Movement, open_on: date) -> Clue:
 
 def _proof(said: Said, lead: Lead, quoted: Owed | None) -> Proof | None:
     """A number proves nothing when a stranger pays, a payer nothing when the text speaks of something else."""
+    if said.has_other_purpose(lead.naming):
+        return None
     if quoted is not None:
         return Proof.REFERENCE if lead.is_payer or not (said.key or said.marks) else None
     if lead.is_marked and not (said.hint or said.numbers or BILLED.search(said.folded)):

@@ -27,11 +27,18 @@ _IDLE = COMMON | frozenset(_IDLE_TEXT.split())
 _OF_BANKS = COMMON | {"cb", "chq", "de", "impaye", "rem"}
 _RECEIVED = (
     (Heading.GRANT, re.compile(r"\bsubv")),
-    (Heading.GIFT, re.compile(r"\b(?:dons?|mecenat)\b")),
+    (Heading.GIFT, re.compile(r"\b(?:dons?|donations?|mecenat)\b")),
     (Heading.EVENT, re.compile(r"\b(?:billet|repas|diner|dejeuner|soiree|gala\b|formation|stand\b|inscription)")),
 )
 _SPENT = ((Heading.FEES, re.compile(r"(?<!note de )\b(?:frais|commissions?|agios|cotis\w* carte)\b")),)
 _PURPOSE = re.compile(r"\W*(?:cotis|adhesion|(?:cot|motif|ref|20\d\d)\b)")
+_NOT_DUES = re.compile(r"dons?|donations?|mecen\w+|sponso\w*|parrainages?|partenariats?|formations?|stages?")
+_CAMPAIGN_TYPE = re.compile(r"\(type : (.+?)(?: \+ don)?\)$")
+_CAMPAIGN_HEADINGS = (
+    (None, re.compile(r"adh|membership")),
+    (Heading.GIFT, re.compile(r"\bdon|crowdfunding|financement participatif")),
+    (Heading.EVENT, re.compile(r"billet|even")),
+)
 BOUNCED = re.compile(r"\b(?:impaye|rejet|sans provision|retourne)")
 REFUNDED = re.compile(r"\b(?:rembours|rembt|rbt|trop percu)")
 BILLED = re.compile(r"\b(?:fact|devis|commande|sponsor|partenariat)")
@@ -110,6 +117,21 @@ class Said:
         self.payer_key = " ".join(word for word in (words(payer) or kept) if word not in _IDLE)
         hints = _RECEIVED if line.amount > 0 else _SPENT
         self.hint = next(((heading, found[0]) for heading, sign in hints if (found := sign.search(self.folded))), None)
+        campaign = _CAMPAIGN_TYPE.search(line.text) if line.is_online else None
+        self.campaign_type = campaign[1] if campaign else ""
+
+    @property
+    def campaign_heading(self) -> Heading | None:
+        """Return the heading for the HelloAsso campaign type; None for a membership or a line without a type."""
+        if not self.campaign_type:
+            return None
+        folded = fold(self.campaign_type)
+        return next((heading for heading, pattern in _CAMPAIGN_HEADINGS if pattern.search(folded)), Heading.OTHER)
+
+    def has_other_purpose(self, naming: Naming | None) -> bool:
+        """Tell whether the line mentions a gift, sponsoring or training outside the name of the member."""
+        name_indexes = naming.places if naming else frozenset()
+        return any(_NOT_DUES.fullmatch(word) for index, word in enumerate(self.words) if index not in name_indexes)
 
     def names(self, payer: str) -> bool:
         """Whether all the words that tell who a payer is are in the line."""

@@ -49,6 +49,8 @@ class Columns:
     email: int | None
     reference: int | None
     ticket: int | None
+    campaign_type: int | None
+    extra_gift: int | None
     sieve: Sieve
     account: int | None
     is_online: bool
@@ -131,6 +133,8 @@ class Judge:
             payer=payer,
             iban=iban,
             ticket=next(tickets, None) if is_sold else None,
+            campaign_type=self._find_header({"type", "campagne"}) if is_online else None,
+            extra_gift=self._find_header({"don", "supplementaire"}),
             value_day=next((at for at in self._days[1:] if words.day_rank(self._said[at]) > 2), None),
             email=email,
             reference=reference,
@@ -140,6 +144,10 @@ class Judge:
             fee=fee,
             sale=sale if sale and sale.tariff.at == moves[0].at else None,
         )
+
+    def _find_header(self, header_words: set[str]) -> int | None:
+        """Return the index of the first column whose header has all these words."""
+        return next((index for index, header in enumerate(self._said) if header_words <= header), None)
 
     def _take(self, at: int | None) -> int | None:
         """A column that is nothing else from here on."""

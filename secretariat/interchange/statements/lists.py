@@ -104,8 +104,17 @@ def _read(row: Row, columns: Columns) -> Event | None:
         value_on=day_of(cell_at(cells, columns.value_day), columns.order),
         balance=columns.balance.read(cells) if columns.balance and cell_at(cells, columns.balance.at) else None,
         tariff=amounts[0] if sale else None,
+        campaign_type="" if ticket else _read_campaign_type(cells, columns),
     )
     return Unread(row.line, refunded=line) if is_refunded else line
+
+
+def _read_campaign_type(cells: Sequence[str], columns: Columns) -> str:
+    """Return the type of a HelloAsso payment, followed by « + don » if it includes an extra gift."""
+    campaign_type = cell_at(cells, columns.campaign_type)
+    if campaign_type and amount_of(cell_at(cells, columns.extra_gift)):
+        return f"{campaign_type} + don"
+    return campaign_type
 
 
 class _About:

@@ -196,7 +196,9 @@ def _blocks(lines: Iterable[tuple[int, Line]], is_sorted: Sequence[bool]) -> Ite
             yield last, block
             block = []
         last = at
-        block.append((prints[at].of(line), *line[:-2]))
+        # Never translated: the matching rules read the type back from the stored text.
+        stored = line._replace(text=f"{line.text} (type : {line.campaign_type})") if line.campaign_type else line
+        block.append((prints[at].of(line), *stored[:-3]))
     if block:
         yield last, block
 

@@ -32,6 +32,8 @@ class Line(NamedTuple):
     balance: int | None = None
     tariff: int | None = None
     """Of an order, before options and promo code: the line is known again by it, however those are read."""
+    campaign_type: str = ""
+    """What HelloAsso says was paid. Not in the fingerprint, since earlier versions imported lines without it."""
 
 
 class Ended(NamedTuple):
