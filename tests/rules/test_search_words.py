@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from secretariat.base.i18n import set_language
 from secretariat.search.rules.excerpts import line_of, marked, paragraphs, sentences
 from secretariat.search.rules.questions import question_of
-from secretariat.search.rules.words import continued, forms, slips, tokens
+from secretariat.search.rules.words import forms, slips, tokens
 
 
 @pytest.fixture(autouse=True)
@@ -94,11 +94,3 @@ def test_marks_lie_in_their_text_in_order(text: str, typed: str) -> None:
     ends = [end for mark in line_of(f"{text} {typed}", question_of(typed)).marks for end in mark]
     assert ends == sorted(ends)
     assert all(end >= 0 for end in ends)
-
-
-@pytest.mark.parametrize(
-    ("typed", "keys"),
-    [("M. Qu", "eéa"), ("quere", " "), ("06 39 9", "8"), ("qu ", ""), ("", ""), ("zz", "")],
-)
-def test_the_next_keys_are_those_that_go_on_with_the_words_shown(typed: str, keys: str) -> None:
-    assert continued(typed, ["Pauline Quéré", "Quai Libre · 06 39 98 12 01"]) == [typed + key for key in keys]

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 import threading
-from unittest.mock import patch
 
 import pytest
 from PySide6.QtCore import QPoint
@@ -379,19 +378,8 @@ def test_the_menu_of_the_record_in_hand_is_searched_and_nothing_is_removed_at_on
     hands.press("Escape")
 
 
-def test_a_foreseen_key_asks_nothing_and_shows_what_an_unforeseen_one_does(opened: MainWindow, hands: Hands) -> None:
-    sheet, seen = ask(opened), []
-    for sheet.ahead.keys in (3, 0):
-        sheet.field.setText("quor")
-        hands.wait(200)
-        with patch.object(sheet.finder, "shown", wraps=sheet.finder.shown) as asked:
-            sheet.field.insert("u")
-        seen.append((asked.call_count, sheet.lines.grab().toImage()))
-    assert seen == [(0, seen[1][1]), (1, seen[0][1])]
-
-
 @pytest.mark.parametrize("is_left", [False, True])
-def test_what_was_foreseen_goes_when_the_file_changes(opened: MainWindow, hands: Hands, is_left: bool) -> None:
+def test_a_member_added_between_two_keys_is_found(opened: MainWindow, hands: Hands, is_left: bool) -> None:
     app, sheet = an_app(opened), ask(opened, "quor")
     hands.wait(200)
     if is_left:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
 from functools import lru_cache
 from string import ascii_lowercase
 
@@ -40,20 +39,6 @@ def spans(text: str) -> tuple[tuple[int, int, str], ...]:
 @lru_cache(4_096)
 def _token(written: str) -> str:
     return "".join(tokens(written))
-
-
-def continued(typed: str, texts: Iterable[str]) -> list[str]:
-    """What was typed with one more key, for each word of these texts that begins as its last one; in their order."""
-    if not typed[-1:].isalnum() or not (words := tokens(typed)):
-        return []
-    last, keys = words[-1] if any(map(str.isalpha, typed)) else figures(typed), list[str]()
-    for text in texts:
-        for start, end, token in spans(text):
-            if token.startswith(last):
-                keys.append(token[len(last) :][:1] or " ")
-                if token.isalpha() and len(last) < len(token) == end - start:
-                    keys.append(text[start + len(last)].lower())  # with its accent
-    return [typed + key for key in dict.fromkeys(keys)]
 
 
 def figures(typed: str) -> str:

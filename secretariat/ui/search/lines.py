@@ -68,10 +68,6 @@ class Lines(QAbstractScrollArea):
             self.verticalScrollBar().setValue(listing.top_of(at) - above if stays else 0)
         self._show()
 
-    def prepare(self, listing: Listing) -> None:
-        """Shape the words of lines that may be shown next."""
-        listing.picture(Sight(0, -1, 0, *self._size, self._today()))
-
     def step(self, by: int) -> None:
         """Choose a line further on; one step past an end comes round to the other."""
         if self.hits:

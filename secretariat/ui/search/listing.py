@@ -41,7 +41,6 @@ class Listing:
                 top += self.rows[-1][1]
             self.hits += part.hits
         self.height = top + AROUND if self.rows else 0
-        self._last: tuple[Sight | None, set[Piece]] = None, set()
 
     def top_of(self, at: int) -> int:
         """Where the line of this rank begins."""
@@ -52,10 +51,8 @@ class Listing:
         return self.offers_all and part.count > len(part.hits)
 
     def picture(self, sight: Sight) -> set[Piece]:
-        """What is in sight, piece by piece; the last picture is kept."""
-        if self._last[0] != sight:
-            self._last = sight, set(self._pieces(sight))
-        return self._last[1]
+        """What is in sight, piece by piece."""
+        return set(self._pieces(sight))
 
     def _pieces(self, sight: Sight) -> Iterator[Piece]:
         half = theme.current().px(_HALF)

@@ -18,7 +18,6 @@ from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.pause import pause
 from secretariat.ui.search.actions import Offer
-from secretariat.ui.search.ahead import Ahead
 from secretariat.ui.search.finder import Finder, Shown
 from secretariat.ui.search.hits import Hit
 from secretariat.ui.search.keys import Keys, hint
@@ -78,7 +77,6 @@ class SearchSheet(QWidget):
         self.said.setWordWrap(True)
         self.said.hide()
         self.lines, self.reading, self.keys = Lines(context.today), Reading(context), Keys()
-        self.ahead = Ahead(self.finder, self.lines)
         self._list = boxed(column(self.said, (self.lines, 1), spacing=0))
         self._rule = line(vertical=True)
         asking = Panel("asking", margins=(7, 0))
@@ -137,7 +135,6 @@ class SearchSheet(QWidget):
         self._wish = None
         self.hide()
         self._read_soon.stop()
-        self.ahead.forget()
         self._forget_soon.start()
         before, self._before = self._before, None
         if before is not None and isValid(before) and before.isVisible() and before is not self._window.header.search:
@@ -180,7 +177,7 @@ class SearchSheet(QWidget):
 
     def _answer(self, kept: Hit | None) -> None:
         said, was = self._shown.said, self.lines.whole_height
-        shown = self._shown = self.ahead.shown(self.field.text(), self._group)
+        shown = self._shown = self.finder.shown(self.field.text(), self._group)
         if self._group is not None and self._group not in shown.counts:
             self._show_all()
         self._show_counts()
@@ -229,7 +226,6 @@ class SearchSheet(QWidget):
         said = ", ".join(filter(None, (hit.title.text, hit.detail.text))) if hit is not None else ""
         self.field.setAccessibleDescription(" ".join(filter(None, (self._shown.said, said))))
         self._place()
-        self.ahead.begin(self.field.text(), self._group)
 
     def _show_panel(self, is_alone: bool) -> None:
         """In a narrow window the panel takes the place of the answers."""
