@@ -178,41 +178,21 @@ def check_bic(text: str) -> str:
     return code
 
 
-# Plain addresses in the domains our members use, and the demonstration's: what email-validator would return unchanged.
-_PLAIN_EMAIL = re.compile(
-    r"(?=.{1,64}\Z)[A-Za-z0-9]+(?:[._+-][A-Za-z0-9]+)*"
-    r"@(?:[a-z0-9]+(?:-[a-z0-9]+)*\.)+(?:fr|com|org|net|eu|nc|info|io|be|ch|example)",
-    re.ASCII,
-)
-# The same in a domain with accents, in lower case and short enough for what the network makes of it (« xn--caf-dma »).
-_ACCENTED_EMAIL = re.compile(
-    r"[A-Za-z0-9]+(?:[._+-][A-Za-z0-9]+)*@(?=.{1,20}\Z)(?:[a-z0-9à-öø-ÿ]+(?:-[a-z0-9à-öø-ÿ]+)*\.)+(?:fr|com|org|net|eu)",
-    re.ASCII,
-)
 _PLAIN_LOCAL_PART = re.compile(r"[a-z0-9]+(?:[._+-][a-z0-9]+)*", re.ASCII | re.IGNORECASE)
 
 
 def check_email(text: str) -> str:
     """An e-mail address with its domain in lower case; nothing is asked to the network. Raises ``WrongIdentifier``."""
-    if _PLAIN_EMAIL.fullmatch(text):
-        return text
     address = text.strip()
     if not can_be_written_to(address):
         local, _at, domain = address.partition("@")
         raise WrongIdentifier(
             N_("Mail programs refuse an accent before the @: is it “{offer}”?"), offer=f"{fold(local)}@{domain}"
         )
-    if len(address) <= 64 and _ACCENTED_EMAIL.fullmatch(address):
-        return address
     local, at, domain = address.partition("@")
     if at and len(address) <= 64 and _PLAIN_LOCAL_PART.fullmatch(local) and (known := _domain(domain)):
         return f"{local}@{known}"
     return checked_email(address)
-
-
-def are_emails(texts: Iterable[str]) -> bool:
-    """Whether :func:`check_email` would leave each of these as it is; empty ones do not count."""
-    return all(map(_PLAIN_EMAIL.fullmatch, filter(None, texts)))
 
 
 def can_be_written_to(address: str) -> bool:

@@ -29,8 +29,6 @@ _plain_addresses = st.builds(
 @given(_plain_addresses)
 def test_plain_addresses_are_what_the_library_makes_of_them(address: str) -> None:
     if len(address) <= 64:
-        domain = address.partition("@")[2]
-        assert bool(identifiers._PLAIN_EMAIL.fullmatch(address)) is domain.islower()
         assert check_email(address) == validate_email(address, check_deliverability=False).normalized
 
 
@@ -46,8 +44,6 @@ def test_domains_with_accents_are_what_the_library_makes_of_them(
     pieces: list[str], labels: list[str], joint: str, end: str
 ) -> None:
     address = f"{'.'.join(pieces)}@{joint.join(labels)}.{end}"
-    if len(joint.join(labels)) + len(end) < 20:
-        assert identifiers._ACCENTED_EMAIL.fullmatch(address)
     assert _or_refused(check_email, address) == _or_refused(checked_email, address)
 
 

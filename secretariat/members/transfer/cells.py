@@ -10,7 +10,6 @@ from secretariat.base.errors import Refusal
 from secretariat.base.geography import departement_name, departements
 from secretariat.base.i18n import N_
 from secretariat.base.identifiers import (
-    are_emails,
     are_ibans,
     are_sirets,
     check_email,
@@ -160,6 +159,5 @@ KEPT: dict[Reader, Callable[[Sequence[str]], bool]] = {
     squeeze: _are_texts,
     check_siret: are_sirets,
     number: _are_numbers,
-    email: are_emails,
     check_iban: are_ibans,
 }
