@@ -6,7 +6,7 @@ from pathlib import Path
 from typing import Any
 
 from secretariat.base.dates import Tense, parse_date
-from secretariat.base.formats import date_and_time, short_date
+from secretariat.base.formats import short_date
 from secretariat.base.i18n import _, ngettext
 from secretariat.cli.console import complain, say, say_rows, say_table
 from secretariat.cli.context import CommandContext, CommandRefused, command, document, group
@@ -38,9 +38,6 @@ def add_register_commands(commands: Any) -> None:
     verifying.add_argument("papers", nargs="*", metavar=_("FILE"), help=_("a PDF, a saved e-mail or a time stamp"))
     verifying.add_argument("--fingerprint", action="append", default=[], help=_("as a paper prints it"))
     command(register, "forget", forget, _("have this computer forget the fingerprints that it saw before"))
-    stamping = command(register, "stamp", stamp, _("have a service stamp the last fingerprint with the time"))
-    stamping.add_argument("address", metavar="URL")
-    stamping.add_argument("target", metavar="TARGET.tsr")
 
 
 def list_register(context: CommandContext, arguments: Any) -> None:
@@ -119,10 +116,3 @@ def forget(context: CommandContext, _arguments: Any) -> None:
     """``register forget``."""
     context.app.register.forget_seen()
     say(_("This computer starts again from what the file says today."))
-
-
-def stamp(context: CommandContext, arguments: Any) -> None:
-    """``register stamp``."""
-    target = document(arguments.target, ending=".tsr")
-    at = context.app.register.time_stamp(arguments.address, target).astimezone(context.app.zone)
-    say(_("Stamped: {when}. Keep {file} apart from the file.", when=date_and_time(at.date(), at.time()), file=target))

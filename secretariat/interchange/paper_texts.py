@@ -54,8 +54,8 @@ def parts(data: bytes) -> Iterator[tuple[str, str]]:
     """In the process apart: each page, each text of a message, or what a time stamp is about."""
     if data[:1024].lstrip().startswith(b"%PDF-"):
         yield from _pages(data)
-    elif (stamp := read_stamp(data)) is not None:
-        yield "stamp", stamp.digest
+    elif (digest := read_stamp(data)) is not None:
+        yield "stamp", digest
     else:
         yield from _message(data)
 

@@ -41,7 +41,6 @@ from secretariat.events.commands.tickets import TakeList
 from secretariat.interchange import announcements
 from secretariat.interchange.foreign import open_votes
 from secretariat.interchange.paper_texts import all_words, open_documents
-from secretariat.interchange.time_stamps import ask_stamp, read_stamp
 from secretariat.interchange.writers import write_table
 from secretariat.meetings.voting.rules.online.reading import Answers, examine
 from secretariat.members.records import Membership
@@ -465,16 +464,3 @@ def test_a_damaged_document_gives_words_or_none(kind: str) -> None:
         "".join((*next(pages), all_words(data))).encode()
 
     tried(f"document {kind}", DOCUMENTS[kind](), read)
-
-
-@reads("time_stamps:told")
-def test_a_damaged_time_stamp_gives_its_instant_or_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
-    stamp = read_stamp(STAMP.read_bytes())
-    assert stamp is not None
-    monkeypatch.setattr("secrets.randbits", lambda _count: stamp.nonce)
-
-    def read(data: bytes) -> None:
-        monkeypatch.setattr("urllib.request.urlopen", lambda *_, **__: io.BytesIO(data))
-        ask_stamp("https://heure.example", stamp.digest)
-
-    tried("time stamp", STAMP.read_bytes(), read)

@@ -4,11 +4,9 @@ from __future__ import annotations
 
 import json
 import shutil
-import subprocess
-import threading
 from collections.abc import Iterator
+from contextlib import closing
 from datetime import time
-from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
 import pypdf
@@ -18,15 +16,16 @@ from secretariat.application import Application
 from secretariat.association.rules import MeetingKind
 from secretariat.base.apart import kept
 from secretariat.base.clock import FixedClock
-from secretariat.base.errors import EnvironmentFault, Refusal
 from secretariat.base.settings import Settings
 from secretariat.bootstrap import open_association
 from secretariat.interchange.shapes import UnreadableFile
+from secretariat.interchange.time_stamps import read_stamp
 from secretariat.meetings.commands import SaveMeeting, SaveMinutes
 from secretariat.meetings.register.reads import last_seal
 from secretariat.meetings.register.records import Seal
 from secretariat.meetings.register.rules import SealKind, canonical, fingerprint_of
 from secretariat.meetings.register.rules.witnesses import NoFingerprint
+from secretariat.meetings.writing.commands import AddAnnex
 from secretariat.store.attachments import keep
 from tests.helpers.register import forge, seal_as_formerly, seal_minutes, send_minutes
 from tests.services.test_after_the_assembly import held, next_assembly
@@ -172,76 +171,28 @@ def test_a_paper_without_a_fingerprint_proves_nothing_and_says_so(
             app.register.compare([paper])
 
 
-_AUTHORITY = """
-[req]
-distinguished_name = name
-x509_extensions = stamping
-prompt = no
-[name]
-CN = Authority
-[stamping]
-extendedKeyUsage = critical,timeStamping
-[tsa]
-default_tsa = own
-[own]
-serial = serial
-signer_cert = own.pem
-signer_key = own.key
-signer_digest = sha256
-default_policy = 1.2.3.4
-digests = sha256
-accuracy = secs:1
-"""
-
-
-def openssl(folder: Path, words: str) -> bytes:
-    return subprocess.run(["openssl", *words.split()], cwd=folder, capture_output=True, check=True).stdout
-
-
-@pytest.fixture
-def authority(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
-    """The address of ``openssl ts`` on this computer; below ``/old`` it gives its last answer again."""
-    if shutil.which("openssl") is None or not openssl(tmp_path, "version").startswith(b"OpenSSL"):
-        pytest.skip("OpenSSL is not installed here")
-    monkeypatch.setenv("no_proxy", "127.0.0.1")
-    (tmp_path / "own.cnf").write_text(_AUTHORITY, "utf-8")
-    openssl(tmp_path, "req -x509 -config own.cnf -newkey rsa:2048 -nodes -keyout own.key -out own.pem")
-
-    class Answering(BaseHTTPRequestHandler):
-        def do_POST(self) -> None:
-            (tmp_path / "question").write_bytes(self.rfile.read(int(self.headers["Content-Length"])))
-            if self.path != "/old":
-                openssl(tmp_path, "ts -reply -config own.cnf -queryfile question -out answer")
-            self.send_response(200)
-            self.end_headers()
-            self.wfile.write((tmp_path / "answer").read_bytes())
-
-        def log_message(self, *_said: object) -> None:
-            pass
-
-    with HTTPServer(("127.0.0.1", 0), Answering) as server:
-        threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
-        yield f"http://127.0.0.1:{server.server_port}"
-        server.shutdown()
-
-
-def test_a_time_stamp_is_a_witness_that_others_can_check(
-    app: Application, clock: FixedClock, authority: str, tmp_path: Path
+def test_a_file_with_an_old_time_stamp_still_opens_and_verifies(
+    app: Application, clock: FixedClock, target: str, tmp_path: Path
 ) -> None:
     meeting, stamp = held(app, clock), tmp_path / "registre.tsr"
-    with pytest.raises(NoFingerprint):
-        app.register.time_stamp(authority, stamp)
-    sealed = seal_minutes(app, meeting)
-    with pytest.raises(Refusal, match="http"):
-        app.register.time_stamp("file:///etc/passwd", stamp)
-    app.register.time_stamp(authority, stamp)
-    assert b"OK" in openssl(tmp_path, f"ts -verify -digest {sealed.fingerprint} -in registre.tsr -CAfile own.pem")
-    with pytest.raises(EnvironmentFault, match="Aucun horodatage"):
-        app.register.time_stamp(f"{authority}/old", tmp_path / "replayed.tsr")
-    assert not (tmp_path / "replayed.tsr").exists()
-    assert disagreeing(app, [stamp]) == []
-    forge(app, meeting)
-    assert disagreeing(app, [stamp]) == [stamp]
+    fingerprint = seal_minutes(app, meeting).fingerprint
+    # The signature of the authority is not checked, so the sample can be given the digest of this register.
+    sample = (Path(__file__).parents[1] / "interchange" / "stamp.tsr").read_bytes()
+    sample_digest = read_stamp(sample)
+    assert sample_digest is not None
+    stamp.write_bytes(sample.replace(bytes.fromhex(sample_digest), bytes.fromhex(fingerprint)))
+    bureau = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BUREAU, held_on=app.today, starts=time(21)))
+    app.meetings.save_minutes(SaveMinutes(meeting_id=bureau, body="Texte", chaired_by="A", secretary="B"))
+    app.writing.add_annex(
+        AddAnnex(meeting_id=bureau, title="Horodatage", file_name=stamp.name, content=stamp.read_bytes())
+    )
+    app.register.sign(bureau, is_held=True)
+    app.close()
+    with closing(open_association(target, clock=clock)) as reopened:
+        assert reopened.register.verify() is None
+        assert disagreeing(reopened, [stamp]) == []
+        forge(reopened, meeting)
+        assert disagreeing(reopened, [stamp]) == [stamp]
 
 
 @pytest.mark.parametrize("kind", list(SealKind))

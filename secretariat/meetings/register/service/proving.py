@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from datetime import datetime
 from pathlib import Path
 
 from sqlalchemy.orm import Session
@@ -11,9 +10,7 @@ from sqlalchemy.orm import Session
 from secretariat.association.actions import Actions
 from secretariat.base.i18n import N_, _
 from secretariat.base.progress import Progress
-from secretariat.documents.target import Target, whole_file
 from secretariat.interchange.paper_texts import open_paper
-from secretariat.interchange.time_stamps import ask_stamp
 from secretariat.meetings.register import reads
 from secretariat.meetings.register.reads import seen
 from secretariat.meetings.register.reads.links import links, taken_back, unregistered
@@ -46,20 +43,6 @@ class ProvingActions(Actions):
         return Verification(
             count=len({each.pdf_digest for each in every}), broken=broken, testimonies=tuple(testimonies)
         )
-
-    def time_stamp(self, address: str, target: Target) -> datetime:
-        """Have the service at an address stamp the last fingerprint (RFC 3161), and write its answer; the instant.
-
-        Nothing else leaves. Raises ``NoFingerprint`` while nothing is signed, and ``EnvironmentFault``.
-        """
-        with self._store.read() as unit:
-            last = reads.latest(unit.session)
-        if last is None:
-            raise NoFingerprint(N_("No minutes are signed yet: there is nothing to stamp."))
-        answer, at = ask_stamp(address.strip(), last.fingerprint)
-        with whole_file(target) as file:
-            file.write(answer)
-        return at
 
     def remember(self) -> None:
         """Have this seat note the last fingerprint of the file."""
