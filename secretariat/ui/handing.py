@@ -9,13 +9,11 @@ import sys
 from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import Any
-from urllib.parse import quote
 
 from PySide6.QtCore import QDir, QProcess, QUrl
 from PySide6.QtGui import QDesktopServices, QGuiApplication
 
 from secretariat.base.i18n import _, ngettext
-from secretariat.interchange.messages import WrongAddress, network_address
 from secretariat.ui.context import UiContext
 
 # Systems start the rest by its ending too, and know more kinds of programs than anybody can list.
@@ -58,31 +56,6 @@ def show_in_folder(file: Path, refused: Callable[[], Any]) -> None:
         hand_over(QUrl.fromLocalFile(str(file.absolute().parent)), refused)
 
 
-def write_message(context: UiContext, addresses: Sequence[str], subject: str = "") -> bool:
-    """Ask the mail program for a message: to one reader, or to several who do not see each other.
-
-    Where messages are read in the browser the system may say yes and nothing opens: the addresses can always be copied.
-    """
-    copy_text = _("Copy the address") if len(addresses) == 1 else _("Copy the addresses")
-
-    def refused() -> None:
-        context.notify(
-            _("No mail program answers on this computer. Copy, then paste where you write your messages."),
-            kind="warning",
-            action=copy_text,
-            on_action=lambda: copy_addresses(context, addresses),
-        )
-
-    is_taken = hand_over(mail_url(addresses, subject), refused)
-    if is_taken:
-        context.notify(
-            _("The mail program was asked for a message. If nothing opens:"),
-            action=copy_text,
-            on_action=lambda: copy_addresses(context, addresses),
-        )
-    return is_taken
-
-
 def copy_addresses(context: UiContext, addresses: Sequence[str]) -> None:
     """Put addresses on the clipboard, as every mail program takes them."""
     QGuiApplication.clipboard().setText("; ".join(addresses))
@@ -93,43 +66,3 @@ def copy_addresses(context: UiContext, addresses: Sequence[str]) -> None:
         "{count} address copied: paste it in “Bcc”", "{count} addresses copied: paste them in “Bcc”", len(addresses)
     )
     context.notify(said)
-
-
-def mail_url(addresses: Sequence[str], subject: str = "") -> QUrl:
-    """What the mail program is asked for: one reader in « À », several in blind copy, separated as it wants them."""
-    written = [_linked(address) for address in addresses]
-    separator = ";" if "outlook" in mail_program().lower() else ","
-    fields = [f"bcc={separator.join(written)}"] if len(written) > 1 else []
-    if subject:
-        fields.append(f"subject={quote(subject)}")
-    reader = written[0] if len(written) == 1 else ""
-    return QUrl(f"mailto:{reader}{'?' if fields else ''}{'&'.join(fields)}", QUrl.ParsingMode.StrictMode)
-
-
-def _linked(address: str) -> str:
-    """An address as a link carries it; one that was recorded before it was checked is left to the mail program."""
-    try:
-        return quote(network_address(address), safe="@")
-    except WrongAddress:
-        return quote(address, safe="@")
-
-
-def mail_program() -> str:
-    """What Windows calls the program that opens ``mailto:`` (« Outlook.URL.mailto.15 »); nothing elsewhere."""
-    if sys.platform != "win32":
-        return ""
-    import winreg
-
-    for key, name in (
-        (r"Software\Microsoft\Windows\Shell\Associations\UrlAssociations\mailto\UserChoice", "ProgId"),
-        (r"Software\Clients\Mail", ""),
-    ):
-        for root in (winreg.HKEY_CURRENT_USER, winreg.HKEY_LOCAL_MACHINE):
-            try:
-                with winreg.OpenKey(root, key) as opened:
-                    found = str(winreg.QueryValueEx(opened, name)[0])
-            except OSError:
-                continue
-            if found:
-                return found
-    return ""

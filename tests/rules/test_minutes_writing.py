@@ -28,7 +28,6 @@ from secretariat.meetings.writing.rules.facts import (
     ResolutionFact,
     RoundFact,
 )
-from secretariat.meetings.writing.rules.minutes import minutes_text
 from secretariat.meetings.writing.rules.movements import movement_sentence
 from secretariat.meetings.writing.rules.numbers import (
     day_in_letters,
@@ -41,6 +40,7 @@ from secretariat.meetings.writing.rules.people import Named, named, of
 from secretariat.meetings.writing.rules.quorum import quorum_numbers, quorum_rule
 from secretariat.meetings.writing.rules.votes import resolution_blocks, result_sentence
 from secretariat.members.rules import Channel, Gender
+from tests.helpers.meetings import minutes_text
 
 NBSP, NARROW = "\u00a0", "\u202f"
 WOMAN, MAN = named("Hélène Fournier", "Madame"), named("Karim Khelifi", "Monsieur")

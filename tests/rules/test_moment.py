@@ -158,7 +158,9 @@ def test_votes_never_exceed_the_roll_and_nobody_is_counted_twice(
     assert set(now.represented.values()) <= set(now.present)
     assert now.votes <= 9
     assert sum(now.votes_of(party) for party in now.present) == now.votes
-    assert now.votes == now.votes_by(Mode.ROOM) + now.votes_by(Mode.REMOTE) + now.represented_votes
+    assert now.votes == now.votes_by(Mode.ROOM) + now.votes_by(Mode.REMOTE) + sum(
+        now.electors[party].votes for party in now.represented
+    )
     # What comes later never changes what was true before.
     later = Step(party_id=4, kind=MovementKind.ARRIVED, mode=Mode.ROOM, at=at + timedelta(minutes=1))
     assert moment(roll(12, without_vote=3), usual(quorum=quorum), [*steps, later], pouvoirs, at) == now

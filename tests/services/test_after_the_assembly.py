@@ -30,6 +30,7 @@ from secretariat.members.rules import Channel
 from secretariat.store.attachments import keep
 from secretariat.store.faults import ChangedSince
 from tests.documents.papers import flat, texts
+from tests.helpers.meetings import vote_all_for
 from tests.helpers.register import seal_minutes, send_minutes
 from tests.helpers.remembered import remembered
 from tests.helpers.tables import assert_undoable
@@ -51,7 +52,7 @@ def open_assembly(app: Application, clock: FixedClock, meeting: int) -> None:
 
 def adopt(app: Application, resolution: int) -> None:
     app.voting.open_vote(resolution)
-    app.voting.unanimous(resolution)
+    vote_all_for(app, resolution)
     app.voting.proclaim(resolution)
 
 
@@ -99,7 +100,7 @@ def test_the_first_resolution_of_the_next_assembly_approves_signed_minutes(app: 
     waiting = app.register.approval(meeting)
     assert waiting.approving is not None
     assert (waiting.state, waiting.approving.id, waiting.approving.position) == (MinutesState.SIGNED, following, 1)
-    app.voting.unanimous(resolution)
+    vote_all_for(app, resolution)
     assert_undoable(app, lambda: app.voting.proclaim(resolution))
     approved = app.register.approval(meeting)
     assert (approved.state, approved.approved_on) == (MinutesState.APPROVED, date(2028, 6, 15))
@@ -122,7 +123,7 @@ def test_an_approval_follows_the_correction_of_its_vote(app: Application, clock:
     app.register.sign(meeting)
     following, resolution = first_vote(app, clock)
     against = (Counted(tally=Tally(against_count=app.voting.vote_sheet(resolution).votes_present)),)
-    app.voting.unanimous(resolution)
+    vote_all_for(app, resolution)
     app.voting.proclaim(resolution)
     app.sitting.close_sitting(following)
     correction = CorrectVote(meeting_id=following, resolution_id=resolution, at=clock.now(), counts=against)
@@ -134,7 +135,7 @@ def test_an_approval_follows_the_correction_of_its_vote(app: Application, clock:
 def test_minutes_that_were_approved_as_a_draft_are_so_once_signed(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
     _following, resolution = first_vote(app, clock)
-    app.voting.unanimous(resolution)
+    vote_all_for(app, resolution)
     app.voting.proclaim(resolution)
     app.register.sign(meeting)
     assert app.register.approval(meeting).next_step is MinutesState.SEALED

@@ -18,6 +18,7 @@ from secretariat.meetings.voting.rules.figures import Counted, Figures
 from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.voting.rules.words import CountedAs
 from secretariat.meetings.voting.service.votes import CountsDiffer, TooManyVotes
+from tests.helpers.meetings import generate_minutes
 from tests.helpers.remembered import remembered
 from tests.services.board_sample import at, prepare_board, seat_everybody
 
@@ -147,7 +148,7 @@ def test_the_minutes_say_all_this_in_sentences(app: Application, clock: FixedClo
     meeting, _people, _figures = play(app, clock)
     clock.instant = at(17, 0)
     app.sitting.close_sitting(meeting)
-    parts = plain(app.writing.draft_minutes(meeting)).split("### ")
+    parts = plain(generate_minutes(app, meeting)).split("### ")
     opening, first, second, third, fourth, fifth = parts
     assert "17 présents ou représentés sur 17, pour 9 requis" in opening
     assert "17 voix peuvent s’exprimer, détenues par 17 membres présents." in first
@@ -171,7 +172,7 @@ def test_the_minutes_say_that_a_pouvoir_fell(app: Application, clock: FixedClock
     meeting = turn_up(app, clock)[0]
     clock.instant = at(16, 0)
     app.sitting.close_sitting(meeting)
-    text = plain(app.writing.draft_minutes(meeting))
+    text = plain(generate_minutes(app, meeting))
     sentence = "M. Hugo Delmas rejoint la séance à 15 h 12 ; le pouvoir donné à Mme Léa Guérin tombe."
     assert sentence in text.partition("Première résolution")[2].partition("Deuxième résolution")[0], text
 
@@ -183,7 +184,7 @@ def test_who_leaves_after_the_last_vote_missed_none(app: Application, clock: Fix
     app.sitting.check_out(CheckOut(meeting_id=meeting, party_id=people["Maud"]))
     clock.instant = at(17, 0)
     app.sitting.close_sitting(meeting)
-    assert "Mme Maud Texier quitte la séance à 16 h 50." in plain(app.writing.draft_minutes(meeting))
+    assert "Mme Maud Texier quitte la séance à 16 h 50." in plain(generate_minutes(app, meeting))
 
 
 def plain(text: str) -> str:

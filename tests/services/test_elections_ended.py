@@ -25,6 +25,7 @@ from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.voting.service.base import WrongStep
 from secretariat.meetings.voting.service.ending import SeatRefused
 from secretariat.meetings.writing.reads.votes import ballot_names
+from tests.helpers.meetings import generate_minutes
 from tests.helpers.tables import assert_undoable
 from tests.services.meetings_sample import HELD_ON
 from tests.services.test_voting_elections import add_election, count, stand
@@ -48,7 +49,7 @@ def sitting_people(room: Room, election: int) -> set[str]:
 
 def told(room: Room) -> str:
     """The minutes with plain spaces."""
-    return room.app.writing.draft_minutes(room.meeting).replace("\u00a0", " ").replace("\u202f", " ")
+    return generate_minutes(room.app, room.meeting).replace("\u00a0", " ").replace("\u202f", " ")
 
 
 def test_a_seat_that_was_declined_is_offered_in_the_next_round(app: Application, clock: FixedClock) -> None:
@@ -203,7 +204,7 @@ def reopened(app: Application, election: int) -> None:
 
 
 def seal(app: Application, meeting: int) -> None:
-    body = app.writing.draft_minutes(meeting)
+    body = generate_minutes(app, meeting)
     app.meetings.save_minutes(
         SaveMinutes(meeting_id=meeting, body=body, chaired_by="Alix Renard", secretary="Léa Guérin")
     )

@@ -17,6 +17,7 @@ from secretariat.meetings.sitting.commands import CheckIn, CheckOut, OpenSitting
 from secretariat.meetings.voting.rules.words import VoteMethod
 from secretariat.meetings.voting.service.course import VotedSince
 from secretariat.store.faults import ChangedSince
+from tests.helpers.meetings import generate_minutes, vote_all_for
 from tests.services.board_sample import at, prepare_board
 from tests.services.voting_sample import add_resolution, set_rule
 
@@ -49,7 +50,7 @@ class Handed:
         self.app.voting.set_method(resolution, VoteMethod.ROLL_CALL)
         self.clock.instant = hour
         self.app.voting.open_vote(resolution)
-        self.app.voting.unanimous(resolution)
+        vote_all_for(self.app, resolution)
         return self.app.voting.proclaim(resolution).votes_present
 
     def votes(self, hour: datetime) -> tuple[int, int]:
@@ -63,7 +64,7 @@ class Handed:
     def minutes(self) -> str:
         self.clock.instant = at(17, 0)
         self.app.sitting.close_sitting(self.meeting)
-        return self.app.writing.draft_minutes(self.meeting).replace("\u00a0", " ").replace("\u202f", " ")
+        return generate_minutes(self.app, self.meeting).replace("\u00a0", " ").replace("\u202f", " ")
 
 
 @pytest.fixture

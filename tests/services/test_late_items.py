@@ -14,6 +14,7 @@ from secretariat.meetings.rules import Ballot
 from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
 from secretariat.meetings.voting.service.votes import NotOnAgenda
 from secretariat.members.commands import AddMember
+from tests.helpers.meetings import generate_minutes
 from tests.services.board_sample import at, prepare_board, seat_everybody
 from tests.services.meetings_sample import COMPANIES, HELD_ON, Sample, convoke, note_left, prepare
 from tests.services.voting_sample import add_resolution
@@ -67,7 +68,7 @@ def test_a_corrected_convocation_sent_to_everybody_in_time_puts_the_item_on_the_
     assert app.meetings.sheet(sample.meeting_id).agenda[-1].told_on == LAST_DAY
     hold(app, clock, sample)
     app.voting.open_vote(resolution)
-    assert SAID not in app.writing.draft_minutes(sample.meeting_id)
+    assert SAID not in generate_minutes(app, sample.meeting_id)
 
 
 def test_a_corrected_convocation_sent_too_late_leaves_the_flag_and_is_told_with_its_dates(
@@ -83,7 +84,7 @@ def test_a_corrected_convocation_sent_too_late_leaves_the_flag_and_is_told_with_
         app.voting.open_vote(resolution)
     assert (
         f"Ce point {SAID}. Une convocation rectificative l’a annoncé le 2 juin 2027, après le 1er juin 2027,"
-        " dernier jour d’envoi selon les statuts." in app.writing.draft_minutes(sample.meeting_id)
+        " dernier jour d’envoi selon les statuts." in generate_minutes(app, sample.meeting_id)
     )
 
 
@@ -139,7 +140,7 @@ def test_a_board_that_was_never_convened_in_writing_was_sent_no_agenda(app: Appl
     assert not any(row.is_late for row in app.meetings.sheet(meeting).agenda)
     clock.instant = at(17, 0)
     app.sitting.close_sitting(meeting)
-    assert "après l’envoi" not in app.writing.draft_minutes(meeting)
+    assert "après l’envoi" not in generate_minutes(app, meeting)
 
 
 def test_a_board_convened_in_writing_is_told_what_was_added(app: Application, clock: FixedClock) -> None:
@@ -149,4 +150,4 @@ def test_a_board_convened_in_writing_is_told_what_was_added(app: Application, cl
     add_resolution(app, meeting, "Calendrier")
     clock.instant = at(17, 0)
     app.sitting.close_sitting(meeting)
-    assert "Cette résolution a été ajoutée" in app.writing.draft_minutes(meeting)
+    assert "Cette résolution a été ajoutée" in generate_minutes(app, meeting)

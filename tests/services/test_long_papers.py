@@ -15,6 +15,7 @@ from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.members.commands import NewContact, NewMember
 from secretariat.members.rules import Role, State
 from tests.documents.papers import flat, texts
+from tests.helpers.meetings import generate_minutes
 from tests.helpers.register import sealed_pdf
 from tests.services.board_sample import at
 from tests.services.meetings_sample import HONORARY, prepare
@@ -117,7 +118,7 @@ def test_the_minutes_print_a_resolution_of_three_pages_whole(app: Application, c
     vote(app, clock, room.resolution, at(15, 30))
     clock.instant = at(17, 0)
     app.sitting.close_sitting(room.meeting)
-    body = app.writing.draft_minutes(room.meeting)
+    body = generate_minutes(app, room.meeting)
     app.meetings.save_minutes(
         SaveMinutes(meeting_id=room.meeting, body=body, chaired_by="Alix Renard", secretary="Inès Carlier")
     )

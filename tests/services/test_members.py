@@ -468,8 +468,9 @@ def test_consents_are_kept_with_their_words(app: Application, companies: int) ->
     party = app.members.add_member(full(companies))
     person = app.members.member(party).contacts[0].person_id
     command = AddConsent(party_id=person, purpose="Lettre d’information", given_on=date(2027, 1, 5))
-    consent = assert_undoable(app, lambda: app.members.add_consent(command))
-    assert_undoable(app, lambda: app.members.withdraw_consent(consent))
+    assert_undoable(app, lambda: app.members.add_consent(command))
+    refusal = AddConsent(party_id=person, purpose=command.purpose, given_on=app.today, is_refused=True)
+    assert_undoable(app, lambda: app.members.add_consent(refusal))
     assert [row.withdrawn_on for row in app.members.member(person).consents] == [date(2027, 6, 1)]
     with pytest.raises(Invalid):
         AddConsent(party_id=person, purpose="", given_on=date(2027, 1, 5))
@@ -514,16 +515,6 @@ def test_colleges_are_named_once_and_removed_while_empty(app: Application, compa
         app.members.remove_college(college)
     app.members.edit_member(EditMember(party_id=party, version=1, college_id=None))
     assert_undoable(app, lambda: app.members.remove_college(college))
-
-
-def test_domains_are_renamed_and_taken_away(app: Application, companies: int) -> None:
-    party = app.members.add_member(full(companies))
-    audit, cyber = app.members.domains()
-    with pytest.raises(NameTaken):
-        app.members.rename_domain(audit.id, "CYBERSECURITE")
-    assert_undoable(app, lambda: app.members.rename_domain(audit.id, "Conseil"))
-    assert_undoable(app, lambda: app.members.remove_domain(cyber.id))
-    assert app.members.member(party).domains == ("Conseil",)
 
 
 def statements_of(app: Application, action: object) -> int:

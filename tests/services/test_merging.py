@@ -227,8 +227,10 @@ def test_a_resignation_ahead_and_a_later_refusal_are_not_lost_with_the_absorbed_
     both = twins(app)
     app.members.change_state(ChangeState(party_id=both.new, state=State.RESIGNED, since=date(2027, 12, 31)))
     for party_id in (both.old, both.new):
-        given = app.members.add_consent(AddConsent(party_id=party_id, purpose=Purpose.NEWSLETTER, given_on=SPRING[0]))
-    app.members.withdraw_consent(given)
+        app.members.add_consent(AddConsent(party_id=party_id, purpose=Purpose.NEWSLETTER, given_on=SPRING[0]))
+    app.members.add_consent(
+        AddConsent(party_id=both.new, purpose=Purpose.NEWSLETTER, given_on=app.today, is_refused=True)
+    )
     merge(app, both.old, both.new)
     assert all(each.withdrawn_on for each in app.members.member(both.old).consents)
     go_to(clock, date(2028, 1, 2))

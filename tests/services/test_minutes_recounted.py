@@ -33,6 +33,7 @@ from secretariat.meetings.writing.commands import (
     TellConvocation,
 )
 from secretariat.meetings.writing.service.restating import ResultStays
+from tests.helpers.meetings import generate_minutes
 from tests.services.online_sample import EVENING, Online, online
 from tests.services.voting_sample import set_rule
 
@@ -64,7 +65,7 @@ def correct(held: Online, resolution_id: int, **numbers: int) -> None:
 
 
 def minutes(held: Online) -> str:
-    return " ".join(held.app.writing.draft_minutes(held.meeting).split())
+    return " ".join(generate_minutes(held.app, held.meeting).split())
 
 
 def test_a_round_gets_its_true_figures_unless_others_would_be_elected(held: Online) -> None:

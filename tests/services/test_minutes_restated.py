@@ -17,6 +17,7 @@ from secretariat.meetings.voting.rules.figures import Counted
 from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.writing.commands import CorrectMovement, CorrectOpening
 from secretariat.meetings.writing.rules.checker import Goal
+from tests.helpers.meetings import generate_minutes
 from tests.services.online_sample import EVENING, FILES, Online, file_of, online
 
 MINUTE = timedelta(minutes=1)
@@ -100,7 +101,7 @@ def test_a_voice_that_a_forgotten_arrival_adds_is_missed_in_the_count(app: Appli
 
     def told() -> tuple[list[bool], bool]:
         missed = [each.is_required for each in app.writing.checks(sample.meeting) if "voix non comptées" in each.text]
-        return missed, "à l’unanimité des votants" in app.writing.draft_minutes(sample.meeting)
+        return missed, "à l’unanimité des votants" in generate_minutes(app, sample.meeting)
 
     assert told() == ([], False)
     forgotten(sample, 6, MovementKind.ARRIVED)

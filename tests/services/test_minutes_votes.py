@@ -15,6 +15,7 @@ from secretariat.meetings.sitting.commands import CheckIn, CheckOut, OpenSitting
 from secretariat.meetings.voting.commands import RecordNamedVotes, SaveResolution, TakeOnlineVotes
 from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.voting.rules.words import Choice
+from tests.helpers.meetings import generate_minutes, vote_all_for
 from tests.services.board_sample import at
 from tests.services.meetings_sample import prepare
 from tests.services.online_sample import file_of
@@ -25,7 +26,7 @@ from tests.services.voting_sample import Room, add_resolution, board_in_session,
 
 
 def written(app: Application, meeting: int, begin: str = "") -> str:
-    text = flat(app.writing.draft_minutes(meeting))
+    text = flat(generate_minutes(app, meeting))
     return text[text.index(begin) :]
 
 
@@ -43,7 +44,7 @@ def test_who_voted_before_the_sitting_is_said_to_have(app: Application, clock: F
     app.voting.take_online_votes(TakeOnlineVotes(meeting_id=sample.meeting_id, files=(file,)))
     in_session(app, clock, sample.meeting_id, sample.members["Perdue"], sample.members["Tramontane"])
     app.voting.open_vote(resolution)
-    app.voting.unanimous(resolution)
+    vote_all_for(app, resolution)
     app.voting.proclaim(resolution)
     text = written(app, sample.meeting_id)
     assert ("2 membres présents en salle, un qui a seulement voté avant la séance et 2 absents") in text
@@ -155,7 +156,7 @@ def seated(app: Application, clock: FixedClock, meeting: int, members: dict[str,
 
 def voted(app: Application, resolution: int) -> None:
     app.voting.open_vote(resolution)
-    app.voting.unanimous(resolution)
+    vote_all_for(app, resolution)
     app.voting.proclaim(resolution)
 
 
@@ -231,7 +232,7 @@ def test_what_a_lost_quorum_left_unvoted_is_told_after_the_votes_that_had_one(
     items = (app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=room.meeting, title=each)) for each in "AB")
     _passed_over, voted = (add_resolution(app, room.meeting, f"Siège {each}", agenda_item_id=each) for each in items)
     app.voting.open_vote(voted)
-    app.voting.unanimous(voted)
+    vote_all_for(app, voted)
     app.voting.proclaim(voted)
     leave(room, clock, at(15, 40), *list(room.people)[5:14])
     clock.instant = at(15, 50)

@@ -22,6 +22,7 @@ from secretariat.meetings.voting.commands import RecordCounts
 from secretariat.meetings.voting.rules.figures import Counted
 from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.writing.reads.naming import family_key
+from tests.helpers.meetings import generate_minutes
 from tests.helpers.remembered import remembered
 from tests.services.board_sample import at, prepare_board, seat_everybody
 from tests.services.meetings_sample import assembly, prepare
@@ -49,7 +50,7 @@ def held(app: Application, clock: FixedClock) -> int:
 
 def test_the_minutes_tell_the_afternoon_of_the_board(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
-    text = flat(app.writing.draft_minutes(meeting))
+    text = flat(generate_minutes(app, meeting))
     expected = (
         "L’an deux mille vingt-sept, le dix-sept juin, à quinze heures, les membres du conseil d’administration de "
         "l’association Arvenne Numérique, dont le siège est 8, place des Ateliers, 63000 Clermont-Ferrand, se sont "
@@ -92,20 +93,20 @@ def test_writing_the_minutes_changes_nothing_that_was_typed(app: Application, cl
     meeting = held(app, clock)
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body="Tapé à la main."))
     before = app.undo_log.next_undo()
-    assert app.writing.draft_minutes(meeting) == app.writing.draft_minutes(meeting)
+    assert generate_minutes(app, meeting) == generate_minutes(app, meeting)
     assert app.meetings.minutes(meeting).body == "Tapé à la main."
     assert app.undo_log.next_undo() == before
 
 
 def test_figures_told_do_not_move_when_people_and_statutes_change(app: Application, clock: FixedClock) -> None:
     meeting = held(app, clock)
-    before = app.writing.draft_minutes(meeting)
+    before = generate_minutes(app, meeting)
     with app.store.write("A change of statutes") as unit:
         from secretariat.association.records import StatuteParameter
 
         for row in unit.session.query(StatuteParameter):
             row.value = "3/4" if row.name == "quorum" else row.value
-    assert app.writing.draft_minutes(meeting) == before
+    assert generate_minutes(app, meeting) == before
 
 
 def test_an_assembly_whose_attendance_was_typed_is_told_in_figures(app: Application) -> None:
@@ -123,7 +124,7 @@ def test_an_assembly_whose_attendance_was_typed_is_told_in_figures(app: Applicat
     app.meetings.save_minutes(
         SaveMinutes(meeting_id=sample.meeting_id, body="", chaired_by="Claire Aubert", secretary="Karim Khelifi")
     )
-    text = flat(app.writing.draft_minutes(sample.meeting_id))
+    text = flat(generate_minutes(app, sample.meeting_id))
     for words in (
         "se sont réunis en assemblée générale ordinaire. La réunion se tient",  # nobody noted a convocation
         "La réunion se tient au lieu suivant : Amphi Cassin, 2, allée des Tilleuls, Clermont-Ferrand, et à distance",
@@ -141,7 +142,7 @@ def test_the_checker_reads_what_is_saved(app: Application, clock: FixedClock) ->
     lacking = {message for message, _values in app.writing.missing(meeting)}
     assert {"who kept the minutes", "how the convocation was sent"} <= lacking
     assert lacking.isdisjoint({"the hour of the closing", "the text of the minutes"})  # the sitting wrote them
-    body = app.writing.draft_minutes(meeting)
+    body = generate_minutes(app, meeting)
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body=body, secretary="Inès Carlier"))
     left = {message for message, _values in app.writing.missing(meeting)}
     assert not any(message.startswith("in the text") for message in left)
@@ -155,7 +156,7 @@ def test_the_minutes_are_written_in_either_language(app: Application, clock: Fix
     meeting = held(app, clock)
     set_language(language)
     try:
-        text = app.writing.draft_minutes(meeting)
+        text = generate_minutes(app, meeting)
     finally:
         set_language("fr")
     assert ("est **adoptée**" in text) is (language == "fr")
@@ -166,7 +167,7 @@ def test_items_added_late_are_said_to_be(app: Application) -> None:
     sample = prepare(app)
     app.meetings.convene(sample.meeting_id)
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=sample.meeting_id, title="Point tardif"))
-    assert "Ce point a été ajouté à l’ordre du jour après l’envoi" in app.writing.draft_minutes(sample.meeting_id)
+    assert "Ce point a été ajouté à l’ordre du jour après l’envoi" in generate_minutes(app, sample.meeting_id)
 
 
 def test_who_passes_from_the_room_to_a_remote_seat_and_back_is_told_without_another_quorum(
@@ -183,7 +184,7 @@ def test_who_passes_from_the_room_to_a_remote_seat_and_back_is_told_without_anot
     app.sitting.check_in(CheckIn(meeting_id=meeting, party_id=people["Hugo"], mode=Mode.ROOM))
     clock.instant = at(17, 0)
     app.sitting.close_sitting(meeting)
-    text = flat(app.writing.draft_minutes(meeting))
+    text = flat(generate_minutes(app, meeting))
     assert "M. Hugo Delmas quitte la salle et poursuit la séance à distance à 15 h 20." in text
     assert "M. Hugo Delmas, jusque-là à distance, rejoint la salle à 16 h 05." in text
     assert "Le quorum demeure" not in text
@@ -248,7 +249,7 @@ def test_an_assembly_by_video_only_reads_as_one_would_say_it(app: Application, c
     clock.instant = at(19, 0)
     app.sitting.take_note(TakeNote(meeting_id=meeting, text="Le budget est commenté."))
     app.sitting.close_sitting(meeting)
-    text = flat(app.writing.draft_minutes(meeting))
+    text = flat(generate_minutes(app, meeting))
     assert "l’Association des clubs d’Arvenne, dont le siège est à Levallois-Perret," in text
     assert "2 membres présents à distance" in text
     assert "en salle" not in text
@@ -273,7 +274,7 @@ def test_holders_of_pouvoirs_and_connections_stand_by_family_name(app: Applicati
     for name in ("Tramontane", "Abeille"):
         app.sitting.check_in(CheckIn(meeting_id=meeting, party_id=members[name], mode=Mode.REMOTE))
     app.sitting.open_sitting(OpenSitting(meeting_id=meeting, chaired_by="Claire Aubert"))
-    text = flat(app.writing.draft_minutes(meeting))
+    text = flat(generate_minutes(app, meeting))
     assert text.index("- Abeille Data (Mme Claire Aubert) détient") < text.index("- Tramontane (M. Karim Khelifi) dét")
     assert [line[0] for line in app.writing.attendance_sheet(meeting).connections] == ["Abeille Data", "Tramontane"]
 
@@ -283,4 +284,4 @@ def test_the_minutes_of_an_association_without_an_address_name_no_seat(app: Appl
     app.association.update_association(
         UpdateAssociation(version=1, territory=Territory.METROPOLE, name="Encrier", street="", postcode="", city="")
     )
-    assert "l’association Encrier se sont réunis" in flat(app.writing.draft_minutes(meeting))
+    assert "l’association Encrier se sont réunis" in flat(generate_minutes(app, meeting))

@@ -17,6 +17,7 @@ from secretariat.meetings.voting.commands import RecordNamedVotes
 from secretariat.meetings.voting.rules.majority import Verdict
 from secretariat.meetings.voting.rules.words import Choice, VoteMethod
 from secretariat.meetings.voting.service.course import VotedSince
+from tests.helpers.meetings import generate_minutes, vote_all_for
 from tests.helpers.tables import assert_undoable
 from tests.services.board_sample import at
 from tests.services.voting_sample import Room, add_resolution, board_in_session
@@ -97,7 +98,7 @@ def test_the_minutes_tell_who_presided_at_each_vote(app: Application, clock: Fix
     officers(room, "Basile", "Basile Cordier", "Hugo Delmas")
     clock.instant = at(17, 0)
     app.sitting.close_sitting(room.meeting)
-    text = app.writing.draft_minutes(room.meeting).replace("\u00a0", " ").replace("\u202f", " ")
+    text = generate_minutes(app, room.meeting).replace("\u00a0", " ").replace("\u202f", " ")
     assert "La séance est présidée par Mme Alix Renard. Mme Inès Carlier assure le secrétariat de séance." in text
     first, second = text.partition("Comptes")[2].split("Travaux")
     assert "la voix prépondérante de la présidente de séance l’emporte" in first
@@ -176,7 +177,7 @@ def test_the_same_person_spelt_otherwise_or_named_at_last_takes_nothing_over(
     room = board_in_session(app, clock)
     tie_free = add_resolution(app, room.meeting, "Comptes")
     app.voting.open_vote(tie_free)
-    app.voting.unanimous(tie_free)
+    vote_all_for(app, tie_free)
     app.voting.proclaim(tie_free)
     clock.instant = at(15, 40)
     officers(room, "Alix", "Mme Renard", "Ines Carlier")

@@ -33,6 +33,7 @@ from secretariat.meetings.voting.rules.figures import Counted
 from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.members.commands import BulkChange, ChangeState, EditContact, EditMember, SaveCategory, SaveCollege
 from secretariat.members.rules import State
+from tests.helpers.meetings import generate_minutes
 from tests.helpers.remembered import remembered
 from tests.services.board_sample import at as board_at
 from tests.services.meetings_sample import COMPANIES, prepare
@@ -141,7 +142,7 @@ def picture(app: Application, meeting: int, hours: tuple[datetime, ...]) -> dict
             (row.seats, row.round_rows, row.vacant, [(each.name, each.elected_in) for each in row.candidates])
             for row in app.voting.elections(meeting)
         ],
-        "minutes": app.writing.draft_minutes(meeting),
+        "minutes": generate_minutes(app, meeting),
     }
 
 

@@ -24,6 +24,7 @@ from secretariat.meetings.voting.service.base import WrongStep
 from secretariat.meetings.voting.service.votes import TooManyVotes
 from secretariat.meetings.voting.service.wiping import VotesCounted
 from secretariat.store.changes import Changes
+from tests.helpers.meetings import vote_all_for
 from tests.services.online_sample import Online, counts, file_of, online
 from tests.services.voting_sample import add_resolution
 
@@ -113,7 +114,7 @@ def test_votes_cast_on_a_text_that_changes_are_told_so(held: Online, is_early: b
     for doubt in app.voting.doubts(held.meeting):
         app.voting.settle_doubt(held.meeting, doubt, are_counted=True)
     app.voting.open_vote(held.first)
-    app.voting.unanimous(held.first)
+    vote_all_for(held.app, held.first)
     app.voting.proclaim(held.first)
     minutes = " ".join(app.writing.plain_minutes(held.meeting).split())
     assert ("ancien texte" in said, "2 voix ont été exprimées avant la séance" in minutes) == (is_early, is_early)
@@ -182,7 +183,7 @@ def test_a_roll_call_leaves_totals_cast_online_as_they_are(held: Online) -> None
     held.sit(3)
     voting.set_method(held.first, VoteMethod.ROLL_CALL)
     voting.open_vote(held.first)
-    voting.unanimous(held.first)
+    vote_all_for(held.app, held.first)
     assert voting.proclaim(held.first).by_way[CountedAs.ELECTRONIC] == Tally(for_count=2, against_count=1)
 
 
@@ -193,7 +194,7 @@ def test_who_loses_the_vote_after_casting_it_online_is_taken_out_by_the_file(hel
     held.app.sitting.correct_roll(struck)
     held.sit(3)
     voting.open_vote(held.first)
-    voting.unanimous(held.first)
+    vote_all_for(held.app, held.first)
     with pytest.raises(TooManyVotes, match="Remplacer"):
         voting.proclaim(held.first)
     held.take(file, replaces=True)

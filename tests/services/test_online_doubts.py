@@ -18,6 +18,7 @@ from secretariat.meetings.voting.service.base import WrongStep
 from secretariat.meetings.voting.service.doubts import ChairToDecide
 from secretariat.store.attachments import attachment
 from secretariat.store.journal import journal_change
+from tests.helpers.meetings import generate_minutes
 from tests.services.online_sample import EVENING, Online, file_of, online
 
 FIRST = "Numéro;Rapport moral"
@@ -29,7 +30,7 @@ def held(app: Application, clock: FixedClock) -> Online:
 
 
 def minutes(held: Online) -> str:
-    return " ".join(held.app.writing.draft_minutes(held.meeting).split())
+    return " ".join(generate_minutes(held.app, held.meeting).split())
 
 
 def withdraw(held: Online) -> None:

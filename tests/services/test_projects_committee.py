@@ -28,6 +28,7 @@ from secretariat.projects.reads import opinions_between
 from secretariat.projects.rules import Opinion, Stage
 from secretariat.projects.service.base import ProjectStep
 from secretariat.search.rules import Group
+from tests.helpers.meetings import generate_minutes
 from tests.helpers.reading import pages_of, said
 from tests.helpers.tables import assert_undoable
 from tests.services.projects_sample import CLOSES_ON, HELD_ON, Committee
@@ -74,7 +75,7 @@ def test_five_projects_a_recusal_and_the_papers_that_say_so(app: Application, co
         assert each in page
     assert "3,60" not in page
 
-    minutes = plain(app.writing.draft_minutes(meeting))
+    minutes = plain(generate_minutes(app, meeting))
     assert minutes.count("Rapporteurs : ") == 5
     assert (minutes.count("labellise avec réserves le projet"), minutes.count("se déporte")) == (2, 1)
     for each in (

@@ -24,6 +24,7 @@ from secretariat.meetings.service.sealing import MeetingSealed, MinutesLocked
 from secretariat.store.faults import ChangedSince
 from secretariat.store.journal import journal_change
 from tests.documents.papers import flat, texts
+from tests.helpers.meetings import generate_minutes
 from tests.helpers.register import seal_as_formerly, seal_minutes, sealed_pdf
 from tests.helpers.remembered import remembered
 from tests.helpers.tables import assert_undoable, tables_of
@@ -39,7 +40,7 @@ def signed(app: Application, clock: FixedClock) -> int:
     app.meetings.save_minutes(
         SaveMinutes(
             meeting_id=meeting,
-            body=app.writing.draft_minutes(meeting),
+            body=generate_minutes(app, meeting),
             chaired_by="Alix Renard",
             secretary="Inès Carlier",
         )

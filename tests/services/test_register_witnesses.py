@@ -188,7 +188,7 @@ def test_a_file_with_an_old_time_stamp_still_opens_and_verifies(
     )
     app.register.sign(bureau, is_held=True)
     app.close()
-    with closing(open_association(target, clock=clock)) as reopened:
+    with closing(open_association(target, Settings(), clock=clock)) as reopened:
         assert reopened.register.verify() is None
         assert disagreeing(reopened, [stamp]) == []
         forge(reopened, meeting)

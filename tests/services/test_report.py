@@ -44,6 +44,7 @@ from secretariat.subsidies.records import Expense
 from secretariat.subsidies.rules import Nature
 from tests.documents.hearing import hear
 from tests.helpers.backdating import on_day
+from tests.helpers.meetings import vote_all_for
 from tests.helpers.reading import pages_of
 from tests.helpers.statutes import record_usual
 from tests.services.meetings_sample import assembly
@@ -323,7 +324,7 @@ def adopt(app: Application, clock: FixedClock, firms: list[int], meeting: int, o
         app.sitting.check_in(CheckIn(meeting_id=meeting, party_id=firm))
     app.sitting.open_sitting(OpenSitting(meeting_id=meeting, chair_id=firms[0], chaired_by="Ana"))
     app.voting.open_vote(resolution)
-    app.voting.unanimous(resolution)
+    vote_all_for(app, resolution)
     app.voting.proclaim(resolution)
 
 

@@ -30,6 +30,7 @@ from secretariat.notes.rules import NoteKind
 from secretariat.search.rules import Fit, Group, Standing
 from secretariat.store.attachments import attachment, attachment_text
 from secretariat.store.store import Store
+from tests.helpers.meetings import vote_all_for
 from tests.helpers.seats import elsewhere
 from tests.helpers.statutes_pdf import statutes_pdf
 from tests.services.import_files import csv_file, found
@@ -154,7 +155,7 @@ def test_a_draft_is_found_by_the_sentences_of_its_facts(app: Application, clock:
     room = board_in_session(app, clock)
     assert lines(app, "unanimité") == []
     app.voting.open_vote(room.resolution)
-    app.voting.unanimous(room.resolution)
+    vote_all_for(app, room.resolution)
     app.voting.proclaim(room.resolution)
     (said,) = app.search.find("unanimité").answers
     assert said.group is Group.MINUTES

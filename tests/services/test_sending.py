@@ -20,6 +20,7 @@ from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.preparing.rules import Standing, Step
 from secretariat.meetings.rules import MeetingState
 from secretariat.members.rules import Channel
+from tests.helpers.meetings import generate_minutes
 from tests.helpers.tables import tables_of
 from tests.services.meetings_sample import Sample, convoke, note_left, prepare, usual
 
@@ -74,12 +75,12 @@ def test_what_is_written_is_not_sent(app: Application, tmp_path: Path) -> None:
     count = len(app.meetings.register(sample.meeting_id))
     assert state(app, sample) == (MeetingState.DRAFT, count)
     assert sending(app, sample) is not Standing.DONE
-    assert "adressée le" not in app.writing.draft_minutes(sample.meeting_id)
+    assert "adressée le" not in generate_minutes(app, sample.meeting_id)
     assert note_left(app, sample.meeting_id) == count
     assert state(app, sample) == (MeetingState.CONVENED, 0)
     assert sending(app, sample) is Standing.DONE
     assert app.meetings.sheet(sample.meeting_id).convened_on == TODAY
-    assert "adressée le 1er juin 2027" in app.writing.draft_minutes(sample.meeting_id)
+    assert "adressée le 1er juin 2027" in generate_minutes(app, sample.meeting_id)
 
 
 def test_what_still_waits_keeps_the_sending_open(app: Application, tmp_path: Path) -> None:
@@ -91,7 +92,7 @@ def test_what_still_waits_keeps_the_sending_open(app: Application, tmp_path: Pat
     note_left(app, sample.meeting_id, ids=emails)
     assert state(app, sample) == (MeetingState.DRAFT, len(rows) - len(emails))
     assert sending(app, sample) is not Standing.DONE
-    minutes = app.writing.draft_minutes(sample.meeting_id)
+    minutes = generate_minutes(app, sample.meeting_id)
     assert "par courriel" in minutes
     assert "par courrier" not in minutes
     note_left(app, sample.meeting_id)

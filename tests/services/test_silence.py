@@ -38,6 +38,7 @@ from secretariat.meetings.voting.service.base import NoQuorum
 from secretariat.meetings.writing.commands import CorrectMovement, TellConvocation
 from secretariat.members.records import Category, Party
 from secretariat.members.rules import Channel
+from tests.helpers.meetings import generate_minutes
 from tests.helpers.reading import pages_of, said
 from tests.helpers.real_statutes import SINCE, TEXTS, answers
 from tests.helpers.statutes_pdf import statutes_pdf
@@ -151,12 +152,12 @@ def test_minutes_call_the_statutes_silent_only_once_somebody_said_so(
     app: Application, clock: FixedClock, bare: Sample
 ) -> None:
     sit(app, clock, bare.meeting_id, bare.members["Brume"])
-    assert "statuts" not in app.writing.draft_minutes(bare.meeting_id)
+    assert "statuts" not in generate_minutes(app, bare.meeting_id)
     app.statutes.answer(AnswerQuestion(question="quorum", effective_on=SINCE))
-    assert "Les statuts ne fixent pas de quorum" in app.writing.draft_minutes(bare.meeting_id)
+    assert "Les statuts ne fixent pas de quorum" in generate_minutes(app, bare.meeting_id)
     voted = SetStatute(meeting_kind=MeetingKind.ORDINARY, name="quorum", value="1/2", effective_on=app.today)
     app.association.set_statute(voted)
-    assert "Les statuts ne fixent pas de quorum" in app.writing.draft_minutes(bare.meeting_id)
+    assert "Les statuts ne fixent pas de quorum" in generate_minutes(app, bare.meeting_id)
 
 
 @pytest.mark.parametrize(("days", "told"), [(30, []), (8, [False])])

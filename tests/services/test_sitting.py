@@ -23,6 +23,7 @@ from secretariat.meetings.sitting.service.base import WrongMoment
 from secretariat.meetings.sitting.service.desk import NothingToShare, PouvoirRefused
 from secretariat.meetings.sitting.service.door import AlreadyThere, NotExpected, NotThere, ProxyRefused
 from secretariat.meetings.voting.commands import SaveResolution
+from tests.helpers.meetings import vote_all_for
 from tests.helpers.tables import assert_undoable
 from tests.services.board_sample import at, prepare_board, seat_everybody
 from tests.services.meetings_sample import prepare
@@ -354,6 +355,6 @@ def test_a_sitting_is_not_closed_while_a_vote_is_open(app: Application, clock: F
     app.voting.open_vote(resolution)
     with pytest.raises(SittingStep):
         app.sitting.close_sitting(meeting)
-    app.voting.unanimous(resolution)
+    vote_all_for(app, resolution)
     app.voting.proclaim(resolution)
     app.sitting.close_sitting(meeting)

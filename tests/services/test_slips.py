@@ -25,6 +25,7 @@ from secretariat.dues.service.payments import NotAtHand, NothingLeft
 from secretariat.dues.service.slips import SlipStays
 from tests.documents.papers import texts
 from tests.helpers.seats import elsewhere
+from tests.helpers.slips import read_slip_lines
 from tests.helpers.tables import assert_undoable, tables_of
 from tests.services.dues_sample import called, terms
 from tests.services.test_payers import JULY, KEPT_UNTIL, TODAY, due_of
@@ -145,7 +146,7 @@ def test_a_cheque_on_a_slip_may_come_back_and_is_neither_corrected_nor_taken_awa
         with pytest.raises(NotAtHand):
             refused()
     app.dues.cancel_payment(CancelPayment(id=last, version=row.version, reason="Sans provision"))
-    assert ([line.id for line in app.dues.slip_lines(slip.id)], app.dues.slips()[0].total) == ([last], 120)
+    assert ([line.id for line in read_slip_lines(app, slip.id)], app.dues.slips()[0].total) == ([last], 120)
 
 
 def test_what_went_to_the_bank_otherwise_waits_for_no_slip(app: Application) -> None:

@@ -13,6 +13,7 @@ from secretariat.base.clock import FixedClock
 from secretariat.meetings.voting.commands import RecordRound
 from tests.documents.hearing import hear
 from tests.rules.test_ways import mentions, versions
+from tests.services.board_sample import prepare_board, seat_everybody
 from tests.services.test_voting_elections import add_election, stand
 from tests.services.test_voting_ways import HOURS, VERSIONS, count, opened
 from tests.services.voting_sample import Room, add_resolution, board_in_session
@@ -101,6 +102,7 @@ def test_candidates_are_held_with_their_yes_and_their_no(app: Application, clock
 
 
 def test_minutes_without_a_vote_hold_nothing(app: Application, clock: FixedClock) -> None:
-    room = board_in_session(app, clock)
-    app.voting.remove_resolution(room.resolution)
+    meeting, people = prepare_board(app)
+    seat_everybody(app, clock, meeting, people)
+    room = Room(app=app, meeting=meeting, people=people, resolution=0)
     assert not pypdf.PdfReader(io.BytesIO(minutes(room))).attachments

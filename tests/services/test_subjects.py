@@ -15,6 +15,7 @@ from secretariat.meetings.preparing.rules import Step
 from secretariat.meetings.rules import Ballot, Part
 from secretariat.meetings.rules.subjects import Subject, own_words, subject_of
 from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
+from tests.helpers.meetings import vote_all_for
 from tests.services.board_sample import at
 from tests.services.meetings_sample import assembly, prepare
 
@@ -121,8 +122,9 @@ def test_what_was_not_voted_stands_once_on_the_usual_agenda_of_next_year(app: Ap
     clock.instant = at(18, 30)
     app.sitting.check_in_all(first, [CheckIn(meeting_id=first, party_id=sample.members[each]) for each in THERE])
     app.sitting.open_sitting(OpenSitting(meeting_id=first))
-    for step in (app.voting.open_vote, app.voting.unanimous, app.voting.proclaim):
-        step(resolutions[0])
+    app.voting.open_vote(resolutions[0])
+    vote_all_for(app, resolutions[0])
+    app.voting.proclaim(resolutions[0])
     app.sitting.close_sitting(first)
     second = app.meetings.save_meeting(assembly(held_on=date(2028, 6, 15), with_typical_agenda=True))
     titles = [item.title for item in app.meetings.sheet(second).agenda]

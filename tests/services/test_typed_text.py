@@ -18,6 +18,7 @@ from secretariat.meetings.decisions.commands import SaveDecision
 from secretariat.meetings.sitting.commands import CheckIn, CheckOut, OpenSitting
 from secretariat.meetings.voting.commands import SaveCandidate, SaveElection, SaveResolution
 from tests.documents.papers import texts
+from tests.helpers.meetings import generate_minutes
 from tests.services import meetings_sample
 from tests.services.board_sample import at
 from tests.services.test_minutes_written import flat
@@ -68,7 +69,7 @@ def written(app: Application, clock: FixedClock, typed: str) -> dict[str, Callab
     app.sitting.check_out(CheckOut(meeting_id=meeting, party_id=company))
     clock.instant = at(19, 0)
     app.sitting.close_sitting(meeting)
-    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body=app.writing.draft_minutes(meeting)))
+    app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body=generate_minutes(app, meeting)))
     return {
         "minutes": lambda file: app.register.print_minutes(meeting, file),
         "extract": lambda file: app.register.print_extract(meeting, (1,), file),

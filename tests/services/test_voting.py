@@ -36,6 +36,7 @@ from secretariat.meetings.voting.service.votes import (
     TooManyVotes,
 )
 from secretariat.search.rules import Group
+from tests.helpers.meetings import vote_all_for
 from tests.helpers.seats import elsewhere
 from tests.helpers.tables import assert_undoable
 from tests.services.board_sample import at, prepare_board, seat_everybody
@@ -64,7 +65,7 @@ def test_the_votes_of_each_resolution_are_those_of_its_moment(app: Application, 
 
     def decide(rank: int) -> None:
         app.voting.open_vote(ids[rank])
-        app.voting.unanimous(ids[rank])
+        vote_all_for(app, ids[rank])
         figures = app.voting.proclaim(ids[rank])
         seen.append((figures.votes_present, sum(way.people_count for way in figures.ways.values())))
         assert figures.is_unanimous
@@ -92,7 +93,7 @@ def test_what_was_voted_is_found_by_its_title_before_what_only_names_it(app: App
     for title in ("Dépassement du budget 2028 et report", "Dépassement du budget 2028 et report"):
         add_resolution(app, room.meeting, title)
     app.voting.open_vote(room.resolution)
-    app.voting.unanimous(room.resolution)
+    vote_all_for(app, room.resolution)
     app.voting.proclaim(room.resolution)
     found = [each for each in app.search.find("budget 2028").answers if each.passage.state]  # not the draft's sentences
     assert [each.line.text for each in found] == ["Budget 2028", "Dépassement du budget 2028 et report"]
@@ -276,7 +277,7 @@ def test_a_roll_call_keeps_names_and_goes_for_those_represented(app: Application
     clock.instant += timedelta(minutes=1)
     app.sitting.check_out(CheckOut(meeting_id=room.meeting, party_id=hugo))
     assert app.voting.vote_sheet(room.resolution).votes_present == 17
-    assert_undoable(app, lambda: app.voting.unanimous(room.resolution))
+    assert_undoable(app, lambda: vote_all_for(app, room.resolution))
     assert app.voting.proclaim(room.resolution).is_unanimous
 
 
@@ -300,8 +301,6 @@ def test_a_secret_ballot_keeps_who_voted_and_never_how(app: Application, clock: 
         app.voting.record_named_votes(
             RecordNamedVotes(resolution_id=room.resolution, choices={everybody[0]: Choice.FOR})
         )
-    with pytest.raises(SecretVote):
-        app.voting.unanimous(room.resolution)
     assert_undoable(app, lambda: app.voting.mark_voted(MarkVoted(resolution_id=room.resolution, party_ids=everybody)))
     with pytest.raises(VotedAlready):
         app.voting.mark_voted(MarkVoted(resolution_id=room.resolution, party_ids=everybody[:1]))
@@ -318,7 +317,7 @@ def test_a_secret_ballot_keeps_who_voted_and_never_how(app: Application, clock: 
 def test_a_vote_by_names_becomes_secret_only_once_they_are_taken_back(app: Application, clock: FixedClock) -> None:
     room = board_in_session(app, clock)
     called(room)
-    app.voting.unanimous(room.resolution)
+    vote_all_for(app, room.resolution)
     with pytest.raises(WrongStep):
         app.voting.set_method(room.resolution, VoteMethod.SECRET)
     app.undo()
@@ -392,7 +391,7 @@ def test_figures_never_change_when_the_statutes_do(app: Application, clock: Fixe
 def test_a_result_is_proclaimed_once(app: Application, clock: FixedClock) -> None:
     room = board_in_session(app, clock)
     app.voting.open_vote(room.resolution)
-    app.voting.unanimous(room.resolution)
+    vote_all_for(app, room.resolution)
     app.voting.proclaim(room.resolution)
     for again in (
         lambda: app.voting.proclaim(room.resolution),

@@ -21,6 +21,7 @@ from secretariat.meetings.voting.service.base import WrongStep
 from secretariat.meetings.voting.service.online import FileRefused
 from secretariat.meetings.voting.service.votes import TooManyVotes
 from secretariat.members.records import College, Membership
+from tests.helpers.meetings import vote_all_for
 from tests.helpers.remembered import remembered
 from tests.helpers.tables import assert_undoable, tables_of
 from tests.services.meetings_sample import HELD_ON, prepare
@@ -78,7 +79,7 @@ def test_two_thirds_exactly_are_enough(app: Application, clock: FixedClock) -> N
 
 def test_everybody_for_is_unanimous_in_each_college(app: Application, clock: FixedClock) -> None:
     resolution = by_college(app, clock)
-    app.voting.unanimous(resolution)
+    vote_all_for(app, resolution)
     assert {
         (each.college, each.counted_as, each.tally.for_count) for each in app.voting.vote_sheet(resolution).counts
     } == {
@@ -103,7 +104,7 @@ def test_a_college_never_has_more_votes_than_it_has_present(app: Application, cl
 
 def test_weights_that_make_no_whole_are_said_before_the_proclamation(app: Application, clock: FixedClock) -> None:
     resolution = by_college(app, clock, weights=("2/3", "2/3"))
-    app.voting.unanimous(resolution)
+    vote_all_for(app, resolution)
     assert app.voting.vote_sheet(resolution).obstacle is not None
     with pytest.raises(WrongWeights):
         app.voting.proclaim(resolution)

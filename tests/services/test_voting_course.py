@@ -18,6 +18,7 @@ from secretariat.meetings.sitting.service.desk import PouvoirRefused
 from secretariat.meetings.voting.rules.words import ResolutionState
 from secretariat.meetings.voting.service.course import VotedSince
 from secretariat.store.journal import journal_change, pack, unpack
+from tests.helpers.meetings import vote_all_for
 from tests.helpers.tables import tables_of
 from tests.services.board_sample import at
 from tests.services.meetings_sample import prepare
@@ -27,7 +28,7 @@ from tests.services.voting_sample import Room, add_resolution, board_in_session
 def decide(room: Room, clock: FixedClock, hour: datetime, resolution: int | None = None) -> None:
     clock.instant = hour
     room.app.voting.open_vote(resolution or room.resolution)
-    room.app.voting.unanimous(resolution or room.resolution)
+    vote_all_for(room.app, resolution or room.resolution)
     room.app.voting.proclaim(resolution or room.resolution)
 
 
@@ -127,7 +128,7 @@ def test_a_result_is_taken_back_only_as_the_last_vote(app: Application, clock: F
     app.voting.open_vote(second)
     with pytest.raises(VotedSince):
         app.undo(proclaimed)
-    app.voting.unanimous(second)
+    vote_all_for(app, second)
     app.voting.proclaim(second)
     with pytest.raises(VotedSince):
         app.undo(proclaimed)
@@ -176,7 +177,7 @@ def test_who_pays_at_the_door_is_given_a_vote_with_the_reason(app: Application, 
     app.sitting.open_sitting(OpenSitting(meeting_id=meeting))
     resolution = add_resolution(app, meeting, "Comptes", explanation="Demande de la séance")
     app.voting.open_vote(resolution)
-    app.voting.unanimous(resolution)
+    vote_all_for(app, resolution)
     app.voting.proclaim(resolution)
     with pytest.raises(VoteDecided):
         app.sitting.correct_roll(

@@ -27,6 +27,7 @@ from secretariat.meetings.voting.service.base import NoQuorum, NotInStatutes
 from secretariat.meetings.voting.service.online import FileRefused
 from secretariat.meetings.voting.service.wiping import VotesCounted
 from secretariat.store.base import Base
+from tests.helpers.meetings import vote_all_for
 from tests.helpers.tables import assert_undoable, tables_of
 from tests.services.online_sample import Online, counts, file_of, online, sample
 
@@ -47,7 +48,7 @@ def test_all_resolutions_are_one_action_and_join_the_count_of_the_room(app: Appl
     for resolution, votes in ((held.first, 2), (held.second, 1)):
         tally = Tally(for_count=votes, against_count=3 - votes)
         app.voting.open_vote(resolution)
-        app.voting.unanimous(resolution)
+        vote_all_for(app, resolution)
         figures = app.voting.proclaim(resolution)
         assert (figures.tally, figures.ways[CountedAs.ELECTRONIC].votes) == (tally, 2)
     assert "Vote en ligne : 2 votants, 2 voix." in minutes(held)
@@ -168,7 +169,7 @@ def test_where_only_elections_are_voted_online_a_resolution_is_left_out(app: App
 
 def test_a_vote_that_is_over_takes_no_file(app: Application, clock: FixedClock) -> None:
     held = online(app, clock)
-    app.voting.withdraw_resolution(held.first)
+    app.voting.not_put(held.first, "Retirée par son auteur")
     with pytest.raises(FileRefused):
         held.take(file_of(FIRST, "1;Pour"))
 
@@ -274,7 +275,7 @@ def test_an_election_that_waits_for_its_file_is_missing_then_told_as_counted_lat
     held = online(app, clock)
     held.election("Lucie Vannier", "Hugo Pelletan", is_secret=True)
     for each in (held.first, held.second):
-        app.voting.withdraw_resolution(each)
+        app.voting.not_put(each, "Retirée par son auteur")
     held.sit(1, 2)
     clock.instant += timedelta(hours=1)
     app.sitting.close_sitting(held.meeting)

@@ -22,12 +22,13 @@ from secretariat.meetings.sitting.commands import CheckIn, OpenSitting
 from secretariat.meetings.voting.commands import MarkVoted, RecordCounts, SaveElection, SaveResolution
 from secretariat.meetings.voting.rules.figures import Counted
 from secretariat.meetings.voting.rules.majority import Tally
-from secretariat.meetings.voting.rules.words import CountedAs, ResolutionState, VoteMethod
-from secretariat.meetings.voting.service.base import NoQuorum, WrongStep
-from secretariat.meetings.voting.service.resolutions import AlreadyVoted, ReasonNeeded
+from secretariat.meetings.voting.rules.words import CountedAs, VoteMethod
+from secretariat.meetings.voting.service.base import NoQuorum
+from secretariat.meetings.voting.service.resolutions import ReasonNeeded
 from secretariat.meetings.voting.service.votes import NotOnAgenda
 from secretariat.members.commands import AddMember
 from secretariat.members.rules import PartyKind
+from tests.helpers.meetings import vote_all_for
 from tests.helpers.tables import assert_undoable
 from tests.services.meetings_sample import COMPANIES, HELD_ON, assembly, prepare
 from tests.services.voting_sample import add_resolution, board_in_session, set_rule
@@ -161,30 +162,12 @@ def test_the_extraordinary_part_asks_for_its_own_quorum(app: Application, clock:
     app.voting.open_vote(ordinary)
 
 
-def test_resolutions_move_are_renumbered_and_removed(app: Application) -> None:
-    sample = prepare(app)
-    one, two, three = app.voting.make_resolutions(sample.meeting_id)
-    assert_undoable(app, lambda: app.voting.move_resolution(three, 1))
-    assert [row.id for row in app.voting.resolutions(sample.meeting_id)] == [three, one, two]
-    assert_undoable(app, lambda: app.voting.remove_resolution(one))
-    assert [(row.id, row.number) for row in app.voting.resolutions(sample.meeting_id)] == [(three, 1), (two, 2)]
-    assert_undoable(app, lambda: app.voting.withdraw_resolution(two, "Retirée par son auteur"))
-    row = app.voting.resolutions(sample.meeting_id)[1]
-    assert (row.state, row.number, row.explanation) == (ResolutionState.WITHDRAWN, 2, "Retirée par son auteur")
-    with pytest.raises(WrongStep):
-        app.voting.withdraw_resolution(two)
-
-
 def test_once_a_vote_was_opened_numbers_stay(app: Application, clock: FixedClock) -> None:
     room = board_in_session(app, clock)
-    other = add_resolution(app, room.meeting, "Autre")
+    add_resolution(app, room.meeting, "Autre")
     app.voting.open_vote(room.resolution)
-    app.voting.unanimous(room.resolution)
+    vote_all_for(app, room.resolution)
     app.voting.proclaim(room.resolution)
-    with pytest.raises(AlreadyVoted):
-        app.voting.move_resolution(other, 1)
-    with pytest.raises(AlreadyVoted):
-        app.voting.remove_resolution(other)
     last = assert_undoable(app, lambda: add_resolution(app, room.meeting, "Dernière"))
     assert [(row.id, row.number) for row in app.voting.resolutions(room.meeting)][-1] == (last, 3)
 

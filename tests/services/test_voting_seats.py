@@ -12,6 +12,7 @@ from secretariat.meetings.voting.commands import MarkVoted
 from secretariat.meetings.voting.rules.words import ResolutionState, VoteMethod
 from secretariat.meetings.voting.service.base import VotedAlready, WrongStep
 from secretariat.store.store import Store
+from tests.helpers.meetings import vote_all_for
 from tests.services.voting_sample import board_in_session, called
 
 
@@ -58,7 +59,7 @@ def test_two_seats_mark_the_same_voters_and_nobody_votes_twice(
 def test_two_seats_proclaim_one_result(app: Application, target: str, clock: FixedClock) -> None:
     room = board_in_session(app, clock)
     app.voting.open_vote(room.resolution)
-    app.voting.unanimous(room.resolution)
+    vote_all_for(app, room.resolution)
     refused = at_once(app, target, clock, *[lambda seat: seat.voting.proclaim(room.resolution)] * 2)
     assert [type(refusal) for refusal in refused] == [WrongStep]
     assert app.voting.resolutions(room.meeting)[0].state is ResolutionState.ADOPTED

@@ -11,6 +11,7 @@ from secretariat.meetings.voting.commands import RecordNamedVotes
 from secretariat.meetings.voting.rules.words import Choice, VoteMethod
 from secretariat.meetings.voting.service.base import NotInStatutes, WrongStep
 from secretariat.meetings.voting.service.secrecy import TooFewAsk, TooManyAsk
+from tests.helpers.meetings import generate_minutes
 from tests.helpers.tables import assert_undoable, tables_of
 from tests.services.voting_sample import board_in_session, called
 
@@ -28,7 +29,7 @@ def test_as_many_as_the_statutes_want_impose_a_secret_ballot(app: Application, c
     room.vote(12, 5)
     app.voting.proclaim(room.resolution)
     app.sitting.close_sitting(room.meeting)
-    assert note.text in app.writing.draft_minutes(room.meeting)
+    assert note.text in generate_minutes(app, room.meeting)
 
 
 def test_fewer_voters_impose_nothing(app: Application, clock: FixedClock) -> None:

@@ -58,8 +58,6 @@ def test_a_version_is_retained_and_never_called_against(app: Application, clock:
     app.voting.open_vote(room.resolution)
     with pytest.raises(NotOnBallot):
         room.vote(17)
-    with pytest.raises(NotOnBallot):
-        app.voting.unanimous(room.resolution)
     with pytest.raises(WrongStep):
         app.voting.set_method(room.resolution, VoteMethod.ROLL_CALL)
     count(room, versions(3, 12, 3))

@@ -33,6 +33,7 @@ from secretariat.meetings.voting.commands import (
 from secretariat.meetings.voting.rules.figures import Counted
 from secretariat.meetings.voting.rules.majority import Tally
 from secretariat.meetings.voting.rules.words import VoteMethod
+from tests.helpers.meetings import generate_minutes
 from tests.helpers.register import sealed_pdf
 from tests.services.assembly_sample import Network, found
 from tests.services.meetings_sample import note_left
@@ -231,7 +232,7 @@ def play(app: Application, clock: FixedClock, network: Network, folder: Path) ->
     elect(app, clock, election, candidates)
     clock.instant = at(20, 15)
     app.sitting.close_sitting(meeting)
-    text = app.writing.draft_minutes(meeting)
+    text = generate_minutes(app, meeting)
     app.meetings.save_minutes(
         SaveMinutes(meeting_id=meeting, body=text, chaired_by="Claire Aubert-Aubert", secretary="Basile Bonneau-Aubert")
     )

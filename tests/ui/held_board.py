@@ -14,6 +14,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.jobs import JobRunner
 from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.theme import Theme
+from tests.helpers.meetings import generate_minutes
 from tests.services.board_sample import at
 from tests.services.test_minutes_written import held
 from tests.ui.page_parts import Settle, hearing, meetings_page, new_file, settling
@@ -79,7 +80,7 @@ def write_up(app: Application, meeting: int, body: str = "") -> None:
     app.meetings.save_minutes(
         SaveMinutes(
             meeting_id=meeting,
-            body=f"{body or app.writing.draft_minutes(meeting)}\n\n{CONVENED}",
+            body=f"{body or generate_minutes(app, meeting)}\n\n{CONVENED}",
             chaired_by="Alix Renard",
             secretary="Inès Carlier",
         )

@@ -26,6 +26,7 @@ from secretariat.ui.meetings.minutes import MinutesView
 from secretariat.ui.meetings.minutes_dialog import FactDialog
 from secretariat.ui.meetings.minutes_offers import OfferList
 from secretariat.ui.meetings.page import MeetingsPage
+from tests.helpers.meetings import generate_minutes
 from tests.helpers.seats import elsewhere
 from tests.services.test_decisions import board
 from tests.services.test_minutes_written import flat
@@ -104,7 +105,7 @@ def test_no_key_paste_or_selection_changes_a_fact(
     hands.press("Ctrl+A", "Delete")
     hands.wait(600)
     assert (shown(view), typed(app, meeting)) == (before, [])
-    assert app.writing.plain_minutes(meeting) == app.writing.draft_minutes(meeting)
+    assert app.writing.plain_minutes(meeting) == generate_minutes(app, meeting)
     hands.press("Ctrl+Z")
     hands.wait(600)
     assert len(typed(app, meeting)) == 3
@@ -315,7 +316,7 @@ def test_an_older_draft_keeps_its_text_to_the_letter_and_may_follow_the_sitting(
     page: MeetingsPage, app: Application, meeting: int, hands: Hands, settle: Settle
 ) -> None:
     write_up(app, meeting)
-    old = app.writing.draft_minutes(meeting).replace("## Clôture", "Un  *mot*\nde plus.\n\n* a\n* b\n\n## Clôture")
+    old = generate_minutes(app, meeting).replace("## Clôture", "Un  *mot*\nde plus.\n\n* a\n* b\n\n## Clôture")
     app.writing.keep_text(meeting, app.meetings.minutes(meeting).body, old)
     page.go("minutes")
     settle()

@@ -24,6 +24,7 @@ from secretariat.ui.dues.pile import PileView
 from secretariat.ui.home.today import TodayRow
 from secretariat.ui.main_window import MainWindow
 from tests.helpers.seats import elsewhere
+from tests.helpers.slips import read_slip_lines
 from tests.services.dues_sample import add_member, prepare, save_scale, terms
 from tests.services.test_event_places import pay as pay_place
 from tests.services.test_events import draft
@@ -100,7 +101,7 @@ def test_forty_cheques_are_typed_totalled_and_slipped_in_twelve_keys_each(
     dues = an_app(window).dues
     (slip,) = dues.slips()
     assert (slip.number, slip.total, pile.lines()) == ("REM-2027-001", 12_000, [])
-    assert [(line.name, line.cheque_number) for line in dues.slip_lines(slip.id)] == [
+    assert [(line.name, line.cheque_number) for line in read_slip_lines(an_app(window), slip.id)] == [
         (name, number) for name, (_keys, number) in zip(names, typed, strict=True)
     ]
     hands.press("Ctrl+Z")

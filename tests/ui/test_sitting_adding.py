@@ -11,6 +11,7 @@ from PySide6.QtWidgets import QAbstractButton
 from secretariat.association.rules import MajorityBase
 from secretariat.meetings.records import Meeting
 from secretariat.meetings.voting.rules.words import ResolutionState
+from tests.helpers.meetings import generate_minutes
 from tests.ui.held_assembly import assembly, come, rule  # noqa: F401  (fixture)
 from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.test_sitting import Held, held, open_sitting, said  # noqa: F401  (fixtures)
@@ -76,11 +77,11 @@ def test_a_resolution_of_the_sitting_is_voted_and_said_to_be_off_the_agenda(asse
     assembly.page.context.ask = lambda *_args, **_more: True
     assembly.page.header.end.click()
     assembly.settle()
-    minutes = assembly.app.writing.draft_minutes(assembly.meeting)
+    minutes = generate_minutes(assembly.app, assembly.meeting)
     assert "ajoutée à l’ordre du jour après l’envoi des convocations. Incident de seance." in minutes
     with assembly.app.store.write("Sample") as unit:
         unit.load(Meeting, assembly.meeting).convened_on = None
-    minutes = assembly.app.writing.draft_minutes(assembly.meeting)
+    minutes = generate_minutes(assembly.app, assembly.meeting)
     assert "ne figurait pas à l’ordre du jour. Incident de seance." in minutes
     assert minutes.count("Incident de seance") == 1
 
@@ -137,6 +138,6 @@ def test_a_second_vote_on_an_item_is_told_with_it_and_not_as_added_late(assembly
     write(assembly, "Un don", "")
     row = next(each for each in assembly.app.voting.resolutions(assembly.meeting) if each.title == "Un don")
     assert (row.agenda_item_id, row.is_late) == (assembly.page.points[0].item_id, False)
-    text = assembly.app.writing.draft_minutes(assembly.meeting)
+    text = generate_minutes(assembly.app, assembly.meeting)
     assert "Autres votes" not in text
     assert "après l’envoi des convocations" not in text

@@ -10,6 +10,7 @@ from secretariat.meetings.sitting.rules import Mode
 from secretariat.meetings.voting.commands import MarkVoted, RecordNamedVotes
 from secretariat.meetings.voting.rules.words import Choice, ResolutionState, VoteMethod
 from secretariat.meetings.voting.service.votes import TooManyVotes
+from tests.helpers.meetings import generate_minutes
 from tests.services.board_sample import at
 from tests.services.voting_sample import Room, called, set_rule
 from tests.ui.test_sitting import Held, held, open_sitting, said  # noqa: F401  (fixtures)
@@ -60,7 +61,7 @@ def test_who_voted_and_left_stays_in_the_count(held: Held, how: str) -> None:  #
     assert (outlook.present, outlook.obstacle) == (17, "")
     assert held.page.vote.proclaim.isEnabled()
     assert voting.proclaim(room.resolution).votes_present == 17
-    assert "pas pris part" not in held.app.writing.draft_minutes(held.meeting)
+    assert "pas pris part" not in generate_minutes(held.app, held.meeting)
     assert held.states()[0] is ResolutionState.ADOPTED
 
 
@@ -103,7 +104,7 @@ def test_a_latecomer_does_not_stand_in_for_a_voter_who_left(held: Held, latecome
     """The minutes said of the voter that he had taken no part."""
     room = replaced_after(held, 7, 5, latecomers=latecomers)
     assert held.app.voting.proclaim(room.resolution).votes_present == 12
-    assert "pas pris part" not in held.app.writing.draft_minutes(held.meeting)
+    assert "pas pris part" not in generate_minutes(held.app, held.meeting)
 
 
 def test_a_recusal_recorded_afterwards_does_not_move_the_end_of_a_vote(held: Held) -> None:  # noqa: F811
@@ -119,7 +120,7 @@ def test_a_count_that_is_corrected_does_not_move_the_end_of_a_vote(held: Held, f
     room.vote(8, 4)
     held.app.voting.proclaim(room.resolution)
     assert held.app.voting.resolutions(held.meeting)[0].closed_at < at(15, 5)
-    assert "pas pris part" not in held.app.writing.draft_minutes(held.meeting)
+    assert "pas pris part" not in generate_minutes(held.app, held.meeting)
 
 
 def test_a_latecomer_who_is_ticked_at_the_box_has_voted(held: Held) -> None:  # noqa: F811

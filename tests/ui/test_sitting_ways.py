@@ -332,7 +332,7 @@ def test_the_agenda_is_not_said_to_be_done_while_a_vote_waits(held: Held, hands:
     """MEETINGS-08, where the vote comes back once the end was reached."""
     sit(held, hands)
     for row in held.app.voting.resolutions(held.meeting):
-        held.app.voting.withdraw_resolution(row.id)
+        held.app.voting.not_put(row.id, "Retirée par son auteur")
     hands.wait()
     held.page.go_next()
     hands.wait()

@@ -159,7 +159,7 @@ def test_the_last_point_leads_to_the_closing_after_a_question(held: Held, hands:
     held.app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=held.meeting, title="Divers", ballot=Ballot.NONE))
     sit(held, hands)
     for row in held.app.voting.resolutions(held.meeting):
-        held.app.voting.withdraw_resolution(row.id)
+        held.app.voting.not_put(row.id, "Retirée par son auteur")
     hands.wait()
     held.page.choose_point(next(each.key for each in held.page.points if each.title == "Divers"))
     hands.wait()

@@ -22,7 +22,7 @@ from secretariat.dues.reads.owings import owings, parties_of
 from secretariat.dues.reads.scales import currency_of
 from secretariat.dues.records import Allocation, Due, Payment, Slip
 from secretariat.dues.rows import PaymentRow
-from secretariat.dues.rows.piles import Owing, PileLine, PileSheet, SlipRow, Waiting
+from secretariat.dues.rows.piles import Owing, PileSheet, SlipRow, Waiting
 from secretariat.dues.rules import ZERO, Ending
 from secretariat.dues.service.doubles import payer_of
 from secretariat.dues.service.payments import NothingLeft, PaymentActions, end_payment, move, refuse_gone
@@ -80,11 +80,6 @@ class SlipActions(PaymentActions):
         """Every slip, the latest first, those that were undone included."""
         with self._store.read() as unit:
             return slips.slip_rows(unit.session, self._matches())
-
-    def slip_lines(self, slip_id: int) -> tuple[PileLine, ...]:
-        """The cheques of a slip, in the order of their entry."""
-        with self._store.read() as unit:
-            return slips.pile_lines(unit.session, self._today(unit), Payment.slip_id == slip_id)
 
     def write_slip(self, slip_id: int, target: Target, logo: bytes | None = None) -> int:
         """Write the two copies of a slip as a PDF; the number of pages. Raises ``SlipStays``, ``CannotWrite``."""

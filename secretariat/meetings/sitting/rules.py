@@ -158,10 +158,6 @@ class Moment:
         """The votes of those who are there in one way, pouvoirs apart."""
         return sum(self.electors[party_id].votes for party_id, how in self.present.items() if how is mode)
 
-    @property
-    def represented_votes(self) -> int:
-        return sum(self.electors[party_id].votes for party_id in self.represented)
-
 
 def officers_at(officers: Sequence[Officers], at: datetime) -> Officers:
     """Of the officers in the order of time, those of an instant; the first ones before they took over."""

@@ -75,10 +75,3 @@ class ContactActions(Actions):
                 return 0
             unit.label(N_("Consent of {name} recorded"), name=person.name)
             return unit.save(Consent, None, command).id
-
-    def withdraw_consent(self, consent_id: int, on: date | None = None) -> None:
-        """Record that a consent was taken back; its proof stays (GDPR-4)."""
-        with self._store.write("") as unit:
-            consent = unit.load(Consent, consent_id)
-            unit.label(N_("Consent of {name} withdrawn"), name=unit.get(Party, consent.party_id).name)
-            consent.withdrawn_on = on or self._today(unit)

@@ -6,9 +6,9 @@ from fractions import Fraction
 
 from secretariat.association.actions import Actions
 from secretariat.base.i18n import N_
-from secretariat.base.text import fold, squeeze
+from secretariat.base.text import fold
 from secretariat.members.commands import SaveCategory, SaveCollege
-from secretariat.members.records import Category, College, CompetenceDomain, PartyDomain
+from secretariat.members.records import Category, College
 from secretariat.members.rules.refusals import NameTaken, WeightsExceed
 from secretariat.members.service.removal import refuse_if_used
 from secretariat.store.units import WriteUnit
@@ -44,27 +44,6 @@ class GroupActions(Actions):
             row = unit.load(College, college_id)
             unit.label(N_("College {name} removed"), name=row.name)
             refuse_if_used(unit, College, row.id, row.name)
-            unit.delete(row)
-
-    def rename_domain(self, domain_id: int, name: str) -> None:
-        """Rename a domain of competence. Raises ``NameTaken`` when another one has the name."""
-        name = squeeze(name)
-        with self._store.write(N_("Domain {name} renamed"), name=name) as unit:
-            row = unit.load(CompetenceDomain, domain_id)
-            same = unit.session.query(CompetenceDomain.id).filter(
-                CompetenceDomain.folded_name == fold(name), CompetenceDomain.id != domain_id
-            )
-            if not name or same.first() is not None:
-                raise NameTaken(N_("“{name}” exists already. Choose another name."), name=name)
-            row.name, row.folded_name = name, fold(name)
-
-    def remove_domain(self, domain_id: int) -> None:
-        """Take a domain of competence away from everybody who carries it."""
-        with self._store.write("") as unit:
-            row = unit.load(CompetenceDomain, domain_id)
-            unit.label(N_("Domain {name} removed"), name=row.name)
-            for tag in unit.session.query(PartyDomain).filter_by(domain_id=domain_id).all():
-                unit.delete(tag)
             unit.delete(row)
 
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
 from collections.abc import Iterable
 
 from sqlalchemy import select
@@ -54,22 +53,6 @@ class CountActions(VotingPart):
                 now = [each for each in reads.counts(unit.session, resolution.id) if each.counted_as not in ADVANCE]
                 counts = recounted(command.before, counts, now)
             replace_counts(unit, resolution.id, counts, keep=ADVANCE)
-            unit.touch(resolution)
-
-    def unanimous(self, resolution_id: int) -> None:
-        """Count all votes of the moment as votes for, but those cast in advance."""
-        with self._store.write("") as unit:
-            meeting, resolution = self._resolution(unit, resolution_id, *_OPEN)
-            unit.label(N_("Resolution {number}: unanimous"), number=resolution.number)
-            if resolution.method is VoteMethod.SECRET:
-                raise SecretVote(N_("A secret ballot is counted: type what came out of the box."))
-            reads.stage_of(resolution).check(Tally(for_count=1))
-            voters = self._voters(unit, meeting, resolution, unit.now)
-            here = {party_id: way for party_id, way in voters.ways.items() if way in _HERE}
-            if resolution.method is VoteMethod.ROLL_CALL:
-                _name(unit, resolution.id, voters, dict.fromkeys(here, Choice.FOR))
-            else:
-                replace_counts(unit, resolution.id, _all_for(unit, meeting, voters, here), keep=ADVANCE)
             unit.touch(resolution)
 
     def record_named_votes(self, command: RecordNamedVotes) -> None:
@@ -141,17 +124,6 @@ class CountActions(VotingPart):
         meeting, election, round_ = self._open_round(unit, command.round_id)
         unit.label(N_("Voters marked in round {number} of “{title}”"), number=round_.number, title=election.title)
         return self._round_voters(unit, meeting, round_, unit.now)
-
-
-def _all_for(unit: WriteUnit, meeting: Meeting, voters: Electorate, here: dict[int, CountedAs]) -> tuple[Counted, ...]:
-    has_colleges = meeting_reads.statutes_of(unit.session, meeting).votes_by_college
-    sums: dict[tuple[str, CountedAs], int] = defaultdict(int)
-    for party_id, way in here.items():
-        elector = voters.electors[party_id]
-        sums[elector.college if has_colleges else "", way] += elector.votes
-    return tuple(
-        Counted(college=college, counted_as=way, tally=Tally(for_count=votes)) for (college, way), votes in sums.items()
-    )
 
 
 def replace_counts(unit: WriteUnit, resolution_id: int, counts: Iterable[Counted], keep: tuple[CountedAs, ...]) -> None:

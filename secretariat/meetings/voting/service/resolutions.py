@@ -140,39 +140,6 @@ class ResolutionActions(VotingPart):
             unit.label(N_("Way of voting on resolution {number} changed"), number=resolution.number)
             change_method(unit, meeting, resolution, method)
 
-    def move_resolution(self, resolution_id: int, position: int, version: int | None = None) -> None:
-        """Give a resolution another number (from 1), within its part; refused once a vote was opened."""
-        with self._store.write("") as unit:
-            meeting, resolution = self._resolution(unit, resolution_id, *_BEFORE, version=version)
-            unit.label(N_("Resolution “{title}” moved"), title=resolution.title)
-            known = reads.resolution_records(unit.session, meeting.id)
-            _refuse_once_voted(known)
-            others = [each for each in known if each.id != resolution_id]
-            place = max(0, min(position - 1, len(others)))
-            _number([*others[:place], resolution, *others[place:]])
-
-    def remove_resolution(self, resolution_id: int, version: int | None = None) -> None:
-        """Remove a resolution as long as no vote of the meeting was opened; later it is withdrawn."""
-        with self._store.write("") as unit:
-            meeting, resolution = self._resolution(unit, resolution_id, *_BEFORE, version=version)
-            unit.label(N_("Resolution “{title}” removed"), title=resolution.title)
-            known = reads.resolution_records(unit.session, meeting.id)
-            if _has_votes(unit, resolution_id):
-                raise AlreadyVoted(_KEPT)
-            _refuse_once_voted(known)
-            _part_list(unit, resolution)
-            _delete(unit, resolution)
-            _number([each for each in known if each.id != resolution_id])
-
-    def withdraw_resolution(self, resolution_id: int, reason: str = "", version: int | None = None) -> None:
-        """Record that a resolution was withdrawn before its vote; it keeps its number."""
-        with self._store.write("") as unit:
-            _meeting, resolution = self._resolution(unit, resolution_id, *_BEFORE, version=version)
-            unit.label(N_("Resolution {number} withdrawn"), number=resolution.number)
-            resolution.state = ResolutionState.WITHDRAWN
-            _part_list(unit, resolution)
-            resolution.explanation = reason.strip() or resolution.explanation
-
     def not_put(self, resolution_id: int, reason: str, version: int | None = None) -> None:
         """Record that a resolution was not put to the vote, or its vote broken off, and why (the quorum was lost…)."""
         with self._store.write("") as unit:
@@ -263,7 +230,7 @@ def _delete(unit: WriteUnit, resolution: Resolution) -> None:
     unit.delete(resolution)
 
 
-_KEPT = N_("A vote was opened: the resolutions keep their numbers. Withdraw this one instead.")
+_KEPT = N_("A vote was opened: the resolutions keep their numbers. Choose “Do not put it to the vote” instead.")
 
 
 def _part(meeting: Meeting, part: Part) -> Part:

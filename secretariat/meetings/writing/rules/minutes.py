@@ -43,11 +43,6 @@ _VOTES = (Told.VOTE, Told.ELECTION)
 _OF_ITEM = (*_VOTES, Told.NOTE)
 
 
-def minutes_text(facts: MeetingFacts) -> str:
-    """The whole text as Markdown, without anything typed; what was not recorded is not invented."""
-    return spelled_out("", minutes_entries(facts))
-
-
 def follows_facts(facts: MeetingFacts, body: str) -> bool:
     """Whether a kept text is woven with the facts: it refers to them, or nothing was typed yet about a sitting."""
     return has_references(body) or (bool(facts.opened_at or facts.online) and not body.strip())

@@ -32,7 +32,6 @@ from secretariat.meetings.writing.reads.written import writings
 from secretariat.meetings.writing.rows import MinutesPage
 from secretariat.meetings.writing.rules.checker import Check, missing
 from secretariat.meetings.writing.rules.facts import MeetingFacts, ResolutionFact
-from secretariat.meetings.writing.rules.minutes import minutes_text
 from secretariat.meetings.writing.service.course import CourseActions
 from secretariat.meetings.writing.service.recounts import RecountActions
 from secretariat.meetings.writing.service.votes import VoteActions
@@ -55,11 +54,6 @@ class WritingService(CourseActions, VoteActions, RecountActions):
             for meeting_id, text in writings(unit.session):
                 found[meeting_id] = found.get(meeting_id, "") + text_key(text)
         return found
-
-    def draft_minutes(self, meeting_id: int) -> str:
-        """The minutes as Markdown, from everything that was recorded (AG-34); nothing typed is touched."""
-        with self._store.read() as unit:
-            return minutes_text(self._facts(unit, meeting_id))
 
     def page(self, meeting_id: int) -> MinutesPage:
         """All that the page of the minutes shows but what was typed."""
