@@ -289,6 +289,21 @@ def test_attendance_is_marked_with_one_key(page: MeetingsPage, app: Application,
     assert app.meetings.sheet(page.view.sheet.id).presences[Presence.PRESENT] == 1
 
 
+def test_a_guest_added_by_mistake_is_removed_from_the_attendance(page: MeetingsPage, settle: Settle) -> None:
+    page.go("attend")
+    settle()
+    view = page.attendance
+    expected = [line.id for line in view.model.rows]
+    view.guest.setText("Zoé Quelconque")
+    QTest.keyClick(view.guest, Qt.Key.Key_Return)
+    settle()
+    (guest,) = (line for line in view.model.rows if line.id not in expected)
+    view.table.select_id(guest.id)
+    view.clear_button.click()
+    settle()
+    assert [line.id for line in view.model.rows] == expected
+
+
 def test_a_proxy_needs_the_name_of_its_holder(page: MeetingsPage, settle: Settle, said: list[str]) -> None:
     page.go("attend")
     settle()

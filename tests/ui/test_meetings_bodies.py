@@ -265,3 +265,17 @@ def texts(widget: QWidget) -> str:
 
 def press(widget: QWidget, words: str) -> None:
     next(each for each in widget.findChildren(QPushButton) if each.text() == words).click()
+
+
+def test_a_body_created_by_mistake_is_deleted_from_its_editor(
+    page: MeetingsPage, app: Application, settle: Settle
+) -> None:
+    body_id = app.bodies.save_body(SaveBody(name="Doublon", kind=BodyKind.COMMISSION))
+    open_bodies(page, settle)
+    page.bodies.board.body_asked.emit(body_id)
+    settle()
+    assert_no_cut_text(page.bodies, allow_elided=True)
+    page.bodies.body_editor.delete_button.click()
+    settle()
+    assert body_id not in [body.id for body in app.bodies.bodies()]
+    assert not page.bodies.body_editor.isVisible()

@@ -233,6 +233,25 @@ def test_candidates_of_an_election_are_entered_from_the_agenda(
     assert not any(isinstance(w, CandidatesDialog) and w.isVisible() for w in QApplication.topLevelWidgets())
 
 
+def test_an_election_created_by_mistake_is_deleted_and_its_agenda_item_stays(
+    page: MeetingsPage, app: Application, settle: Settle
+) -> None:
+    sheet = page.view.sheet
+    assert sheet is not None
+    page.actions_of.edit_election(sheet.agenda[0])
+    settle()
+    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, CandidatesDialog) and w.isVisible())
+    assert not dialog.delete_button.isVisible()
+    dialog.person.setText("Claire Aubert")
+    dialog.add_candidate()
+    settle()
+    assert dialog.delete_button.isVisible()
+    dialog.delete_button.click()
+    settle()
+    assert not app.voting.elections(sheet.id)
+    assert app.meetings.sheet(sheet.id).agenda[0].id == sheet.agenda[0].id
+
+
 def test_a_candidate_without_the_seniority_is_refused_in_the_editor_where_the_statutes_say_so(
     page: MeetingsPage, app: Application, settle: Settle
 ) -> None:

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from datetime import date
 from typing import Any
 
+from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.base.dates import Tense
@@ -27,6 +28,7 @@ from secretariat.bodies.rules import (
 from secretariat.bodies.rules.titles import printed_title
 from secretariat.ui.bodies.person_field import PersonField
 from secretariat.ui.drafts import Drafts
+from secretariat.ui.widgets.basics import icon_button
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.editor import Editor
 from secretariat.ui.widgets.fields import ComboField, EnumField
@@ -157,6 +159,8 @@ class MandateEditor(Editor):
 class BodyEditor(Editor):
     """Gives a ``SaveBody``."""
 
+    delete_requested = Signal(object)  # the BodyRow
+
     def __init__(self, drafts: Drafts, parent: QWidget | None = None) -> None:
         self._body: BodyRow | None = None
         form = Form()
@@ -175,10 +179,15 @@ class BodyEditor(Editor):
         )
         super().__init__(form, self._command, title=_("New body"), verb=_("Record"), drafts=drafts, parent=parent)
         form.changed.connect(lambda _key: self._follow_kind())
+        self.delete_button = icon_button(
+            "trash", _("Delete the body"), kind="danger", on=lambda: self.delete_requested.emit(self._body)
+        )
+        self.foot.insertWidget(0, self.delete_button)
 
     def open_body(self, body: BodyRow | None) -> None:
         """The form of a body, or of a new one."""
         self._body = body
+        self.delete_button.setVisible(body is not None)
         values = dict.fromkeys(self.form.fields) | {"kind": BodyKind.COMMISSION, "is_by_admission": False}
         if body is not None:
             values = {key: getattr(body, key) for key in self.form.fields}

@@ -189,6 +189,7 @@ class BodiesView(MeetingPart):
         self.hours.entry_asked.connect(self._open_hours)
         self.hours.removal_asked.connect(self._remove_hours)
         self.hours.rate_asked.connect(self._open_rate)
+        self.body_editor.delete_requested.connect(self._delete_body)
         service = self._app.bodies
         saved: tuple[tuple[Editor, Callable[[Any], Any]], ...] = (
             (self.mandate_editor, service.save_mandate),
@@ -309,6 +310,15 @@ class BodiesView(MeetingPart):
     def _open_body(self, body: BodyRow | None) -> None:
         self._open(self.body_editor)
         self.body_editor.open_body(body)
+
+    def _delete_body(self, body: BodyRow) -> None:
+        act(
+            self._context,
+            lambda _progress: self._app.bodies.remove_body(body.id, body.version),
+            on_done=lambda _result: self.body_editor.close_recorded(),
+            on_refused=self.body_editor.show_refusal,
+            owner=self,
+        )
 
     def _open_body_by_id(self, body_id: int) -> None:
         if self._loaded is not None:

@@ -123,6 +123,8 @@ class AttendanceView(MeetingPart, TakesScans):
             marks.addWidget(boxed(row(made, KeyCap(letter.name.removeprefix("Key_")), spacing=4)))
             if presence is Presence.REPRESENTED:
                 marks.addWidget(self.holder)
+        self.clear_button = button(_("Clear the attendance"), "quiet", compact=True, on=self._clear_attendance)
+        marks.addWidget(self.clear_button)
         self.guest = named_line(_("Guest or unexpected person"), width=248)
         guest = row(self.guest, button(_("Add as present"), icon="plus", on=self._add_guest), None, spacing=6)
         tools = row((self.search, 9), 8, self.chips, None)
@@ -180,6 +182,15 @@ class AttendanceView(MeetingPart, TakesScans):
 
         act(self._context, work, owner=self)
         self.table.step(1)
+
+    def _clear_attendance(self) -> None:
+        """Remove the selected guest, or put the selected member back to « Not recorded »."""
+        lines = self.table.selected_rows()
+        attendance_id = lines[0].row.attendance_id if len(lines) == 1 else None
+        if attendance_id is None:
+            self._context.notify(_("Select one person whose attendance is recorded."), kind="refused")
+            return
+        act(self._context, lambda _progress: self._app.meetings.forget_presence(attendance_id), owner=self)
 
     def _type(self, letter: str, presence: Presence | None) -> None:
         """P, D, R, E, A mark the line; a name or a card that begins so marks nobody."""

@@ -110,6 +110,9 @@ class CandidatesDialog(SheetDialog):
             row(self.list_name, self.person, self.received, self.add),
             self.fault,
         )
+        self.delete_button = button(_("Delete the election"), "quiet", icon="trash", on=self._delete_election)
+        self.footer.insertWidget(0, self.delete_button)
+        self.delete_button.hide()
         self.record = self.add_button(_("Record"), "primary", icon="check", on=self.save)
         self.form.submitted.connect(self.save)
         seats.textEdited.connect(self._hear_seats)
@@ -172,6 +175,7 @@ class CandidatesDialog(SheetDialog):
         typed = self.form.edited()  # before the body that was to be made leaves the list
         body.set_options([*known, *((kind, _("{body} (to be made)", body=_(kind.label))) for kind in lacking)])
         self.person.set_choices(found.people)
+        self.delete_button.setVisible(election is not None)
         if is_first:
             self._with_term = {each.id for each in found.bodies if each.term_months}
         if election is not None:
@@ -288,6 +292,16 @@ class CandidatesDialog(SheetDialog):
                 self._read()
 
         self._send((election_command, candidate), work, added, is_quiet=not closes)
+
+    def _delete_election(self) -> None:
+        if (election := self._election) is not None:
+            act(
+                self._context,
+                lambda _progress: self._app.voting.remove_election(election.id, election.version),
+                on_done=lambda _result: self.accept(),
+                on_refused=self._refused,
+                owner=self,
+            )
 
     def _withdraw(self, candidate_id: int) -> None:
         voting = self._app.voting
