@@ -469,7 +469,7 @@ def test_consents_are_kept_with_their_words(app: Application, companies: int) ->
     person = app.members.member(party).contacts[0].person_id
     command = AddConsent(party_id=person, purpose="Lettre d’information", given_on=date(2027, 1, 5))
     assert_undoable(app, lambda: app.members.add_consent(command))
-    refusal = AddConsent(party_id=person, purpose=command.purpose, given_on=app.today, is_refused=True)
+    refusal = AddConsent(party_id=person, purpose=command.purpose, given_on=date(2027, 6, 1), is_refused=True)
     assert_undoable(app, lambda: app.members.add_consent(refusal))
     assert [row.withdrawn_on for row in app.members.member(person).consents] == [date(2027, 6, 1)]
     with pytest.raises(Invalid):
