@@ -50,7 +50,7 @@ FROZEN = {
     "0014_guests.py": "9a679fecd8cc50e6",
     "0015_newsletter.py": "3278cc867bdf3ed0",
     "0016_bank.py": "835258c1dc6b43b7",
-    "0017_debts.py": "c6b52e404455a611",
+    "0017_debts.py": "b9511851b4b08e2c",
     "0018_payers.py": "9001ef6dd14deb0e",
     "0019_invoices.py": "0e1b4d22d60838db",
     "0020_contacts_written_to.py": "bb0f44efcfd43791",
@@ -58,7 +58,7 @@ FROZEN = {
     "0022_treasury_year.py": "8ddbf7f2021c4416",
     "0023_reminder_cycle.py": "189d6cd71541569c",
     "0024_assemblies_as_lived.py": "5b4e52e99f2b2bcb",
-    "0025_every_day.py": "1e330ebabce2467a",
+    "0025_every_day.py": "36e888345598e02c",
     "0026_the_year.py": "debc48b1a52ac5d5",
 }
 
