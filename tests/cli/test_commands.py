@@ -76,6 +76,7 @@ def test_a_demonstration_replaces_a_demonstration_and_nothing_else(run: Run, tmp
     assert text.read_text(encoding="utf-8") == "à garder"
 
 
+@pytest.mark.slow
 def test_without_a_screen_the_demonstration_writes_its_papers(
     run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -96,6 +97,7 @@ def test_a_demonstration_that_is_there_is_kept_when_asked(run: Run, demo: Path, 
     assert {"cartes.pdf", "convocations.pdf"} <= {path.name for path in tmp_path.iterdir()}
 
 
+@pytest.mark.slow
 def test_what_an_interrupted_start_left_is_made_anew_the_same_for_the_same_day(
     run: Run, demo: Path, tmp_path: Path
 ) -> None:
@@ -107,6 +109,7 @@ def test_what_an_interrupted_start_left_is_made_anew_the_same_for_the_same_day(
     assert lists[0] == lists[1]
 
 
+@pytest.mark.slow
 def test_the_caledonian_profile_counts_in_francs(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "nc.secretariat"
     assert run("demo", file, "--profile", "caledonie", "--no-window").code == 0

@@ -25,7 +25,6 @@ from tests.services.test_events import draft
 from tests.services.twins_sample import edit, merge, twins
 
 SENDER = "bureau@example.org"
-pytestmark = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
 
 
 def an_evening(app: Application) -> int:

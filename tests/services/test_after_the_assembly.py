@@ -39,6 +39,8 @@ from tests.services.meetings_sample import prepare
 from tests.services.test_register import change
 from tests.services.voting_sample import add_resolution, set_rule
 
+pytestmark = pytest.mark.both_databases
+
 AMENDMENT = "L’article 12 des statuts est ainsi rédigé : « le cinquième des membres ». L’article 30 est abrogé."
 
 

@@ -48,6 +48,8 @@ from tests.services.privacy_sample import (
     write_to,
 )
 
+pytestmark = pytest.mark.both_databases
+
 on_a_file = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
 SOUGHT = ("Quillévéré", "06 39 98 12 34", "divorce")
 

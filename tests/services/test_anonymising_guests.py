@@ -17,7 +17,6 @@ from tests.services.books_sample import go_to
 from tests.services.privacy_sample import CONTACT, GUEST, known, left_in_tables
 from tests.services.tickets_sample import HELLOASSO, of_file, people, ticket, workshop
 
-pytestmark = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
 HERS, ADDRESS = ("Ombeline", "Dratzkow", "od@ailleurs"), "od@ailleurs.example"
 AFTERWARDS = date(2027, 7, 1)
 

@@ -23,8 +23,6 @@ from tests.services.privacy_sample import GUEST, a_file, known
 from tests.services.test_subsidies import granted
 from tests.services.tickets_sample import HELLOASSO, of_file, ticket, workshop
 
-pytestmark = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
-
 
 @pytest.fixture
 def her(app: Application, clock: FixedClock) -> list[int]:

@@ -19,6 +19,8 @@ from tests.services.books_sample import explain, pay, statement
 from tests.services.dues_sample import called
 from tests.services.test_refunds import APRIL, MARCH, MAY, moves, overpaid, refund
 
+pytestmark = pytest.mark.both_databases
+
 
 def assign(app: Application, party_id: int) -> None:
     row = app.dues.payments()[0]

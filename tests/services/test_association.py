@@ -28,6 +28,8 @@ from secretariat.store.undo import NothingToUndo
 from tests.helpers.seats import elsewhere
 from tests.helpers.tables import assert_undoable
 
+pytestmark = pytest.mark.both_databases
+
 
 def image(kind: str = "PNG", size: tuple[int, int] = (60, 30)) -> bytes:
     file = io.BytesIO()

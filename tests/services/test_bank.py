@@ -28,6 +28,8 @@ from tests.interchange.statement_samples import CFONB, CFONB_FRANCS, LISTS, OFX,
 from tests.services.books_sample import explain
 from tests.services.import_files import found
 
+pytestmark = pytest.mark.both_databases
+
 MUTUEL = LISTS["Crédit mutuel"]
 HEADERS = "Date;Libellé;Débit;Crédit;Solde\n"
 APRIL = HEADERS + "02/04/2026;VIR ORME;;100,00;2753,78\n27/04/2026;VIR SORBIER;;50,00;2803,78\n"

@@ -28,7 +28,6 @@ from tests.services.bank_sample import BRUME, arrive, take
 from tests.services.books_sample import YEAR, explain, pay
 from tests.services.dues_sample import called
 
-on_a_file = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
 LOCKED = Span(YEAR.first_on, date(2027, 5, 10))
 OPEN = Span(date(2027, 5, 11), YEAR.last_on)
 
@@ -204,7 +203,6 @@ def end(app: Application, ending: Ending | None = None, on: date | None = None) 
     app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, reason="Dit", ending=ending, ended_on=on))
 
 
-@on_a_file
 @pytest.mark.parametrize("is_typed", [False, True], ids=["its line first", "typed first"])
 @pytest.mark.parametrize(
     ("method", "ending"),
@@ -238,7 +236,6 @@ def test_a_bounce_that_was_typed_has_the_day_of_the_bank_while_it_is_matched(app
     assert balances(app, until(8))[2] == 1500
 
 
-@on_a_file
 def test_no_undoing_makes_a_payment_good_that_a_line_shows_unpaid(app: Application, brume: int) -> None:
     pay(app, brume, 600, THIRD, method=PaymentMethod.DEBIT)
     end(app, Ending.BOUNCED, date(2027, 5, 8))
@@ -248,7 +245,6 @@ def test_no_undoing_makes_a_payment_good_that_a_line_shows_unpaid(app: Applicati
         app.undo(entry_id)
 
 
-@on_a_file
 @pytest.mark.parametrize("typed_on", [None, 5, 8, 12])
 @pytest.mark.parametrize("method", [PaymentMethod.CASH, PaymentMethod.CARD])
 def test_what_a_line_gives_back_leaves_the_bank_however_it_came(
@@ -261,7 +257,6 @@ def test_what_a_line_gives_back_leaves_the_bank_however_it_came(
     assert (balances(app, until(7))[0], balances(app, until(8)), lacks(app)) == (0, (-600, 0, 2100), {})
 
 
-@on_a_file
 @pytest.mark.parametrize("method", [PaymentMethod.CHEQUE, PaymentMethod.TRANSFER])
 def test_a_mistake_counts_for_no_day_and_is_no_line(app: Application, brume: int, method: PaymentMethod) -> None:
     payment_id = pay(app, brume, 600, THIRD, method=method)
@@ -273,7 +268,6 @@ def test_a_mistake_counts_for_no_day_and_is_no_line(app: Application, brume: int
             explain(app, row.id, MatchKind.PAYMENT if row.line.amount > 0 else MatchKind.REFUND, payment_id=payment_id)
 
 
-@on_a_file
 def test_a_cheque_that_is_kept_is_no_line_yet(app: Application, brume: int) -> None:
     kept = pay(app, brume, 600, method=PaymentMethod.CHEQUE, deposit_from=date(2027, 9, 1))
     with pytest.raises(Invalid, match="gardé"):
@@ -300,7 +294,6 @@ def test_a_payment_comes_back_unpaid_after_a_part_was_refunded(app: Application,
     assert balances(app) == (-100, 700, 1500)
 
 
-@on_a_file
 @pytest.mark.parametrize("is_typed", [False, True])
 def test_a_payer_who_is_no_member_is_found_by_name_both_ways(app: Application, brume: int, is_typed: bool) -> None:
     pay(app, None, 100, THIRD, payer="Inconnu SA")
@@ -328,7 +321,6 @@ def test_unlocking_puts_late_lines_on_their_days_with_what_they_recorded(
     assert lacks(app, LOCKED) == {}
 
 
-@on_a_file
 def test_money_that_a_lock_holds_twice_is_told_in_its_period_only(app: Application, brume: int) -> None:
     pay(app, brume, 600, THIRD)
     arrive(app, BRUME)
@@ -337,7 +329,6 @@ def test_money_that_a_lock_holds_twice_is_told_in_its_period_only(app: Applicati
     assert (lacks(app, LOCKED), lacks(app, OPEN)) == ({Lack.APART: 600, Lack.LATER: 600}, {})
 
 
-@on_a_file
 def test_a_line_waits_in_the_accounts_for_a_slip_of_a_later_day(app: Application, brume: int) -> None:
     app.dues.make_slip([pay(app, brume, 600, method=PaymentMethod.CHEQUE)])
     take(app, *arrive(app, "28/05/2027;REMISE CHEQUES;;600,00"))
@@ -347,7 +338,6 @@ def test_a_line_waits_in_the_accounts_for_a_slip_of_a_later_day(app: Application
     assert at_bank == [28], "once, as on the statement"
 
 
-@on_a_file
 def test_a_transfer_that_the_statements_should_show_by_now_is_named(app: Application, brume: int) -> None:
     pay(app, brume, 250, THIRD)
     pay(app, brume, 350, date(2027, 5, 25))

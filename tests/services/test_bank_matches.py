@@ -29,6 +29,8 @@ from tests.helpers.tables import assert_undoable, tables_of
 from tests.services.bank_sample import BRUME, CAILLOU, arrive, take
 from tests.services.dues_sample import COMPANIES, called, prepare, save_scale, terms
 
+pytestmark = pytest.mark.both_databases
+
 MAY = date(2027, 5, 3)
 
 

@@ -39,6 +39,8 @@ from tests.services.books_sample import FEC, NEXT_YEAR, YEAR, explain, files_in,
 from tests.services.dues_sample import called, terms
 from tests.services.test_events import draft
 
+pytestmark = pytest.mark.both_databases
+
 JUNE, JANUARY = date(2027, 6, 1), date(2028, 1, 12)
 on_a_file = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
 

@@ -6,8 +6,6 @@ from datetime import date
 from decimal import Decimal
 from pathlib import Path
 
-import pytest
-
 from secretariat.application import Application
 from secretariat.books.phrases import gap_words, term_words
 from secretariat.books.printing.tables import tables
@@ -19,8 +17,6 @@ from tests.documents.papers import flat
 from tests.services.bank_sample import statement as bank_file
 from tests.services.books_sample import YEAR, files_in, pay, statement
 from tests.services.dues_sample import called, terms
-
-pytestmark = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
 
 
 def test_a_year_is_not_complete_while_nothing_was_checked_against_the_bank(app: Application) -> None:

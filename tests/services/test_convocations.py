@@ -37,6 +37,8 @@ from secretariat.members.rules import AddressKind, Channel, PartyKind, Role, Sta
 from tests.helpers.tables import tables_of
 from tests.services.meetings_sample import COMPANIES, Sample, add_company, assembly, convoke, note_left, prepare
 
+pytestmark = pytest.mark.both_databases
+
 
 def text_of(file: Path | BytesIO) -> str:
     """The text of all pages on one line, with ordinary spaces."""

@@ -21,6 +21,8 @@ from secretariat.notes.commands import SaveTask
 from tests.helpers.tables import assert_undoable
 from tests.services.test_changing_firm import Marc, mandates, marc, move, tasks
 
+pytestmark = pytest.mark.both_databases
+
 
 def dies(app: Application, he: Marc, **changes: Any) -> None:
     values = {"died_on": app.today, "successor_id": he.alternate} | changes

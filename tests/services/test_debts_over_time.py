@@ -31,6 +31,8 @@ from secretariat.store.store import Store
 from tests.helpers.tables import assert_undoable
 from tests.services.dues_sample import called, terms, to_remind
 
+pytestmark = pytest.mark.both_databases
+
 PAID_ON, YEAR_END, RETURNED_ON = date(2027, 6, 1), date(2027, 12, 31), date(2028, 1, 12)
 JANUARY = datetime(2028, 1, 20, 9, tzinfo=ZoneInfo("Europe/Paris"))
 

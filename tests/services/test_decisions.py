@@ -18,6 +18,8 @@ from tests.helpers.seats import elsewhere
 from tests.helpers.statutes import record_usual
 from tests.helpers.tables import assert_undoable
 
+pytestmark = pytest.mark.both_databases
+
 
 @pytest.fixture(autouse=True)
 def association(app: Application) -> None:

@@ -33,6 +33,8 @@ from tests.helpers.mail_server import CERTIFICATE, PASSWORD, Behaviour, MailServ
 from tests.helpers.seats import elsewhere
 from tests.services.mail_sample import account, company, founded, states, take, to
 
+pytestmark = pytest.mark.both_databases
+
 Serve = Callable[..., MailServer]
 
 

@@ -35,6 +35,8 @@ from tests.helpers.reading import pages_of
 from tests.helpers.remembered import made_once
 from tests.services.conftest import NOON
 
+pytestmark = pytest.mark.slow
+
 
 def _opened(folders: pytest.TempPathFactory, now: datetime, profile: str = "metropole") -> Iterator[Application]:
     """A copy of the demonstration of an instant, which is built once whichever processes ask for it."""

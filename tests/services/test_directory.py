@@ -42,6 +42,8 @@ from secretariat.search.rows import Passage
 from secretariat.search.rules import Group
 from tests.helpers.tables import assert_undoable
 
+pytestmark = pytest.mark.both_databases
+
 MARCH = date(2027, 3, 1)
 
 

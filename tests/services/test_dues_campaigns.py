@@ -45,6 +45,8 @@ from tests.services.dues_sample import (
     to_remind,
 )
 
+pytestmark = pytest.mark.both_databases
+
 TODAY = date(2027, 6, 1)
 
 

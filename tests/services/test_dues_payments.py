@@ -26,6 +26,8 @@ from tests.helpers.standings import Receipt, standing_on
 from tests.helpers.tables import tables_of
 from tests.services.dues_sample import called, terms
 
+pytestmark = pytest.mark.both_databases
+
 TODAY = date(2027, 6, 1)
 
 

@@ -37,6 +37,8 @@ from tests.services.tickets_sample import (
     written,
 )
 
+pytestmark = pytest.mark.both_databases
+
 WAITING, GONE, PRESENT = RegistrationState.WAITING, RegistrationState.CANCELLED, RegistrationState.PRESENT
 DONE, UNNAMED = "Eventbrite Completed,EUR", ",".join(["Info Requested"] * 3)
 MAIL = """Bonjour Camille,

@@ -25,6 +25,8 @@ from tests.helpers.tables import assert_undoable
 from tests.services.bank_sample import arrive, take
 from tests.services.tickets_sample import HELLOASSO, TWELVE, content, of_file, people, workshop
 
+pytestmark = pytest.mark.both_databases
+
 TODAY = date(2027, 6, 1)
 OFFERS = (Offer("Déjeuner", Decimal(18)), Offer("Étudiant", Decimal(10), is_tariff=True))
 

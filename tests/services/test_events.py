@@ -31,6 +31,8 @@ from secretariat.members.rules import PartyKind, State
 from tests.helpers.seats import elsewhere
 from tests.helpers.tables import assert_undoable
 
+pytestmark = pytest.mark.both_databases
+
 TODAY = date(2027, 6, 1)
 PARIS = ZoneInfo("Europe/Paris")
 

@@ -19,6 +19,8 @@ from secretariat.members.records import Party
 from tests.helpers.tables import assert_undoable
 from tests.services.test_events import PARIS, TODAY, bare, draft, edited, full, person, register, states
 
+pytestmark = pytest.mark.both_databases
+
 __all__ = ["bare", "full", "person"]  # fixtures
 
 KEY = "cle-de-test"

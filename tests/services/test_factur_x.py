@@ -19,7 +19,6 @@ from secretariat.members.records import Party
 from tests.services.dues_letters_sample import owing, pay
 from tests.services.test_invoices import SIRET, due_of, issue, settle
 
-pytestmark = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
 BUYER = "73282932000074"
 
 

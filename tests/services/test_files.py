@@ -22,6 +22,8 @@ from secretariat.store.faults import WrongFile
 from secretariat.store.restoring import restore_backup
 from secretariat.store.store import Store
 
+pytestmark = pytest.mark.both_databases
+
 
 @pytest.fixture
 def file(empty_file: Path, tmp_path: Path) -> Path:

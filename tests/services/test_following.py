@@ -24,6 +24,8 @@ from tests.services.meetings_sample import prepare
 from tests.services.test_events import draft, edited
 from tests.services.test_undo import add_category
 
+pytestmark = pytest.mark.both_databases
+
 SOURCES = Path(secretariat.__file__).parent
 
 

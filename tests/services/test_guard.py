@@ -35,6 +35,8 @@ from tests.documents.papers import flat, texts
 from tests.helpers.tables import assert_undoable
 from tests.services.meetings_sample import prepare
 
+pytestmark = pytest.mark.both_databases
+
 HELD = datetime(2027, 6, 17, 18, 30, tzinfo=ZoneInfo("Europe/Paris"))
 
 

@@ -33,6 +33,8 @@ from tests.documents.papers import image, ink_box, texts
 from tests.helpers.tables import assert_undoable
 from tests.services.test_events import PARIS, TODAY, draft, edited
 
+pytestmark = pytest.mark.both_databases
+
 TOMORROW = TODAY + timedelta(days=1)
 MORNING, AFTERNOON, THIRD, LAST = ALL = tuple(
     Hours(day, *hours) for day in (0, 1) for hours in ((time(9), time(12, 30)), (time(13, 30), time(17)))

@@ -35,6 +35,8 @@ from tests.helpers.tables import assert_undoable
 from tests.services.dues_letters_sample import addressee, owing, read, written
 from tests.services.dues_sample import add_member, called, terms
 
+pytestmark = pytest.mark.both_databases
+
 
 @pytest.fixture
 def members(app: Application) -> dict[str, int]:

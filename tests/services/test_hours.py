@@ -36,6 +36,8 @@ from tests.helpers.reading import pages_of
 from tests.helpers.tables import assert_undoable
 from tests.services.test_bodies_terms import company, found, person
 
+pytestmark = pytest.mark.both_databases
+
 
 def give(app: Application, who: int, *lines: tuple[date, float]) -> None:
     for on, hours in lines:

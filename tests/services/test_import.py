@@ -20,6 +20,8 @@ from secretariat.members.transfer.rows import Choice, ImportMembers, LineStatus
 from tests.helpers.tables import assert_undoable, tables_of
 from tests.services.import_files import counts, csv_file, found, names
 
+pytestmark = pytest.mark.both_databases
+
 HEADERS = ("Raison sociale", "CP", "Ville", "Courriel", "SIRET", "Effectif", "Domaines")
 ROWS = (
     HEADERS,

@@ -45,16 +45,7 @@ class Office:
         return next(row.state for row in self.app.directory.rows() if row.name == name)
 
 
-# Where the lines wait has nothing to do with the database.
-pytestmark = pytest.mark.parametrize(
-    ("target", "office"),
-    [
-        ("sqlite", "in memory"),
-        ("sqlite", "on the disk"),
-        pytest.param("postgresql", "in memory", marks=pytest.mark.postgresql),
-    ],
-    indirect=True,
-)
+pytestmark = pytest.mark.parametrize("office", ["in memory", "on the disk"], indirect=True)
 
 
 @pytest.fixture

@@ -33,6 +33,8 @@ from tests.helpers.mail_server import USER
 from tests.helpers.reading import pages_of
 from tests.services.dues_letters_sample import addressee, owing, pay, read
 
+pytestmark = pytest.mark.both_databases
+
 SIRET = "75143787200029"
 
 

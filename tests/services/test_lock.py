@@ -33,6 +33,8 @@ from secretariat.store.undo import NothingToUndo
 from tests.helpers.tables import tables_of
 from tests.services.dues_sample import called, terms
 
+pytestmark = pytest.mark.both_databases
+
 JUNE, YEAR_END, TODAY = date(2027, 6, 1), date(2027, 12, 31), date(2028, 1, 20)
 JANUARY = datetime(2028, 1, 20, 9, tzinfo=ZoneInfo("Europe/Paris"))
 NO_FIGURES = {

@@ -18,6 +18,8 @@ from secretariat.members.rules import Channel, PartyKind, Role, State
 from tests.helpers.mail_server import USER
 from tests.services.mail_sample import founded, take, to
 
+pytestmark = pytest.mark.both_databases
+
 ADDRESS = "marc@abeille.example"
 JOINED_ON = date(2020, 1, 1)
 

@@ -22,6 +22,8 @@ from tests.helpers.tables import assert_undoable
 from tests.services.board_sample import prepare_board
 from tests.services.meetings_sample import assembly, prepare
 
+pytestmark = pytest.mark.both_databases
+
 
 def add(app: Application, **changes: object) -> int:
     return app.meetings.save_meeting(assembly(**changes))

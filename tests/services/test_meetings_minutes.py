@@ -23,6 +23,8 @@ from tests.helpers.tables import assert_undoable, tables_of
 from tests.services.meetings_sample import prepare
 from tests.services.test_convocations import text_of
 
+pytestmark = pytest.mark.both_databases
+
 BODY = """# Ouverture
 
 La séance est ouverte à 18 h 35.

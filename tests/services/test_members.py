@@ -34,6 +34,8 @@ from secretariat.members.rules.refusals import InUse, NameTaken, NoCategory, Num
 from tests.helpers.seats import elsewhere
 from tests.helpers.tables import assert_undoable, tables_of
 
+pytestmark = pytest.mark.both_databases
+
 
 @pytest.fixture
 def companies(app: Application) -> int:

@@ -15,6 +15,8 @@ from secretariat.members.rules.refusals import TwoRepresentatives
 from tests.helpers.seats import elsewhere
 from tests.helpers.tables import assert_undoable
 
+pytestmark = pytest.mark.both_databases
+
 TODAY = date(2027, 6, 1)
 
 

@@ -29,6 +29,8 @@ from tests.services.books_sample import go_to, pay, registered
 from tests.services.meetings_sample import COMPANIES, HELD_ON
 from tests.services.twins_sample import SIRET, edit, merge, twins
 
+pytestmark = pytest.mark.both_databases
+
 SPRING = Span(date(2027, 1, 1), date(2027, 3, 31))
 
 

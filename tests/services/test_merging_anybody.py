@@ -25,7 +25,7 @@ from tests.helpers.tables import tables_of
 from tests.services.test_undo_used import make
 from tests.services.twins_sample import merge
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.both_databases, pytest.mark.slow]
 
 
 def test_a_merge_knows_what_to_do_with_every_column_that_names_a_record() -> None:

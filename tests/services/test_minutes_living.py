@@ -41,6 +41,8 @@ from tests.services.board_sample import at, prepare_board
 from tests.services.test_minutes_written import flat, held
 from tests.services.voting_sample import board_in_session
 
+pytestmark = pytest.mark.both_databases
+
 
 def moved(app: Application, meeting: int, name: str, when: datetime, *, is_new: bool = False) -> CorrectMovement:
     """The departure of somebody at an hour: the one that is recorded, or another."""

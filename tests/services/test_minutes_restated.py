@@ -20,6 +20,8 @@ from secretariat.meetings.writing.rules.checker import Goal
 from tests.helpers.meetings import generate_minutes
 from tests.services.online_sample import EVENING, FILES, Online, file_of, online
 
+pytestmark = pytest.mark.both_databases
+
 MINUTE = timedelta(minutes=1)
 
 

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from datetime import date
 
+import pytest
+
 from secretariat.application import Application
 from secretariat.base.settings import Settings
 from secretariat.books.printing.tables import tables
@@ -12,6 +14,8 @@ from secretariat.books.rules.periods import Span
 from secretariat.ui.home.page import Gathering
 from tests.services.bank_sample import arrive, take
 from tests.services.test_event_places import listed, pay
+
+pytestmark = pytest.mark.both_databases
 
 TITLE = "Atelier Facture électronique"
 

@@ -37,6 +37,8 @@ from tests.services.mail_sample import account, founded, states
 from tests.services.meetings_sample import HELD_ON, Sample, assembly, prepare
 from tests.services.test_events import TODAY, draft, edited
 
+pytestmark = pytest.mark.both_databases
+
 
 @pytest.fixture
 def post(app: Application, monkeypatch: pytest.MonkeyPatch) -> Iterator[MailServer]:

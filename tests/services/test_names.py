@@ -15,6 +15,8 @@ from secretariat.members.transfer.rows import LineStatus
 from secretariat.ui.sitting.finder import Finder
 from tests.services.import_files import counts, csv_file, found
 
+pytestmark = pytest.mark.both_databases
+
 WRITTEN = [("Awa", "N'Diaye"), ("Paul", "De La Tour"), ("Kate", "O’Brien"), ("Anne", "Belle-Rive"), ("Yann", "Le Goff")]
 TYPED = ["NDIAYE", "DELATOUR", "OBRIEN", "BELLERIVE", "LEGOFF"]
 HEADERS = ["Nom", "Prénom", "Code postal"]

@@ -33,6 +33,8 @@ from tests.helpers.tables import assert_undoable
 from tests.services.newsletter_sample import MAN, PAPER, SAFETY, WEB, WOMAN, members
 from tests.services.test_association import image
 
+pytestmark = pytest.mark.both_databases
+
 WEEK = date(2027, 5, 31)
 GREETING, TENDERS = standing_id(BlockKind.GREETING), standing_id(BlockKind.TENDERS)
 

@@ -25,6 +25,8 @@ from tests.helpers.seats import elsewhere
 from tests.helpers.tables import assert_undoable, tables_of
 from tests.services.dues_sample import called, prepare
 
+pytestmark = pytest.mark.both_databases
+
 TODAY, THURSDAY = date(2027, 6, 1), date(2027, 6, 3)
 
 

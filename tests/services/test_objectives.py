@@ -26,6 +26,8 @@ from tests.helpers.tables import assert_undoable
 from tests.services.board_sample import prepare_board
 from tests.services.voting_sample import add_resolution
 
+pytestmark = pytest.mark.both_databases
+
 
 def assembly(app: Application, held_on: date) -> int:
     return app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=held_on, starts=time(18)))

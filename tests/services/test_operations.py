@@ -20,6 +20,8 @@ from secretariat.store.store import Store
 from tests.helpers.seats import elsewhere
 from tests.services.dues_sample import called
 
+pytestmark = pytest.mark.both_databases
+
 TODAY = date(2027, 6, 1)
 
 

@@ -14,6 +14,8 @@ from secretariat.members.transfer.rows import ImportMembers
 from tests.services.bank_sample import take
 from tests.services.dues_sample import called
 
+pytestmark = pytest.mark.both_databases
+
 ORDERS = """\
 Référence commande;Montant total;Date du paiement;Statut du paiement;Versé;Nom payeur;Prénom payeur;Email payeur;\
 Raison sociale;Campagne;Moyen de paiement

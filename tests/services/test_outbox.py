@@ -29,6 +29,8 @@ from secretariat.store.attachments import LARGEST
 from tests.helpers.mail_server import USER
 from tests.services.mail_sample import company, founded, states, take, to
 
+pytestmark = pytest.mark.both_databases
+
 
 def pdf(own: str, font: bytes) -> File:
     """A paper whose font is that of all others, and whose words are its own."""

@@ -28,6 +28,8 @@ from secretariat.dues.service.single import DuePaid
 from tests.helpers.tables import assert_undoable, tables_of
 from tests.services.dues_sample import called, to_remind
 
+pytestmark = pytest.mark.both_databases
+
 TODAY, KEPT_UNTIL = date(2027, 6, 1), date(2027, 6, 30)
 JULY = datetime(2027, 7, 5, 9, tzinfo=ZoneInfo("Europe/Paris"))
 

@@ -26,6 +26,8 @@ from tests.services.newsletter_sample import CANDIDATE, MAN, PAPER, WOMAN, membe
 from tests.services.privacy_sample import known, leave, left_in_tables
 from tests.services.test_convocations import text_of
 
+pytestmark = pytest.mark.both_databases
+
 FIRST, SECOND, TODAY = date(2026, 1, 10), date(2027, 1, 15), date(2027, 6, 1)
 
 

@@ -35,6 +35,8 @@ from secretariat.store.store import Store
 from tests.helpers.tables import assert_undoable
 from tests.services.meetings_sample import COMPANIES, prepare
 
+pytestmark = pytest.mark.both_databases
+
 
 @pytest.fixture(autouse=True)
 def _french() -> None:

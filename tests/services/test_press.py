@@ -20,6 +20,8 @@ from tests.services.newsletter_sample import members
 from tests.services.privacy_sample import known, left_in_tables
 from tests.services.test_convocations import text_of
 
+pytestmark = pytest.mark.both_databases
+
 TODAY = NOON.date()
 
 

@@ -28,6 +28,8 @@ from tests.services import dues_sample
 from tests.services.books_sample import go_to
 from tests.services.privacy_sample import CONTACT, GUEST, Sample, a_person, an_event, known, leave, lived, write_to
 
+pytestmark = pytest.mark.both_databases
+
 on_a_file = pytest.mark.parametrize("target", ["sqlite"], indirect=True)
 _ADD = "declare it in secretariat/privacy/reads/declared.py"
 

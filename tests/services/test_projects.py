@@ -28,6 +28,8 @@ from tests.helpers.tables import assert_undoable
 from tests.services.meetings_sample import add_company
 from tests.services.projects_sample import GOOD, Committee
 
+pytestmark = pytest.mark.both_databases
+
 RULES = SaveRules(
     criteria=(("Idée", 3), ("", None), ("Équipe", 1)),
     labelled_from=Decimal(4),

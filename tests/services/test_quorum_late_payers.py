@@ -22,9 +22,12 @@ from secretariat.store.base import Base
 from secretariat.store.plain import raw_connection
 from secretariat.store.store import Store
 from tests.documents.papers import texts
+from tests.helpers.meetings import generate_minutes
 from tests.helpers.revisions import of_revision
 from tests.services.meetings_sample import Sample, assembly, convoke, prepare
 from tests.services.voting_sample import Room, add_resolution, set_rule
+
+pytestmark = pytest.mark.both_databases
 
 VOTERS = ("Abeille", "Tramontane", "Perdue")
 
@@ -61,7 +64,7 @@ def read_quorum(app: Application, sample: Sample) -> tuple[int, int, int | None]
 
 
 def read_minutes(app: Application, sample: Sample) -> str:
-    return " ".join(app.writing.draft_minutes(sample.meeting_id).split())
+    return " ".join(generate_minutes(app, sample.meeting_id).split())
 
 
 @pytest.mark.parametrize(

@@ -29,6 +29,8 @@ from tests.helpers.tables import assert_undoable
 from tests.services.dues_letters_sample import owing, read
 from tests.services.dues_sample import COMPANIES, add_member, brackets, called, prepare, terms
 
+pytestmark = pytest.mark.both_databases
+
 YOUNG = Reduction(kind=ReductionKind.YOUNG, parameter=3, percent=50)
 GROUP = Reduction(kind=ReductionKind.GROUP, parameter=2, percent=30)
 FIRST = Reduction(kind=ReductionKind.FIRST_YEAR, percent=50)

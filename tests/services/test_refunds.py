@@ -30,6 +30,8 @@ from tests.helpers.tables import assert_undoable, tables_of
 from tests.services.books_sample import YEAR, explain, go_to, pay, statement
 from tests.services.dues_sample import called
 
+pytestmark = pytest.mark.both_databases
+
 MARCH, APRIL, MAY = date(2027, 3, 1), date(2027, 4, 1), date(2027, 5, 1)
 
 

@@ -29,7 +29,6 @@ from tests.services.mail_sample import account_at, company, founded, states, tak
 
 LETTER = b"From: Ami <ami@x.example>\r\nSubject: Bonjour\r\n\r\nMerci de votre envoi.\r\n"
 Serve = Callable[..., Box]
-on_a_file = pytest.mark.parametrize("target", ["sqlite"], indirect=True)  # nothing here depends on the database
 
 
 @pytest.fixture(autouse=True)
@@ -69,7 +68,6 @@ def sent(app: Application, *names: str) -> tuple[int, dict[str, str]]:
     return mailing, numbers
 
 
-@on_a_file
 def test_refusals_end_at_their_messages_and_everything_else_stays_closed(app: Application, serve: Serve) -> None:
     mailing, numbers = sent(app, "Abeille", "Bourdon", "Cigale", "Fourmi")
     box = serve(
@@ -108,7 +106,6 @@ def test_each_look_begins_where_the_last_one_ended_also_at_another_seat(app: App
     assert box.opened == [2, 5, 2, 5]
 
 
-@on_a_file
 def test_a_mailbox_of_5000_messages_is_read_from_the_last_month_on(
     app: Application, serve: Serve, clock: FixedClock
 ) -> None:
@@ -121,7 +118,6 @@ def test_a_mailbox_of_5000_messages_is_read_from_the_last_month_on(
     assert box.opened == [4000]
 
 
-@on_a_file
 def test_a_mailbox_that_cannot_be_read_says_why_and_loses_nothing(app: Application, serve: Serve) -> None:
     _mailing, numbers = sent(app, "Abeille")
     box = serve(messages={1: arrived(reports.POSTFIX, numbers["Abeille"])})
@@ -140,7 +136,6 @@ def test_a_mailbox_that_cannot_be_read_says_why_and_loses_nothing(app: Applicati
     assert len(app.mail_reader.read().messages) == 1
 
 
-@on_a_file
 def test_a_server_that_says_nothing_is_left_after_a_while_or_as_soon_as_somebody_closes(
     app: Application, serve: Serve, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -158,7 +153,6 @@ def test_a_server_that_says_nothing_is_left_after_a_while_or_as_soon_as_somebody
     silence.set()
 
 
-@on_a_file
 def test_only_a_mailbox_whose_owner_allows_it_is_looked_at(app: Application, serve: Serve) -> None:
     _mailing, numbers = sent(app, "Abeille")
     box = serve(messages={1: arrived(reports.POSTFIX, numbers["Abeille"])})
@@ -168,7 +162,6 @@ def test_only_a_mailbox_whose_owner_allows_it_is_looked_at(app: Application, ser
     assert box.opened == []
 
 
-@on_a_file
 def test_who_wants_no_more_letters_gets_none_and_that_is_nobodys_to_undo(app: Application, serve: Serve) -> None:
     mailing = app.outbox.take(
         TakeMailing(

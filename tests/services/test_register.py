@@ -32,6 +32,8 @@ from tests.services.board_sample import at
 from tests.services.test_decisions import board
 from tests.services.test_minutes_written import held
 
+pytestmark = pytest.mark.both_databases
+
 
 @remembered
 def signed(app: Application, clock: FixedClock) -> int:

@@ -50,6 +50,8 @@ from tests.helpers.statutes import record_usual
 from tests.services.meetings_sample import assembly
 from tests.services.privacy_sample import known
 
+pytestmark = pytest.mark.both_databases
+
 LONG_AGO, THEN = date(2020, 3, 1), datetime(2025, 1, 1, tzinfo=UTC)
 TODAY = date(2027, 6, 1)
 PRESENT = RegistrationState.PRESENT

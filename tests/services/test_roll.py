@@ -19,6 +19,8 @@ from secretariat.members.rules import State
 from tests.helpers.tables import assert_undoable
 from tests.services.meetings_sample import assembly, pay, prepare
 
+pytestmark = pytest.mark.both_databases
+
 
 def lines(app: Application, meeting_id: int) -> dict[str, str]:
     """« 1 voix » or the reason, by name."""

@@ -17,6 +17,8 @@ from tests.helpers.tables import assert_undoable
 from tests.services.meetings_sample import pay, prepare
 from tests.services.twins_sample import edit
 
+pytestmark = pytest.mark.both_databases
+
 
 def answering(app: Application, *criteria: Criterion) -> list[str]:
     keeps = listing(criteria, subjects(app.members.extra_fields()), app.today)

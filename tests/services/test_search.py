@@ -36,6 +36,8 @@ from tests.helpers.statutes_pdf import statutes_pdf
 from tests.services.import_files import csv_file, found
 from tests.services.voting_sample import board_in_session
 
+pytestmark = pytest.mark.both_databases
+
 
 def add(app: Application, name: str, **facts: object) -> int:
     category = app.members.categories()[0].id

@@ -31,6 +31,8 @@ from secretariat.seasons.service import NotRepeated
 from tests.helpers.seasons import add, breakfasts, details
 from tests.helpers.tables import assert_undoable, tables_of
 
+pytestmark = pytest.mark.both_databases
+
 MAY, AUTUMN = date(2027, 5, 13), date(2027, 11, 4)
 
 

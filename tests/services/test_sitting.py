@@ -28,6 +28,8 @@ from tests.helpers.tables import assert_undoable
 from tests.services.board_sample import at, prepare_board, seat_everybody
 from tests.services.meetings_sample import prepare
 
+pytestmark = pytest.mark.both_databases
+
 
 def test_a_board_that_empties_keeps_exact_figures(app: Application, clock: FixedClock) -> None:
     """17, then 16, then 16 held by 15, then 14 when the holder leaves, then 15 when the giver comes back."""

@@ -5,6 +5,8 @@ from __future__ import annotations
 import threading
 from collections import Counter
 
+import pytest
+
 from secretariat.application import Application
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Refusal
@@ -12,6 +14,8 @@ from secretariat.meetings.sitting.commands import CheckIn, CheckOut
 from secretariat.meetings.sitting.service.door import AlreadyThere
 from secretariat.store.store import Store
 from tests.services.board_sample import at, prepare_board
+
+pytestmark = pytest.mark.both_databases
 
 
 def test_two_seats_check_people_in_at_once(app: Application, target: str, clock: FixedClock) -> None:

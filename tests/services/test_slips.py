@@ -30,6 +30,8 @@ from tests.helpers.tables import assert_undoable, tables_of
 from tests.services.dues_sample import called, terms
 from tests.services.test_payers import JULY, KEPT_UNTIL, TODAY, due_of
 
+pytestmark = pytest.mark.both_databases
+
 
 def cheque(party_id: int | None, amount: str, number: str, **more: Any) -> RecordPayment:
     usual = {"paid_on": TODAY, "method": PaymentMethod.CHEQUE, "bank": "Banque du Val"}

@@ -4,11 +4,15 @@ from __future__ import annotations
 
 from io import BytesIO
 
+import pytest
+
 from secretariat.application import Application
 from secretariat.application.specimens import specimen
 from secretariat.application.wordings import WORDINGS
 from tests.helpers.reading import pages_of
 from tests.services.mail_sample import founded
+
+pytestmark = pytest.mark.both_databases
 
 
 def test_an_association_without_members_sees_each_letter_on_its_own_paper(app: Application) -> None:

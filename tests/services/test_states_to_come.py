@@ -18,6 +18,8 @@ from secretariat.members.commands import AddMember, BulkChange, ChangeState, Sav
 from secretariat.members.rules import PartyKind, State, next_states
 from secretariat.members.rules.refusals import WrongState
 
+pytestmark = pytest.mark.both_databases
+
 TODAY, LAST_DAY = date(2027, 6, 1), date(2027, 12, 31)
 
 

@@ -33,6 +33,8 @@ from tests.services.meetings_sample import prepare
 from tests.services.online_sample import EVENING, online
 from tests.services.voting_sample import add_resolution, set_rule
 
+pytestmark = pytest.mark.both_databases
+
 NOUMEA = ZoneInfo("Pacific/Noumea")
 
 

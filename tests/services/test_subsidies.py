@@ -54,6 +54,8 @@ from tests.helpers.seats import elsewhere
 from tests.helpers.statutes_pdf import statutes_pdf
 from tests.helpers.tables import assert_undoable, tables_of
 
+pytestmark = pytest.mark.both_databases
+
 NOTIFIED, PAID_ON, TODAY = date(2026, 1, 12), date(2026, 4, 3), date(2027, 6, 1)
 
 

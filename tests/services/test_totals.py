@@ -13,6 +13,8 @@ from secretariat.subsidies.transfer import listed_expenses
 from tests.services.test_subsidies import granted, row
 from tests.services.tickets_sample import of_file, planned, workshop
 
+pytestmark = pytest.mark.both_databases
+
 TOTALS = (
     "TOTAL :",
     "Grand total",

@@ -13,6 +13,8 @@ from secretariat.store.undo import NothingToUndo
 from tests.helpers.seats import elsewhere
 from tests.helpers.tables import assert_undoable, tables_of
 
+pytestmark = pytest.mark.both_databases
+
 
 def add_category(app: Application, name: str) -> int:
     with app.store.write("Category {name} added", name=name) as unit:

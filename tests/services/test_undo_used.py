@@ -23,6 +23,8 @@ from secretariat.store.undo import NothingToUndo
 from secretariat.store.units import WriteUnit
 from tests.helpers.tables import tables_of
 
+pytestmark = pytest.mark.both_databases
+
 DAY = date(2027, 6, 1)
 _PLAIN = {
     datetime: datetime(2027, 6, 1, tzinfo=UTC),

@@ -42,6 +42,8 @@ from tests.helpers.tables import assert_undoable
 from tests.services.board_sample import at, prepare_board, seat_everybody
 from tests.services.voting_sample import add_resolution, board_in_session, called, set_rule
 
+pytestmark = pytest.mark.both_databases
+
 
 def test_a_vote_is_opened_counted_and_proclaimed_and_each_step_undone(app: Application, clock: FixedClock) -> None:
     room = board_in_session(app, clock)

@@ -24,6 +24,8 @@ from tests.services.board_sample import at
 from tests.services.meetings_sample import prepare
 from tests.services.voting_sample import Room, add_resolution, board_in_session
 
+pytestmark = pytest.mark.both_databases
+
 
 def decide(room: Room, clock: FixedClock, hour: datetime, resolution: int | None = None) -> None:
     clock.instant = hour

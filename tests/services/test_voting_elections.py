@@ -29,6 +29,8 @@ from tests.services.board_sample import at, prepare_board
 from tests.services.meetings_sample import HELD_ON, prepare
 from tests.services.voting_sample import Room, board_in_session, set_rule
 
+pytestmark = pytest.mark.both_databases
+
 
 def add_bureau(room: Room) -> int:
     return room.app.bodies.save_body(SaveBody(name="Bureau", kind=BodyKind.BUREAU, seats=2))

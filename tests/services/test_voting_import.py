@@ -31,6 +31,8 @@ from tests.helpers.meetings import vote_all_for
 from tests.helpers.tables import assert_undoable, tables_of
 from tests.services.online_sample import Online, counts, file_of, online, sample
 
+pytestmark = pytest.mark.both_databases
+
 BOTH = "Numéro;Rapport moral;Comptes 2025"
 FIRST = "Numéro;Rapport moral"
 

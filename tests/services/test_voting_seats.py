@@ -5,6 +5,8 @@ from __future__ import annotations
 import threading
 from collections.abc import Callable
 
+import pytest
+
 from secretariat.application import Application
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import Refusal
@@ -14,6 +16,8 @@ from secretariat.meetings.voting.service.base import VotedAlready, WrongStep
 from secretariat.store.store import Store
 from tests.helpers.meetings import vote_all_for
 from tests.services.voting_sample import board_in_session, called
+
+pytestmark = pytest.mark.both_databases
 
 
 def at_once(app: Application, target: str, clock: FixedClock, *works: Callable[[Application], object]) -> list[Refusal]:

@@ -38,6 +38,8 @@ from tests.helpers.register import sealed_pdf
 from tests.services.assembly_sample import Network, found
 from tests.services.meetings_sample import note_left
 
+pytestmark = pytest.mark.both_databases
+
 HELD_ON = date(2027, 6, 17)
 ROOM, REMOTE, PROXIES = 110, 10, 12
 # For, against, abstentions and blank votes that are not « for », by resolution.

@@ -18,6 +18,7 @@ from benchmarks.runner import ROOT, Figure, Runner
 from secretariat.base.identifiers import check_iban, check_siret
 
 
+@pytest.mark.slow
 def test_a_short_run_prints_our_time_divided_by_the_baseline(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["--short", "--json", "import"]) == 0
     (result,) = json.loads(capsys.readouterr().out)

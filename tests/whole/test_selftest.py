@@ -23,6 +23,7 @@ def _fine(_state: dict[str, Any]) -> str:
     return "as it should be"
 
 
+@pytest.mark.slow
 def test_the_program_passes_its_own_test(tmp_path: Path) -> None:
     report = tmp_path / "é è" / "report.txt"
     report.parent.mkdir()
