@@ -63,7 +63,8 @@ def test_a_proxy_is_recorded_listed_and_refused_with_its_reason(run: Run, demo: 
     rows = json.loads(run(*command, "list", "--json").out)
     assert giver in [row["giver_number"] for row in rows]
     assert "2020" in str(next(row["dated_on"] for row in rows if row["giver_number"] == giver))
-    refused = run(*command, "add", "--giver", silent)
+    assert run(*command, "add", "--giver", silent).code == 0  # a late payer is represented for the quorum
+    refused = run(*command, "add", "--giver", holder, "--holder", silent)
     assert (refused.code, len(refused.err.strip().splitlines())) == (1, 1)
     unknown = run(*command, "add", "--giver", "9999")
     assert unknown.code == 1

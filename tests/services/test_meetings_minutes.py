@@ -109,8 +109,14 @@ def test_the_printed_minutes_hold_text_attendance_quorum_and_signatures(app: App
         assert words in text, words
 
 
-def test_the_attendance_sheet_lists_who_votes_in_the_order_of_names(app: Application) -> None:
+def test_the_attendance_sheet_lists_who_counts_in_the_order_of_names(app: Application) -> None:
     sample = prepare(app)
     sheet = app.writing.attendance_sheet(sample.meeting_id)
-    assert [row.name for row in sheet.rows] == ["Abeille Data", "Doyenne", "Société Perdue", "Tramontane"]
+    assert [row.name for row in sheet.rows] == [
+        "Abeille Data",
+        "Atelier Brume",
+        "Doyenne",
+        "Société Perdue",
+        "Tramontane",
+    ]
     assert write_attendance_sheet(io.BytesIO(), sheet) == 1

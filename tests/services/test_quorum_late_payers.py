@@ -182,7 +182,7 @@ def test_the_convocation_tells_a_late_payer_that_he_counts(
 ) -> None:
     convoke(app, sample.meeting_id, tmp_path / "letter.pdf", party_ids=[sample.members[name]])
     letter = " ".join(" ".join(texts((tmp_path / "letter.pdf").read_bytes())).split())
-    assert ("Votre présence compte pour le quorum." in letter) is is_told
+    assert ("vous comptez pour le quorum sans droit de vote" in letter) is is_told
 
 
 def copy_rows(source: Path, target: Path) -> None:

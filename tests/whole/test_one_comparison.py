@@ -32,7 +32,7 @@ ALLOWED = {
     "members/changes/editing.py": 1,
     "members/changes/insertion.py": 2,
     "members/service/bulk.py": 3,
-    "members/service/groups.py": 2,
+    "members/service/groups.py": 1,
     "members/service/lists.py": 1,
     "members/service/own_fields.py": 2,
     "members/transfer/writing.py": 1,
