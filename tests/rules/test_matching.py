@@ -223,3 +223,12 @@ def test_the_campaign_type_decides_between_dues_and_a_place_of_the_same_price(
     payment = line(f"Voile (type : {campaign_type})", email=email, is_online=True)
     found = first(payment, tickets=[Ticket(email, Decimal(600), "Voile")])
     assert (found.proof, found.is_certain) == (proof, proof is not None)
+
+
+@pytest.mark.parametrize(
+    ("text", "is_gift"),
+    [("VIR ARDOISE CLOUD DON", True), ("VIR ARDOISE CLOUD COTISATION ET DON", False), ("VIR DON BOSCO", False)],
+)
+def test_a_transfer_labelled_only_as_a_gift_is_first_proposed_as_a_gift(text: str, is_gift: bool) -> None:
+    found = first(line(text), members=(MEMBERS[0], Member(2, "Don Bosco")))
+    assert (found.shares[0].heading is Heading.GIFT) is is_gift

@@ -72,13 +72,13 @@ def test_a_known_order_that_a_later_file_calls_refunded_is_money_out_once(app: A
     assert [due.balance for due in app.dues.debts() if "Brume" in due.name] == [600]
 
 
-def payment_export(campaign_type: str, *, extra_gift: int = 0) -> bytes:
+def payment_export(campaign_type: str, *, extra_gift: int = 0, price: int = 600) -> bytes:
     """Return a HelloAsso export with one payment by Atelier Brume, which owes 600."""
     return (
         "Référence commande;Montant total;Date du paiement;Statut du paiement;Nom payeur;Prénom payeur;Email payeur;"
         "Raison sociale;Campagne;Type de campagne;Montant du tarif;Don supplémentaire\n"
-        f"1;{600 + extra_gift},00;15/05/2027 10:12:00;Payé;Martin;Luc;luc@ailleurs.example;"
-        f"Atelier Brume;Voile;{campaign_type};600,00;{extra_gift},00\n"
+        f"1;{price + extra_gift},00;15/05/2027 10:12:00;Payé;Martin;Luc;luc@ailleurs.example;"
+        f"Atelier Brume;Voile;{campaign_type};{price},00;{extra_gift},00\n"
     ).encode()
 
 
@@ -112,3 +112,13 @@ def test_a_payment_imported_without_its_type_is_not_imported_twice(app: Applicat
     called(app)
     without_reference = (payment_export(kind).replace(b"\n1;", b"\n;") for kind in ("", "Don"))
     assert [app.bank.import_file(export).added_count for export in without_reference] == [1, 0]
+
+
+def test_an_extra_gift_is_not_dues_even_when_the_total_is_what_is_owed(app: Application) -> None:
+    """TRE-02."""
+    called(app)
+    app.bank.import_file(payment_export("Adhésion", price=580, extra_gift=20))
+    (row,) = app.bank.waiting()
+    assert [(share.heading, share.amount) for share in row.proposals[0].shares] == [(None, 580), (Heading.GIFT, 20)]
+    take(app, row)
+    assert [due.balance for due in app.dues.debts() if "Brume" in due.name] == [20]

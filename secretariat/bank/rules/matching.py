@@ -126,7 +126,7 @@ class _Matcher:
         elif line.amount > 0 and said.campaign_type:  # a membership, whatever the campaign is called
             found = [*self._owing.proposals(said, leads)]
         elif line.amount > 0:
-            found += (*self._owing.proposals(said, leads), *self._deposited(said, leads))
+            found += (*self._propose_dues(said, leads), *self._deposited(said, leads))
         elif line.amount < 0:
             found += self._gone_back(said, leads)
         best: dict[tuple[Share, ...], Proposal] = {}
@@ -157,6 +157,16 @@ class _Matcher:
         found = self._owing.proposals(said, [lead]) if line.amount > 0 else self._gone_back(said, [lead])
         theirs = (each for each in found if each.clues[0] == lead.clues[0])
         return tuple(sorted(theirs, key=lambda each: -each.score)[:_SHOWN])
+
+    def _propose_dues(self, said: Said, leads: Sequence[Lead]) -> Iterator[Proposal]:
+        """Yield the dues that a line may pay, ranked below the gift when its label mentions only a gift."""
+        donor_ids = {lead.party_id for lead in leads if said.is_gift_only(lead.naming)}
+        for proposal in self._owing.proposals(said, leads):
+            # A payment that was typed keeps its rank, or the money would be counted twice.
+            if proposal.shares[0].party_id in donor_ids and proposal.shares[0].payment_id is None:
+                yield proposal._replace(score=proposal.score * _RIVAL // _SURE)
+            else:
+                yield proposal
 
     def _as_before(self, said: Said, leads: Sequence[Lead]) -> Iterator[Proposal]:
         """The same text was classed before: proposed, and certain once that was done alike in two months."""

@@ -8,7 +8,7 @@ from datetime import date
 from decimal import Decimal
 from itertools import combinations
 
-from secretariat.bank.rules.kinds import MatchKind
+from secretariat.bank.rules.kinds import Heading, MatchKind
 from secretariat.bank.rules.known import Known, Movement, Owed, Paid, Uncalled
 from secretariat.bank.rules.payers import Lead, Payers
 from secretariat.bank.rules.proposals import PROBABLE, About, Clue, Proof, Proposal, Share, classed
@@ -52,7 +52,7 @@ class Owing:
 
     def proposals(self, said: Said, leads: Sequence[Lead]) -> Iterator[Proposal]:
         """All that money which came in may be for members; nothing is certain of one whose cheque is kept."""
-        for each in self._possible(said, leads):
+        for each in self._split_extra_gift(said, leads):
             theirs = (self._kept.get(share.party_id or 0) for share in each.shares) if self._kept else ()
             if (kept := next(filter(None, theirs), None)) is None:
                 yield each
@@ -60,6 +60,19 @@ class Owing:
                 message = N_("a cheque of {amount} is kept for it until {day}")
                 clue = Clue(About.AMOUNT, "against", message, {"amount": kept.amount, "day": kept.until})
                 yield each._replace(clues=(*each.clues[:3], clue), proof=None)
+
+    def _split_extra_gift(self, said: Said, leads: Sequence[Lead]) -> Iterator[Proposal]:
+        """Yield the proposals for the amount without HelloAsso's extra gift, which gets its own share."""
+        if not 0 < said.extra_gift < said.line.amount:
+            yield from self._possible(said, leads)
+            return
+        for lead in leads:  # the whole amount may have been typed already
+            yield from self._typed_before(said, lead)
+        membership = Said(said.line._replace(amount=said.line.amount - said.extra_gift))
+        membership.hint = None  # the word « don » is accounted for
+        gift = classed(said.extra_gift, Heading.GIFT)
+        for proposal in self._possible(membership, leads):
+            yield proposal._replace(shares=(*proposal.shares, gift), proof=None)
 
     def _possible(self, said: Said, leads: Sequence[Lead]) -> Iterator[Proposal]:
         for lead in leads:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
+from decimal import Decimal
 from itertools import accumulate, pairwise, takewhile
 from typing import NamedTuple
 
@@ -32,8 +33,9 @@ _RECEIVED = (
 )
 _SPENT = ((Heading.FEES, re.compile(r"(?<!note de )\b(?:frais|commissions?|agios|cotis\w* carte)\b")),)
 _PURPOSE = re.compile(r"\W*(?:cotis|adhesion|(?:cot|motif|ref|20\d\d)\b)")
+_DUES = re.compile(r"\b(?:cot\b|coti|adh)")
 _NOT_DUES = re.compile(r"dons?|donations?|mecen\w+|sponso\w*|parrainages?|partenariats?|formations?|stages?")
-_CAMPAIGN_TYPE = re.compile(r"\(type : (.+?)(?: \+ don)?\)$")
+_CAMPAIGN_TYPE = re.compile(r"\(type : (.+?)(?: \+ don(?: (\d+,\d\d))?)?\)$")
 _CAMPAIGN_HEADINGS = (
     (None, re.compile(r"adh|membership")),
     (Heading.GIFT, re.compile(r"\bdon|crowdfunding|financement participatif")),
@@ -119,6 +121,7 @@ class Said:
         self.hint = next(((heading, found[0]) for heading, sign in hints if (found := sign.search(self.folded))), None)
         campaign = _CAMPAIGN_TYPE.search(line.text) if line.is_online else None
         self.campaign_type = campaign[1] if campaign else ""
+        self.extra_gift = Decimal(campaign[2].replace(",", ".") if campaign and campaign[2] else 0)
 
     @property
     def campaign_heading(self) -> Heading | None:
@@ -127,6 +130,12 @@ class Said:
             return None
         folded = fold(self.campaign_type)
         return next((heading for heading, pattern in _CAMPAIGN_HEADINGS if pattern.search(folded)), Heading.OTHER)
+
+    def is_gift_only(self, naming: Naming | None) -> bool:
+        """Tell whether the line mentions a gift, but neither dues nor the number of a call."""
+        if self.hint is None or self.hint[0] is not Heading.GIFT or self.campaign_type:
+            return False
+        return self.has_other_purpose(naming) and not (self.numbers or _DUES.search(self.folded))
 
     def has_other_purpose(self, naming: Naming | None) -> bool:
         """Tell whether the line mentions a gift, sponsoring or training outside the name of the member."""

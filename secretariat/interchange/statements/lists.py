@@ -110,10 +110,10 @@ def _read(row: Row, columns: Columns) -> Event | None:
 
 
 def _read_campaign_type(cells: Sequence[str], columns: Columns) -> str:
-    """Return the type of a HelloAsso payment, followed by « + don » if it includes an extra gift."""
+    """Return the type of a HelloAsso payment, followed by « + don 20,00 » if it includes an extra gift."""
     campaign_type = cell_at(cells, columns.campaign_type)
-    if campaign_type and amount_of(cell_at(cells, columns.extra_gift)):
-        return f"{campaign_type} + don"
+    if campaign_type and (cents := abs(amount_of(cell_at(cells, columns.extra_gift)) or 0)):
+        return f"{campaign_type} + don {cents // 100},{cents % 100:02d}"
     return campaign_type
 
 
