@@ -316,6 +316,7 @@ class Leaving(NamedTuple):
     party_ids: Collection[int]
     address: str
     at: datetime
+    message_id: int | None = None
 
     def has_changed(self, kind: type[Record], which: ColumnElement[bool]) -> bool:
         """Whether one of some rows was written since it was."""

@@ -116,3 +116,15 @@ def test_a_letter_to_a_deceased_contact_is_flagged_until_the_death_is_undone(app
     assert len(app.outbox.untrue_letters(mailing)) == 1
     app.undo()
     assert app.outbox.untrue_letters(mailing) == ()
+
+
+def test_an_email_to_the_general_address_is_held_if_it_greets_the_deceased(app: Application) -> None:
+    general = "contact@abeille.example"
+    firm = app.members.add_member(AddMember(category_id=1, name="Abeille", email=general))
+    marc = NewContact(first_name="Marc", last_name="Roux", since=JOINED_ON)
+    contact = app.members.add_contact(AddContact(organisation_id=firm, contact=marc))
+    for greeted in ("Marc", "Monsieur Roux", "Lucas", "Abeille"):
+        take(app, replace(to(firm, greeted, general), name="Abeille"))
+    app.lives.record_death(RecordDeath(contact_id=contact, died_on=app.today))
+    sent = iter(lambda: app.outbox.next_message(USER), None)
+    assert [due.content.text.splitlines()[0] for due in sent] == ["Bonjour Lucas,", "Bonjour Abeille,"]

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 from sqlalchemy import bindparam, select
 
 from secretariat.base.i18n import N_
-from secretariat.base.text import is_named_in
-from secretariat.mailing.reads import Leaving
-from secretariat.mailing.records import Mailing
+from secretariat.base.text import is_named_in, words
+from secretariat.mailing.reads import Leaving, content
+from secretariat.mailing.records import Mailing, Message
 from secretariat.members.records import Contact, Membership, Party
 from secretariat.members.rules import State
 from secretariat.store.journal import entry_images, journal_change, journal_entry
@@ -78,5 +78,21 @@ def _is_addressed_to(message: Leaving, person_id: int, work_email: str) -> bool:
     if person is None:
         return False
     if "@" in message.address:
-        return message.address.casefold() in (work_email.casefold(), person.email.casefold())
+        is_own_address = message.address.casefold() in (work_email.casefold(), person.email.casefold())
+        return is_own_address or _greets_at_general_address(message, person)
     return is_named_in(person.name, message.address)
+
+
+def _greets_at_general_address(message: Leaving, person: Party) -> bool:
+    """Return whether an e-mail goes to the organisation's own address and names the person in its first line."""
+    session = message.session
+    record = session.get(Message, message.message_id) if message.message_id else None
+    if record is None or record.party_id is None:
+        return False
+    organisation = session.get_one(Party, record.party_id)
+    if organisation.email.casefold() != message.address.casefold():
+        return False
+    greeting = content(session, record).text.partition("\n")[0]
+    return any(
+        is_named_in(name, greeting, but=words(organisation.name)) for name in (person.first_name, person.last_name)
+    )

@@ -63,7 +63,8 @@ class OutboxPart(Actions):
     def _moot(self, unit: ReadUnit, mailing: Mailing, messages: Sequence[Any]) -> Moot | None:
         """Why the messages that are one letter or one e-mail no longer leave."""
         party_ids = [each.party_id or 0 for each in messages]
-        return self._when_due(Leaving(unit.session, mailing, party_ids, messages[0].address, self._store.clock.now()))
+        first, now = messages[0], self._store.clock.now()
+        return self._when_due(Leaving(unit.session, mailing, party_ids, first.address, now, first.id))
 
     def _tell_if_left(self, unit: WriteUnit, mailing_id: int) -> None:
         unit.session.flush()
