@@ -577,3 +577,8 @@ def test_a_vote_out_of_its_turn_drags_no_other_point_ahead(voted: str, told: str
     items = (ItemFact(id=int(n), number=int(n), title=f"Point {n}", resolutions=votes.get(n, ())) for n in "12345")
     text = minutes_text(meeting(items=tuple(items)))
     assert "".join(sorted("12345", key=lambda n: text.index(f"## {n}. Point {n}"))) == told
+
+
+def test_a_sitting_closed_in_its_opening_minute_ends_the_same_day() -> None:
+    text = minutes_text(meeting(opened_at=time(9, 5), closed_at=time(9, 5))).replace(NBSP, " ")
+    assert "la séance est levée à 9 h 05." in text

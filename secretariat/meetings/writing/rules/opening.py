@@ -326,9 +326,10 @@ def closing_blocks(facts: MeetingFacts, *, is_done: bool) -> list[str]:
     """« Plus rien n’étant à l’ordre du jour, la séance est levée à 20 h 15. … » (13.6)."""
     blocks = []
     if facts.closed_at is not None:
-        closed = next_hour(facts.held_on, min(facts.starts, facts.opened_at or facts.starts), facts.closed_at)
+        start = min(facts.starts, facts.opened_at or facts.starts)
+        closed = next_hour(facts.held_on, start, facts.closed_at)
         day, hour = date_text(closed.date()), time_text(facts.closed_at)
-        if closed.date() != facts.held_on:  # a sitting that passed midnight
+        if facts.closed_at < start:  # a sitting that passed midnight
             if not is_done:
                 blocks.append(_("The sitting is closed on {day} at {hour}.", day=day, hour=hour))
             else:
