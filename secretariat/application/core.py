@@ -124,6 +124,7 @@ class Application:
         proxies="meetings.proxies.reads:held_proxies",
         begin_agenda="meetings.preparing.service:begin_agenda",
         mark="meetings.register.reads:latest_mark",
+        sitting_attendees="meetings.sitting.reads:find_sitting_attendees",
         elections="meetings.voting.reads.elections:announced",
         drop_votes="meetings.voting.service.resolutions:drop_votes",
     )

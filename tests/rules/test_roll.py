@@ -249,3 +249,12 @@ def test_a_member_the_board_has_not_admitted_votes_unless_the_statutes_ask_for_i
     (entry,) = electoral_roll([undecided], reference_on=DAY, requires_up_to_date=True, admissions_by_board=True)
     assert not entry.may_vote
     assert entry.awaits_admission
+
+
+def test_the_quorum_sentence_names_a_base_that_is_not_the_votes() -> None:
+    voters = [voter(rank, unpaid=UNPAID if rank <= 11 else None) for rank in range(1, 31)]
+    statutes = usual(quorum=Fraction(1, 4), quorum_base=QuorumBase.ROLL)
+    figures = quorum_figures(electoral_roll(voters, reference_on=DAY, requires_up_to_date=True), statutes)
+    assert "Le quorum se calcule sur 30 membres. Un quart au moins, soit 8" in " ".join(
+        quorum_sentence(figures).split()
+    )

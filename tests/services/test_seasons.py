@@ -193,7 +193,7 @@ def test_several_events_are_changed_in_one_step_or_not_at_all(app: Application) 
     club = app.bodies.save_body(SaveBody(kind=BodyKind.CLUB, name="Club RH"))
     ids = add(app, details(AUTUMN, "A"), details(AUTUMN, "B"))
     assert_undoable(app, lambda: app.events.give_events(ids, club))
-    with pytest.raises(BodyInUse):
+    with pytest.raises(BodyInUse, match="un événement, une élection"):
         app.bodies.remove_body(club)
     with pytest.raises(NoSuchStep):
         app.events.open_events(ids)

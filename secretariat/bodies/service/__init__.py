@@ -79,7 +79,13 @@ class BodiesService(HoursActions):
             try:
                 unit.delete(body)
             except StillUsed as error:
-                raise BodyInUse(N_("“{name}” has meetings or events: it is kept for the record."), name=name) from error
+                raise BodyInUse(
+                    N_(
+                        "“{name}” is used by a meeting, an event, an election, a decision or volunteer hours: "
+                        "it is kept for the record."
+                    ),
+                    name=name,
+                ) from error
 
     def save_mandate(self, command: SaveMandate) -> int:
         """Add or change a mandate; its id.

@@ -249,6 +249,10 @@ def quorum_sentence(figures: QuorumFigures) -> str:
         base = _("{votes}: {members}.", votes=capitalised(votes), members=members)
     if figures.threshold is None:
         return base + " " + _("The recorded rules set no quorum.")
+    if figures.base != figures.vote_count:
+        base += " " + ngettext(
+            "The quorum is based on {count} member.", "The quorum is based on {count} members.", figures.base
+        )
     share = capitalised(quorum_share(figures)) + bounds_text(figures.floor, figures.cap)
     article = f"{NO_BREAK}({figures.article})" if figures.article else ""
     need = _("{share}, that is {threshold}{article}.", share=share, threshold=figures.threshold, article=article)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
+from datetime import datetime
 
 from sqlalchemy.orm import Session
 
@@ -28,7 +29,8 @@ class MeetingsPart(Actions):
 
     ``proxies`` reads who gave a proxy to whom at a meeting (giver → holder), ``begin_agenda`` gives a new meeting its
     usual agenda, ``drop_votes`` removes those prepared for an item, or for all, ``mark`` quotes the last fingerprint
-    of the register, ``elections`` tells those of a meeting: the rooms that know stand above this one.
+    of the register, ``elections`` tells those of a meeting, ``sitting_attendees`` who attended its closed sitting:
+    the rooms that know stand above this one.
     """
 
     def __init__(
@@ -40,10 +42,12 @@ class MeetingsPart(Actions):
         drop_votes: Callable[[WriteUnit, int, int | None], None] = lambda _unit, _meeting, _item: None,
         mark: Callable[[Session], str] = lambda _session: "",
         elections: Callable[[Session, int], tuple[ElectionAnnounced, ...]] = lambda _session, _meeting: (),
+        sitting_attendees: Callable[[Session, Meeting, datetime], set[int]] = lambda _session, _meeting, _now: set(),
     ) -> None:
         super().__init__(store)
         self._proxies, self._mark, self._elections = proxies, mark, elections
         self._begin_agenda, self._drop_votes = begin_agenda, drop_votes
+        self._sitting_attendees = sitting_attendees
 
     def _sheet(self, unit: ReadUnit, meeting_id: int) -> MeetingSheet:
         return reads.meeting_sheet(unit.session, unit.get(Meeting, meeting_id), self._today(unit))

@@ -13,7 +13,7 @@ from secretariat.meetings.reads import attendances
 from secretariat.meetings.reads.electors import college_weights, plain_reasons
 from secretariat.meetings.records import Attendance, Meeting, Roll, RollLine
 from secretariat.meetings.rows import AttendanceRow, RollSheet
-from secretariat.meetings.rules import RollEntry
+from secretariat.meetings.rules import Presence, RollEntry
 from secretariat.meetings.service.base import MeetingsPart
 from secretariat.meetings.service.sealing import refuse_signed
 from secretariat.members.records import Party
@@ -26,6 +26,10 @@ class RollFrozen(Refusal):
 
 class NoRoll(Refusal):
     """Only assemblies have an electoral roll."""
+
+
+class AttendanceFromSitting(Refusal):
+    """The attendance comes from the arrivals of a closed sitting."""
 
 
 class RollActions(MeetingsPart):
@@ -61,6 +65,7 @@ class RollActions(MeetingsPart):
         with self._store.write("") as unit:
             refuse_signed(unit.get(Meeting, command.meeting_id))
             attendance = self._attendance(unit, command)
+            self._check_against_sitting(unit, command.meeting_id, [attendance.party_id], command.presence)
             unit.label(N_("{name}: {presence}"), name=attendance.name, presence=presence)
             attendance.presence = command.presence
             attendance.represented_by = command.represented_by.strip()
@@ -72,6 +77,7 @@ class RollActions(MeetingsPart):
         with self._store.write(N_("Attendance recorded")) as unit:
             meeting = unit.get(Meeting, command.meeting_id)
             refuse_signed(meeting)
+            self._check_against_sitting(unit, meeting.id, party_ids, command.presence)
             wanted = dict.fromkeys(party_ids)
             represented_by = command.represented_by.strip()
             for attendance in reads.attendance_records(unit.session, meeting.id):
@@ -99,7 +105,24 @@ class RollActions(MeetingsPart):
             attendance = unit.load(Attendance, attendance_id)
             unit.label(N_("Attendance of {name} removed"), name=attendance.name)
             refuse_signed(unit.get(Meeting, attendance.meeting_id))
+            self._check_against_sitting(unit, attendance.meeting_id, [attendance.party_id], None)
             unit.delete(attendance)
+
+    def _check_against_sitting(
+        self, unit: WriteUnit, meeting_id: int, party_ids: Sequence[int | None], presence: Presence | None
+    ) -> None:
+        """Refuse to change who attended a closed sitting: its minutes and quorum count arrivals, not this list."""
+        if not any(party_ids):  # guests are always typed by hand
+            return
+        attendees = self._sitting_attendees(unit.session, unit.get(Meeting, meeting_id), unit.now)
+        is_attending = presence in (Presence.PRESENT, Presence.REMOTE, Presence.REPRESENTED)
+        if attendees and (is_attending or not attendees.isdisjoint(party_ids)):
+            raise AttendanceFromSitting(
+                N_(
+                    "Attendance was recorded during the sitting. "
+                    "To correct it, open the minutes and choose “Arrival or departure”."
+                )
+            )
 
     def _attendance(self, unit: WriteUnit, command: RecordPresence) -> Attendance:
         if command.attendance_id is not None:

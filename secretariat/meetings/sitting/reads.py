@@ -206,3 +206,17 @@ def lengths(session: Session) -> dict[int, timedelta]:
     """By meeting, from the opening to the closing of each sitting that is closed."""
     found = session.execute(select(Sitting.meeting_id, Sitting.opened_at, Sitting.closed_at))
     return {meeting_id: closed - opened for meeting_id, opened, closed in found if opened and closed}
+
+
+def find_sitting_attendees(session: Session, meeting: Meeting, now: datetime) -> set[int]:
+    """Return the parties checked in or represented at the sitting; nobody until it is closed."""
+    sitting = sitting_record(session, meeting.id)
+    if sitting is None or sitting.closed_at is None:
+        return set()
+    return collect_attendees(sitting_sheet(session, meeting, now=now, today=meeting.held_on))
+
+
+def collect_attendees(sheet: SittingSheet) -> set[int]:
+    """Return the parties who came, or were represented at the opening or the closing."""
+    represented = (giver for at in (sheet.opened_at, sheet.closed_at) for giver in sheet.moment(at).all_represented)
+    return {*represented, *(each.party_id for each in sheet.movements)}

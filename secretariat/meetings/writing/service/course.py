@@ -220,16 +220,11 @@ class CourseActions(TextActions):
         after = self._read(unit, meeting)
         assert after.opened_at is not None
         assert after.closed_at is not None
-        gone = _there(before) - _there(after)
+        gone = reads.collect_attendees(before) - reads.collect_attendees(after)
         for row in meeting_reads.attendance_records(unit.session, meeting.id):
             if row.party_id in gone and row.presence is not Presence.EXCUSED:
                 unit.delete(row)
         draw_attendance(unit, meeting, after, opened_at=after.opened_at, closed_at=after.closed_at)
-
-
-def _there(sheet: SittingSheet) -> set[int]:
-    represented = (giver for at in (sheet.opened_at, sheet.closed_at) for giver in sheet.moment(at).all_represented)
-    return {*represented, *(each.party_id for each in sheet.movements)}
 
 
 def _movements(unit: WriteUnit, meeting_id: int, party_id: int) -> list[Movement]:
