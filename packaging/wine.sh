@@ -197,7 +197,7 @@ run_pyinstaller() {
     rm -rf "$root/program" "$root/pyinstaller"
     (
       cd "$project" &&
-        SECRETARIAT_OLDER=${1:-} LIMIT=900 winpy -m PyInstaller --noconfirm --log-level ERROR \
+        SECRETARIAT_OLDER=${1:-} LIMIT=2400 winpy -m PyInstaller --noconfirm --log-level ERROR \
           --distpath "$(windows_path "$root/program")" --workpath "$(windows_path "$root/pyinstaller")" build_app.spec
     ) && return
     [ "$tried" = 2 ] || echo "ONCE MORE, under Wine only: the build that failed"
