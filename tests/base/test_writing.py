@@ -14,11 +14,16 @@ from unittest.mock import Mock
 
 import pytest
 
+import secretariat.documents.merging
+import secretariat.ui
 from secretariat.base import writing
 from secretariat.base.errors import EnvironmentFault, Refusal
 from secretariat.base.i18n import set_language
 from secretariat.base.settings import Settings, load_settings
 from secretariat.base.writing import put_in_place, replacing, writing_fault
+from tests.helpers.discovery import (
+    find_modules,
+)
 
 _NOBODY = 65_534
 
@@ -154,9 +159,10 @@ def test_settings_that_are_out_of_reach_for_now_are_not_written_over(
 
 
 def test_every_file_takes_its_place_in_the_way_that_waits() -> None:
-    sources = Path(writing.__file__).parents[1].rglob("*.py")
-    at_once = re.compile(r"\b(partial|temporary)\.(replace|rename)\(")
-    assert [each.name for each in sources if at_once.search(each.read_text("utf-8"))] == []
+    # Path.replace takes one argument, unlike str.replace; the screens' table models have such a method too.
+    moving = find_modules(r"\.(replace|rename)\([\w.]+\)") - find_modules(r"\.replace\(", secretariat.ui)
+    assert moving == {secretariat.documents.merging}  # within its own temporary folder
+    assert not find_modules(r"\b(partial|temporary)\w*\.(replace|rename)\(")
 
 
 @pytest.mark.parametrize("name", ["demo.secretariat", "cartes.pdf"])

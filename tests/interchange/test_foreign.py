@@ -10,11 +10,45 @@ from typing import Any
 
 import pytest
 
-import secretariat
+import secretariat.base.spool
+import secretariat.books.printing
+import secretariat.documents.fonts
+import secretariat.documents.merging
+import secretariat.documents.page
+import secretariat.documents.pictures
+import secretariat.documents.rendering
+import secretariat.interchange.announcements
+import secretariat.interchange.delimited
+import secretariat.interchange.emails
+import secretariat.interchange.facturx
+import secretariat.interchange.paper_texts
+import secretariat.interchange.reports
+import secretariat.interchange.sheet_marks
+import secretariat.interchange.spreadsheetml
+import secretariat.interchange.statements.camt
+import secretariat.interchange.tables
+import secretariat.interchange.vcards
+import secretariat.interchange.votes
+import secretariat.interchange.workbooks
+import secretariat.mailing.service.taking
+import secretariat.selftest
+import secretariat.subsidies.printing.packing
+import secretariat.ui.home.help
+import secretariat.ui.settings.signatories
+import secretariat.ui.theme
+from secretariat.documents.merging import rewritten
+from secretariat.documents.pictures import drawn
+from secretariat.interchange.delimited import read_delimited
 from secretariat.interchange.foreign import open_file
 from secretariat.interchange.shapes import Row, UnreadableFile
 from secretariat.interchange.tables import read_table
-from secretariat.interchange.vcards import Address, Reached
+from secretariat.interchange.vcards import Address, Reached, read_vcards
+from secretariat.interchange.workbooks import read_workbook
+from tests.helpers.discovery import (
+    find_importers,
+    find_modules,
+    name_pattern,
+)
 from tests.interchange.shapes import xlsx
 
 STRAY = b'<row r="1048576"><c s="1" r="XFD1048576" t="inlineStr"><is><t>x</t></is></c></row></sheetData>'
@@ -56,53 +90,46 @@ def test_a_workbook_that_kills_its_reader_is_told_damaged(tmp_path: Path) -> Non
 
 # What takes the bytes of a file apart; and the modules that do, with where their bytes come from.
 READING = re.compile(
-    r"read_table\(|read_vcards\(|csv\.reader|calamine|zipfile|tarfile|defusedxml|ElementTree|lxml|Image\.open"
+    rf"{name_pattern(read_table, read_vcards)}\("
+    r"|csv\.reader|calamine|zipfile|tarfile|defusedxml|ElementTree|lxml|Image\.open"
     r"|ImageReader\(|PdfDocument\(|PdfReader|loadFromData|addApplicationFont|QImageReader|TTFont\(|pickle|marshal\."
     r"|message_from_|BytesParser|HTMLParser"
 )
 APART = {
-    "interchange/emails.py",
-    "documents/rendering.py",
-    "documents/pictures.py",
-    "interchange/delimited.py",
-    "interchange/sheet_marks.py",
-    "interchange/statements/camt.py",
-    "interchange/spreadsheetml.py",
-    "interchange/tables.py",
-    "interchange/vcards.py",
-    "interchange/workbooks.py",
-    "interchange/announcements.py",
-    "interchange/reports.py",
-    "interchange/votes.py",
-    "interchange/paper_texts.py",
+    secretariat.interchange.emails,
+    secretariat.documents.rendering,
+    secretariat.documents.pictures,
+    secretariat.interchange.delimited,
+    secretariat.interchange.sheet_marks,
+    secretariat.interchange.statements.camt,
+    secretariat.interchange.spreadsheetml,
+    secretariat.interchange.tables,
+    secretariat.interchange.vcards,
+    secretariat.interchange.workbooks,
+    secretariat.interchange.announcements,
+    secretariat.interchange.reports,
+    secretariat.interchange.votes,
+    secretariat.interchange.paper_texts,
 }
 OWN = {
-    "base/spool.py": "values written here a moment ago, in a file without a name",
-    "books/printing/__init__.py": "writes an archive, and reads none",
-    "documents/fonts.py": "the program's own fonts",
-    "documents/merging.py": "counts and binds, unread, pages written here or anew by the process apart",
-    "documents/page.py": "pictures drawn anew when they were chosen",
-    "interchange/facturx.py": "writes XML, and reads none",
-    "mailing/service/taking.py": "messages written here a moment ago, in a file without a name",
-    "selftest.py": "PDFs written here",
-    "subsidies/printing/packing.py": "writes an archive, and reads none",
-    "ui/theme.py": "the program's own fonts",
-    "ui/home/help.py": "names libraries",
-    "ui/settings/signatories.py": "pictures drawn anew when they were chosen",
+    secretariat.base.spool: "values written here a moment ago, in a file without a name",
+    secretariat.books.printing: "writes an archive, and reads none",
+    secretariat.documents.fonts: "the program's own fonts",
+    secretariat.documents.merging: "counts and binds, unread, pages written here or anew by the process apart",
+    secretariat.documents.page: "pictures drawn anew when they were chosen",
+    secretariat.interchange.facturx: "writes XML, and reads none",
+    secretariat.mailing.service.taking: "messages written here a moment ago, in a file without a name",
+    secretariat.selftest: "PDFs written here",
+    secretariat.subsidies.printing.packing: "writes an archive, and reads none",
+    secretariat.ui.theme: "the program's own fonts",
+    secretariat.ui.home.help: "names libraries",
+    secretariat.ui.settings.signatories: "pictures drawn anew when they were chosen",
 }
 
 
 def test_files_from_outside_are_read_apart_and_nowhere_else() -> None:
     """IMPORT-05: its kind. Another module that takes a file apart belongs behind ``base/apart.py``."""
-    root = Path(secretariat.__file__).parent
-    found = {
-        file.relative_to(root).as_posix()
-        for file in root.rglob("*.py")
-        if READING.search(file.read_text(encoding="utf-8"))
-    }
-    assert found == APART | OWN.keys()
-    calls = re.compile(r"import .*\b(read_table|read_vcards|read_workbook|read_delimited|drawn|rewritten)\b")
-    callers = {
-        file.relative_to(root).as_posix() for file in root.rglob("*.py") if calls.search(file.read_text("utf-8"))
-    }
+    assert find_modules(READING) == APART | OWN.keys()
+    callers = find_importers(read_table, read_vcards, read_workbook, read_delimited, drawn, rewritten)
+    assert callers
     assert callers <= APART

@@ -3,19 +3,21 @@
 from __future__ import annotations
 
 import dataclasses
-import importlib
-import pkgutil
 from datetime import date
 from typing import Any
 
 import pytest
 
-import secretariat
 from secretariat.association.rules import Territory
 from secretariat.base.errors import Invalid
+from secretariat.events.commands import BulkRegistration
 from secretariat.events.rules.lists.known import Directory
 from secretariat.events.rules.lists.texts import lines_of_text
-from secretariat.members.commands import AddMember, NewContact
+from secretariat.members.commands import AddMember, NewContact, NewMember
+from secretariat.privacy.rules import Right
+from tests.helpers.discovery import (
+    find_commands,
+)
 
 _DAY = date(2027, 6, 1)
 _NEEDED: dict[str, Any] = {
@@ -37,28 +39,19 @@ _NEEDED: dict[str, Any] = {
     "signed_on": _DAY,
 }
 # Checked by what takes them; taken over as it stands.
-_ELSEWHERE = {"NewContact", "NewMember", "BulkRegistration"}
-
-
-def _has_address(made: object) -> bool:
-    is_command = dataclasses.is_dataclass(made) and ".commands" in getattr(made, "__module__", "")
-    return is_command and any(each.name == "email" for each in dataclasses.fields(made))  # type: ignore[arg-type]
+_ELSEWHERE = {NewContact, NewMember, BulkRegistration}
 
 
 def _commands() -> list[type]:
-    modules = [
-        importlib.import_module(module.name)
-        for module in pkgutil.walk_packages(secretariat.__path__, "secretariat.")
-        if ".commands" in module.name
-    ]
-    found = {name: made for module in modules for name, made in vars(module).items() if _has_address(made)}
-    return [made for name, made in sorted(found.items()) if name not in _ELSEWHERE]
+    commands = [command for command in find_commands() - _ELSEWHERE if "email" in command.__dataclass_fields__]
+    assert len(commands) > 5
+    return sorted(commands, key=lambda command: command.__name__)
 
 
 @pytest.mark.parametrize("command", _commands(), ids=lambda each: each.__name__)
 def test_every_address_field_offers_the_address_without_accents(command: type) -> None:
     """MAIL-02."""
-    names = {each.name for each in dataclasses.fields(command) if each.name != "kind" or each.type == "Right"}
+    names = {each.name for each in dataclasses.fields(command) if each.name != "kind" or each.type == Right.__name__}
     given = {name: value for name, value in _NEEDED.items() if name in names}
     with pytest.raises(Invalid) as refused:
         command(**given, email="hélène.martin@example.org")

@@ -12,6 +12,7 @@ from hypothesis import strategies as st
 
 from secretariat.association.rules import MajorityBase
 from secretariat.meetings.voting import rules
+from secretariat.meetings.voting.rules import colleges
 from secretariat.meetings.voting.rules.majority import Bases, MajorityRule, Tally, Verdict, decide, needed_of
 from secretariat.meetings.voting.rules.words import Choice
 
@@ -153,7 +154,7 @@ def test_the_rules_of_votes_know_no_float() -> None:
             assert not (isinstance(node, ast.Name) and node.id == "float"), module
             assert not (isinstance(node, ast.BinOp) and isinstance(node.op, ast.Div)), module
             is_division = isinstance(node, ast.AugAssign) and isinstance(node.op, ast.Div)
-            assert not is_division or "colleges" in module.name, module  # of one fraction by another
+            assert not is_division or module == Path(colleges.__file__), module  # of one fraction by another
 
 
 @given(st.integers(0, 200), st.integers(0, 200))

@@ -17,8 +17,10 @@ from datetime import date
 from email.message import EmailMessage, Message
 from functools import partial
 from pathlib import Path
+from pkgutil import resolve_name
 from random import Random
 from tempfile import TemporaryDirectory
+from types import ModuleType
 from unittest.mock import patch
 from urllib.response import addinfourl
 
@@ -28,7 +30,20 @@ from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen.canvas import Canvas
 from sqlalchemy import func, select
 
-import secretariat
+import secretariat.documents.merging
+import secretariat.documents.pictures
+import secretariat.documents.rendering
+import secretariat.dues.service.headcounts
+import secretariat.events.service.lists
+import secretariat.interchange.announcements
+import secretariat.interchange.emails
+import secretariat.interchange.paper_texts
+import secretariat.interchange.reports
+import secretariat.interchange.statements.reading
+import secretariat.interchange.tables
+import secretariat.interchange.votes
+import secretariat.members.transfer.service
+import secretariat.subsidies.service.expenses
 from secretariat.application import Application
 from secretariat.base.apart import Apart
 from secretariat.base.clock import FixedClock
@@ -39,13 +54,19 @@ from secretariat.documents.rendering import rendered
 from secretariat.dues.commands.scales import NoteHeadcounts
 from secretariat.events.commands.tickets import TakeList
 from secretariat.interchange import announcements
-from secretariat.interchange.foreign import open_votes
+from secretariat.interchange.foreign import open_file, open_table, open_votes
 from secretariat.interchange.paper_texts import all_words, open_documents
 from secretariat.interchange.writers import write_table
 from secretariat.meetings.voting.rules.online.reading import Answers, examine
 from secretariat.members.records import Membership
 from secretariat.newsletter.service.letters import UnknownReader
+from secretariat.store.seal import digest_apart
 from tests.helpers import reports
+from tests.helpers.discovery import (
+    find_importers,
+    find_modules,
+    read_sources,
+)
 from tests.helpers.proofs import rounds
 from tests.helpers.statutes_pdf import statutes_pdf
 from tests.helpers.tables import tables_of
@@ -157,11 +178,11 @@ def tried(kind: str, valid: bytes, read: Callable[[bytes], object]) -> None:
     print(f"{kind}: {dict(told)}, the slowest in {slowest:.1f} s")
 
 
-READERS: dict[Callable[..., None], set[str]] = {}
+READERS: dict[Callable[..., None], set[Callable[..., object]]] = {}
 
 
-def reads(*works: str) -> Callable[[Callable[..., None]], Callable[..., None]]:
-    """Say which works of the process apart a test feeds, each as « module:function »."""
+def reads(*works: Callable[..., object]) -> Callable[[Callable[..., None]], Callable[..., None]]:
+    """Say which works of the process apart a test feeds."""
 
     def noted(test: Callable[..., None]) -> Callable[..., None]:
         READERS[test] = set(works)
@@ -174,17 +195,18 @@ def reads(*works: str) -> Callable[[Callable[..., None]], Callable[..., None]]:
 def _readers_reached(request: pytest.FixtureRequest) -> Iterator[None]:
     with patch.object(Apart, "ask", autospec=True, side_effect=Apart.ask) as asked:
         yield
-    assert {call.args[1].rpartition(".")[2] for call in asked.mock_calls} >= READERS.get(request.function, set())
+    assert {resolve_name(call.args[1]) for call in asked.mock_calls} >= READERS.get(request.function, set())
 
 
 def test_every_reader_is_given_damaged_files() -> None:
     works = {
-        f"{module or file.stem}:{function}"
-        for file in Path(secretariat.__file__).parent.rglob("*.py")
-        if "base.apart import" in (source := file.read_text("utf-8"))
-        for module, function in re.findall(r'"(?:\{__name__\}|secretariat[\w.]*\.(\w+)):(\w+)"', source)
+        resolve_name(f"{named_module or module.__name__}:{function}")
+        for module in find_modules(re.escape(f"{Apart.__module__} import"))
+        for named_module, function in re.findall(
+            r'"(?:\{__name__\}|(secretariat\.[\w.]+)):(\w+)"', read_sources()[module.__name__]
+        )
     }
-    assert works - {"seal:digest_apart"} == set().union(*READERS.values())  # that one sums up our own file
+    assert works == {digest_apart}.union(*READERS.values())  # that one sums up our own file
 
 
 @pytest.fixture
@@ -196,7 +218,7 @@ def target(tmp_path: Path, empty_file: Path) -> str:
 
 
 @pytest.mark.parametrize("kind", LISTS)
-@reads("tables:parts")
+@reads(secretariat.interchange.tables.parts)
 def test_a_damaged_list_is_read_whole_or_refused(app: Application, tmp_path: Path, kind: str) -> None:
     """IMPORT-05: no crash, no hang, nothing unforeseen."""
     found(app)
@@ -255,21 +277,22 @@ def _headcounts(app: Application) -> Taker:
 
 
 TAKERS = {
-    "events/service/lists.py": _tickets,
-    "subsidies/service/expenses.py": _expenses,
-    "dues/service/headcounts.py": _headcounts,
+    secretariat.events.service.lists: _tickets,
+    secretariat.subsidies.service.expenses: _expenses,
+    secretariat.dues.service.headcounts: _headcounts,
 }
 
 
 def test_whatever_takes_a_table_is_given_damaged_ones() -> None:
-    root, door = Path(secretariat.__file__).parent, re.compile(r"foreign(?: import .*|\.)open_(?:table|file)")
-    takers = {file.relative_to(root).as_posix() for file in root.rglob("*.py") if door.search(file.read_text("utf-8"))}
-    assert takers == {*TAKERS, "members/transfer/service.py"}  # that one above, in every format
+    takers = find_importers(open_table, open_file)
+    assert takers == {*TAKERS, secretariat.members.transfer.service}  # that one above, in every format
 
 
 @pytest.mark.parametrize("module", TAKERS)
-@reads("tables:parts")
-def test_a_damaged_table_is_taken_as_one_action_or_refused(app: Application, tmp_path: Path, module: str) -> None:
+@reads(secretariat.interchange.tables.parts)
+def test_a_damaged_table_is_taken_as_one_action_or_refused(
+    app: Application, tmp_path: Path, module: ModuleType
+) -> None:
     table, take = TAKERS[module](app)
     file, before = tmp_path / "tableau.csv", tables_of(app.store)
 
@@ -280,7 +303,7 @@ def test_a_damaged_table_is_taken_as_one_action_or_refused(app: Application, tmp
         if app.history(limit=1) != last:
             app.undo()
 
-    tried(module, table.encode(), read)
+    tried(TAKERS[module].__name__, table.encode(), read)
     assert tables_of(app.store) == before
 
 
@@ -295,7 +318,7 @@ STATEMENTS = {
 
 
 @pytest.mark.parametrize("kind", STATEMENTS)
-@reads("reading:parts")
+@reads(secretariat.interchange.statements.reading.parts)
 def test_a_damaged_statement_is_taken_whole_or_refused(app: Application, kind: str) -> None:
     found(app)
     times = itertools.count()
@@ -312,7 +335,7 @@ def test_a_damaged_statement_is_taken_whole_or_refused(app: Application, kind: s
 
 
 @pytest.mark.parametrize("name", ["limesurvey.csv", "zoom-sondage.csv", "loomio.csv", "belenios-resultat.json"])
-@reads("votes:parts")
+@reads(secretariat.interchange.votes.parts)
 def test_a_damaged_vote_file_is_taken_whole_or_refused(app: Application, clock: FixedClock, name: str) -> None:
     held = online(app, clock)
     ground, times = app.voting.online_ground(held.meeting), itertools.count()
@@ -329,7 +352,7 @@ def test_a_damaged_vote_file_is_taken_whole_or_refused(app: Application, clock: 
 
 
 @pytest.mark.parametrize("kind", ["PNG", "JPEG"])
-@reads("pictures:drawn")
+@reads(secretariat.documents.pictures.drawn)
 def test_a_damaged_picture_is_drawn_or_refused(app: Application, kind: str) -> None:
     found(app)
     made = io.BytesIO()
@@ -337,7 +360,7 @@ def test_a_damaged_picture_is_drawn_or_refused(app: Application, kind: str) -> N
     tried(kind, made.getvalue(), app.association.set_logo)
 
 
-@reads("merging:rewritten", "rendering:parts")
+@reads(secretariat.documents.merging.rewritten, secretariat.documents.rendering.parts)
 def test_a_damaged_pdf_is_drawn_and_goes_behind_letters_or_is_named(tmp_path: Path) -> None:
     canvas = Canvas(made := io.BytesIO(), pageCompression=0, invariant=1)  # damage reaches what the page draws
     canvas.beginForm("head")
@@ -373,7 +396,7 @@ MESSAGES = {
 
 
 @pytest.mark.parametrize("kind", MESSAGES)
-@reads("reports:heads", "reports:failure")
+@reads(secretariat.interchange.reports.heads, secretariat.interchange.reports.failure)
 def test_a_damaged_message_is_read_or_left_alone(app: Application, kind: str) -> None:
     found(app)
 
@@ -385,7 +408,7 @@ def test_a_damaged_message_is_read_or_left_alone(app: Application, kind: str) ->
     tried(kind, MESSAGES[kind], read)
 
 
-@reads("announcements:read")
+@reads(secretariat.interchange.announcements.read)
 def test_a_damaged_page_gives_words_or_none(monkeypatch: pytest.MonkeyPatch) -> None:
     def read(data: bytes) -> None:
         monkeypatch.setattr(announcements, "urlopen", lambda *_, **__: addinfourl(io.BytesIO(data), Message(), ""))
@@ -421,13 +444,13 @@ PAPERS = {"pdf": _paper, "eml": _saved_email, "tsr": STAMP.read_bytes}
 DOCUMENTS = {"pdf": _paper, "docx": _word, "xlsx": LISTS["xlsx"], "txt": LISTS["csv"], "eml": _saved_email}
 
 
-@reads("merging:texts")
+@reads(secretariat.documents.merging.texts)
 def test_damaged_statutes_are_kept_or_refused(app: Application) -> None:
     found(app)
     tried("statutes", statutes_pdf(), lambda data: app.statutes.attach(data, "statuts.pdf", date(2026, 1, 1)))
 
 
-@reads("emails:parts")
+@reads(secretariat.interchange.emails.parts)
 def test_a_damaged_email_is_kept_with_its_record_or_refused(app: Application, tmp_path: Path) -> None:
     member, file = prepare(app)["Caillou"], tmp_path / "message.eml"
 
@@ -441,7 +464,7 @@ def test_a_damaged_email_is_kept_with_its_record_or_refused(app: Application, tm
 
 
 @pytest.mark.parametrize("kind", PAPERS)
-@reads("paper_texts:parts")
+@reads(secretariat.interchange.paper_texts.parts)
 def test_a_damaged_paper_is_compared_with_the_register_or_refused(app: Application, tmp_path: Path, kind: str) -> None:
     found(app)
     file = tmp_path / f"papier.{kind}"
@@ -454,7 +477,7 @@ def test_a_damaged_paper_is_compared_with_the_register_or_refused(app: Applicati
 
 
 @pytest.mark.parametrize("kind", DOCUMENTS)
-@reads("paper_texts:document", "paper_texts:unpacked")
+@reads(secretariat.interchange.paper_texts.document, secretariat.interchange.paper_texts.unpacked)
 def test_a_damaged_document_gives_words_or_none(kind: str) -> None:
     waiting: list[bytes] = []
     pages = open_documents(iter(waiting.pop, None))  # one after the other, as the search reads them

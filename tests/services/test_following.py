@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-import secretariat
+import secretariat.store.units
 from secretariat.application import Application
 from secretariat.base.clock import FixedClock
 from secretariat.base.errors import StaleRecord
@@ -19,14 +19,15 @@ from secretariat.meetings.commands import SaveMinutes
 from secretariat.members.records import Category
 from secretariat.store.base import Record
 from secretariat.store.store import Store
+from tests.helpers.discovery import (
+    find_modules,
+)
 from tests.helpers.seats import elsewhere
 from tests.services.meetings_sample import prepare
 from tests.services.test_events import draft, edited
 from tests.services.test_undo import add_category
 
 pytestmark = pytest.mark.both_databases
-
-SOURCES = Path(secretariat.__file__).parent
 
 
 @pytest.fixture
@@ -57,12 +58,7 @@ def test_no_kind_of_record_refuses_a_window_its_own_earlier_change(shown: Applic
 
 def test_no_service_judges_versions_by_itself() -> None:
     judging = re.compile(r"\bversion (!=|==|<|>) (?!\d)|(!=|==|<|>) [\w.]*\bversion\b(?!\.)")
-    found = [
-        file.relative_to(SOURCES).as_posix()
-        for file in SOURCES.rglob("*.py")
-        if judging.search(file.read_text(encoding="utf-8"))
-    ]
-    assert found == ["store/units.py"]
+    assert find_modules(judging) == {secretariat.store.units}
 
 
 def test_a_step_of_the_meeting_is_no_change_by_somebody_else(app: Application) -> None:

@@ -16,6 +16,7 @@ from PySide6.QtWidgets import QApplication, QDialog, QMainWindow, QMenu, QWidget
 from pytestqt.qtbot import QtBot
 from sqlalchemy import Engine, event
 
+import secretariat.ui
 from secretariat.base.collector import keep_collector_still
 from secretariat.ui import theme
 from secretariat.ui.jobs import Job, JobRunner
@@ -24,7 +25,7 @@ from secretariat.ui.theme import Theme
 from tests.ui.hands import Hands
 from tests.ui.windows import demonstration, home, opened, window  # noqa: F401  (fixtures)
 
-_SCREENS = os.path.join("secretariat", "ui") + os.sep
+_SCREENS = secretariat.ui.__path__[0] + os.sep
 _WINDOWS = (QDialog, QMainWindow, QMenu)
 # Said by the offscreen platform, which has no window manager.
 _EXPECTED = ("does not support propagateSizeHints", "does not support raise()")

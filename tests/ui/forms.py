@@ -2,18 +2,11 @@
 
 from __future__ import annotations
 
-import ast
-import re
 from collections.abc import Callable
-from dataclasses import fields, is_dataclass
-from functools import cache
-from importlib import import_module
-from pathlib import Path
 from typing import Any
 
 from PySide6.QtWidgets import QApplication, QDialog, QPushButton, QScrollArea
 
-import secretariat.ui
 from secretariat.directory.places import Pledges, Press
 from secretariat.ui.bodies.view import BodiesView
 from secretariat.ui.main_window import MainWindow
@@ -24,8 +17,8 @@ from secretariat.ui.press.page import PressPage
 from secretariat.ui.widgets.form import Form
 from tests.ui.windows import settle
 
-SCREENS = Path(secretariat.ui.__file__).parent
 Way = Callable[[MainWindow], Any]
+FormBuilder = Callable[..., Any]  # the function, method or class that builds a form
 
 
 # Going to a page
@@ -77,11 +70,6 @@ def in_bodies(window: MainWindow, call: Callable[[BodiesView], Any]) -> None:
 # The form that is open
 
 
-def sources() -> dict[str, str]:
-    """The text of every file of the window, by its name."""
-    return {file.relative_to(SCREENS).as_posix(): file.read_text(encoding="utf-8") for file in SCREENS.rglob("*.py")}
-
-
 def open_form(window: MainWindow) -> Form:
     """The form where the cursor is, else the one that was shown last."""
     roots = [window, *(each for each in QApplication.topLevelWidgets() if isinstance(each, QDialog))]
@@ -118,43 +106,3 @@ def close_dialogs(window: MainWindow) -> None:
 def _has_keyboard(form: Form) -> bool:
     focused = form.window().focusWidget()
     return focused is not None and form.isAncestorOf(focused)
-
-
-# What the sources hold
-
-
-@cache
-def functions() -> dict[str, ast.FunctionDef]:
-    """Every function and method of the window, as ``file:name``; what builds an object bears the name of its class."""
-    found = {}
-    for file, text in sources().items():
-        for node in ast.parse(text).body:
-            prefix, parts = (f"{node.name}.", node.body) if isinstance(node, ast.ClassDef) else ("", [node])
-            found |= {
-                f"{file}:{prefix}{each.name}".removesuffix(".__init__"): each
-                for each in parts
-                if isinstance(each, ast.FunctionDef)
-            }
-    return found
-
-
-@cache
-def calls() -> list[tuple[str, str, ast.Call]]:
-    """Every call of a plain name, also through ``partial``: in which function, and of which name."""
-    found = []
-    for place, function in functions().items():
-        for node in ast.walk(function):
-            if isinstance(node, ast.Call) and isinstance(node.func, ast.Name):
-                found.append((place, ast.unparse(node.args[0]) if node.func.id == "partial" else node.func.id, node))
-    return found
-
-
-@cache
-def commands() -> dict[str, set[str]]:
-    """The commands that the window imports, with their fields."""
-    found = {}
-    for module, names in re.findall(r"from (\S+\.commands\S*) import (\([^)]+|.+)", "".join(sources().values())):
-        for name in re.findall(r"\w+", names):
-            if is_dataclass(kind := getattr(import_module(module), name, None)):
-                found[name] = {each.name for each in fields(kind)}
-    return found

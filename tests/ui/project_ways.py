@@ -7,8 +7,10 @@ from collections.abc import Callable
 from secretariat.directory.places import Objectives, OneProject
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.objectives.page import ObjectivesPage
+from secretariat.ui.projects.forms import Forms
 from secretariat.ui.projects.page import ProjectsPage
 from secretariat.ui.projects.words import Ask
+from tests.ui.forms import FormBuilder
 from tests.ui.windows import settle
 
 
@@ -34,11 +36,11 @@ def _asking(begins: str, ask: Ask) -> Callable[[MainWindow], None]:
     return lambda window: project(window, begins).ask(ask)
 
 
-FORMS: dict[str, Callable[[MainWindow], None]] = {
-    "file": lambda window: window.new_record(),
-    "opinion": _asking("Réemploi", Ask.OPINION),
-    "news": _asking("Jumeau", Ask.NEWS),
-    "stop": lambda window: project(window, "Données").end(),
+FORMS: dict[FormBuilder, Callable[[MainWindow], None]] = {
+    Forms.file: lambda window: window.new_record(),
+    Forms.opinion: _asking("Réemploi", Ask.OPINION),
+    Forms.news: _asking("Jumeau", Ask.NEWS),
+    Forms.stop: lambda window: project(window, "Données").end(),
 }
 """Those that take anything; the others are in ``rare_ways``."""
 

@@ -18,14 +18,22 @@ from secretariat.projects.reads.ties import tied_people
 from secretariat.projects.records import Project
 from secretariat.subsidies.commands import RecordDecision, SaveInstalment
 from secretariat.subsidies.rules import StepKind
+from secretariat.ui.books.forms import open_numbers
+from secretariat.ui.dues.invoices import credit_form
+from secretariat.ui.dues.side import assign_form, cancel_due_form, cancel_payment_form, follow_form, refund_form
+from secretariat.ui.events.place_forms import note_payment
 from secretariat.ui.main_window import MainWindow
+from secretariat.ui.meetings.decision_editors import OutcomeEditor
 from secretariat.ui.members.firms import open_becoming
 from secretariat.ui.members.moves import open_readmission, open_state
+from secretariat.ui.pledges.forms import together_form, withdrawal_form
+from secretariat.ui.projects.forms import Forms
 from secretariat.ui.projects.words import Ask
 from secretariat.ui.subsidies.answers import open_story
+from secretariat.ui.subsidies.forms import open_instalment, open_step
 from secretariat.ui.widgets.form import write
 from tests.ui import places
-from tests.ui.forms import Way, meetings, members, open_form, pledges
+from tests.ui.forms import FormBuilder, Way, meetings, members, open_form, pledges
 from tests.ui.project_ways import project
 from tests.ui.test_subsidies import subsidies
 from tests.ui.windows import settle
@@ -164,34 +172,34 @@ def a_story(window: MainWindow) -> None:
     open_story(view, view.dossier)
 
 
-RARE: dict[str, list[tuple[str, Way]]] = {
+RARE: dict[str, list[tuple[FormBuilder, Way]]] = {
     "dues, rare": [
-        ("dues/side.py:follow_form", _given(_of_a_due("Promesse"), is_disputed=True)),
-        ("dues/side.py:cancel_due_form", _of_a_due("Annuler la cotisation")),
-        ("dues/side.py:refund_form", _given(_of_a_credit("refund"), amount=Decimal(10))),
-        ("dues/side.py:assign_form", _of_a_credit("assign")),
-        ("dues/side.py:cancel_payment_form", _of_a_credit("cancel")),
-        ("books/forms.py:open_numbers", _given(numbers, **{"512000": "512100"})),
-        ("subsidies/forms.py:open_step", a_step("decision")),
-        ("subsidies/forms.py:open_step", a_step("convention")),
-        ("subsidies/forms.py:open_instalment", a_step("balance")),
-        ("subsidies/answers.py:open_story", a_story),
-        ("dues/invoices.py:credit_form", _of_a_due("Annuler la facture", is_invoiced=True)),
+        (follow_form, _given(_of_a_due("Promesse"), is_disputed=True)),
+        (cancel_due_form, _of_a_due("Annuler la cotisation")),
+        (refund_form, _given(_of_a_credit("refund"), amount=Decimal(10))),
+        (assign_form, _of_a_credit("assign")),
+        (cancel_payment_form, _of_a_credit("cancel")),
+        (open_numbers, _given(numbers, **{"512000": "512100"})),
+        (open_step, a_step("decision")),
+        (open_step, a_step("convention")),
+        (open_instalment, a_step("balance")),
+        (open_story, a_story),
+        (credit_form, _of_a_due("Annuler la facture", is_invoiced=True)),
     ],
     "members, rare": [
-        ("members/moves.py:open_state", _of_a_member(open_state, lambda row: row.state == "active")),
-        ("members/moves.py:open_readmission", _of_a_member(open_readmission, lambda row: row.has_left)),
-        ("members/firms.py:open_becoming", _a_new_contact),
-        ("events/place_forms.py:note_payment", _given(_a_refund, amount=Decimal(10))),
-        ("meetings/decision_editors.py:OutcomeEditor", _an_outcome),
-        ("pledges/forms.py:together_form", _signatures),
+        (open_state, _of_a_member(open_state, lambda row: row.state == "active")),
+        (open_readmission, _of_a_member(open_readmission, lambda row: row.has_left)),
+        (open_becoming, _a_new_contact),
+        (note_payment, _given(_a_refund, amount=Decimal(10))),
+        (OutcomeEditor, _an_outcome),
+        (together_form, _signatures),
         (
-            "pledges/forms.py:withdrawal_form",
+            withdrawal_form,
             lambda window: (page := pledges(window)).withdraw(page.sheet.signatories[0]),
         ),
-        ("projects/forms.py:Forms.rapporteurs", _another_rapporteur),
-        ("projects/forms.py:Forms.marks", _given(lambda window: project(window, "Réemploi").ask(Ask.MARKS), mark_0=1)),
-        ("projects/forms.py:Forms.schedule", _a_committee),
-        ("projects/forms.py:Forms.rules", _given(lambda window: project(window, "Jumeau").edit_rules(), name_0="Élan")),
+        (Forms.rapporteurs, _another_rapporteur),
+        (Forms.marks, _given(lambda window: project(window, "Réemploi").ask(Ask.MARKS), mark_0=1)),
+        (Forms.schedule, _a_committee),
+        (Forms.rules, _given(lambda window: project(window, "Jumeau").edit_rules(), name_0="Élan")),
     ],
 }

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import ast
+import inspect
 import os
 import re
 import subprocess
@@ -17,13 +19,19 @@ from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from secretariat.base.paths import safe_file_name
+from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.question import Question
 from secretariat.ui.home.welcome import WelcomePage
 from secretariat.ui.main_window import SMALLEST, MainWindow
 from secretariat.ui.pages import TABS
+from tests.helpers.discovery import (
+    attribute_name,
+    find_modules,
+    list_calls,
+)
 from tests.ui.looking import assert_accessible, assert_no_cut_text
 from tests.ui.windows import preview_shown, settle
 
-SOURCES = Path(__file__).parents[2] / "secretariat"
 FRENCH = Path(__file__).parents[2] / "resources" / "locale" / "fr.po"
 
 # What is left of 1366×768 and 1920×1080 at 100, 125, 150, 175 and 200 %, and the smallest window.
@@ -147,11 +155,20 @@ def test_every_list_prints_and_exports_under_a_dated_and_safe_name(opened: MainW
 
 
 def test_questions_are_few_and_their_buttons_are_verbs() -> None:
-    for file in SOURCES.rglob("*.py"):
-        text = file.read_text(encoding="utf-8")
-        assert "QMessageBox" not in text, file.name
-        for call in re.finditer(r"context\.ask\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\)", text):
-            assert "verb=" in call.group(), f"{file.name}: {call.group()}"
+    assert not find_modules("QMessageBox")
+    ask = f"context.{attribute_name(lambda: UiContext.ask)}"
+    questions = [
+        call
+        for module in find_modules(re.escape(ask))
+        for call in list_calls(module)
+        if ast.unparse(call.node.func).endswith(ask)
+    ]
+    assert questions
+    parameters = inspect.signature(Question.__init__).parameters.values()
+    (verb,) = (
+        option.name for option in parameters if option.kind is option.KEYWORD_ONLY and option.default is option.empty
+    )
+    assert not [call for call in questions if verb not in {keyword.arg for keyword in call.node.keywords}]
 
 
 _NOT_FOR_PEOPLE = re.compile(

@@ -6,29 +6,33 @@ The places are found in the source, so that a new field is looked at without bei
 from __future__ import annotations
 
 import ast
-import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import date, datetime, timedelta
-from pathlib import Path
 from zoneinfo import ZoneInfo
 
 import pytest
 from PySide6.QtWidgets import QLineEdit
 from pytestqt.qtbot import QtBot
 
-import secretariat
 from secretariat.base.clock import FixedClock
-from secretariat.base.dates import Tense
-from secretariat.members.transfer.fields import FIELDS
+from secretariat.base.dates import Tense, parse_date
+from secretariat.members.transfer.fields import FIELDS, Field
+from secretariat.ui.dues.side import cancel_payment_form
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.widgets.dates import DateEdit
 from secretariat.ui.widgets.form import Form
+from tests.helpers.discovery import (
+    CallSite,
+    attribute_name,
+    find_calls,
+    list_calls,
+    resolve,
+)
 from tests.ui.rare_ways import RARE
 from tests.ui.test_every_form import ALL_WAYS
 from tests.ui.test_forms_in_hand import open_form, put_away
 
 pytestmark = pytest.mark.leaves_home
-_SOURCES = Path(secretariat.__file__).parent
 DECEMBER = date(2026, 12, 18)
 DATES = {field.key.rpartition(".")[2]: field.tense for field in FIELDS if field.tense is not None}
 # What people mean by the day of a field, whatever the program made of it.
@@ -65,39 +69,38 @@ MEANING = {
     ),
     **dict.fromkeys(("since", "starts_on", "ended_on", "released_on", "called_on"), Tense.EITHER),
     **dict.fromkeys(("joined_on", "effective_on"), Tense.ENTRY),
-    "dues/side.py:cancel_payment_form ended_on": Tense.PAST,
+    (cancel_payment_form, "ended_on"): Tense.PAST,
 }
 
 
-def _calls(name: str, within: str = "*.py") -> Iterator[tuple[str, ast.Call, Tense | None]]:
-    """Each call of a reader of days: its place, and the tense that it names."""
-    for file in sorted(_SOURCES.rglob(within)):
-        source = file.read_text(encoding="utf-8")
-        for node in ast.walk(ast.parse(source if name in source else "")):
-            if isinstance(node, ast.Call) and ast.unparse(node.func).rpartition(".")[2] == name:
-                tenses = [
-                    Tense[part.attr]
-                    for part in node.args
-                    if isinstance(part, ast.Attribute) and isinstance(part.value, ast.Name) and part.value.id == "Tense"
-                ]
-                yield f"{file.relative_to(_SOURCES).as_posix()}:{node.lineno}", node, next(iter(tenses), None)
+def _find_tense(call: CallSite) -> Tense | None:
+    values = (resolve(call.module, argument) for argument in call.node.args)
+    return next((value for value in values if isinstance(value, Tense)), None)
 
 
-def _fields(maker: str = "DateEdit", within: str = "*.py") -> Iterator[tuple[str, Tense | None]]:
+def _forwards_tense(call: CallSite) -> bool:
+    return any(call.parameter_types.get(ast.unparse(argument)) is Tense for argument in call.node.args)
+
+
+def _reads_stored_tense(call: CallSite) -> bool:
+    name = attribute_name(lambda: Field.tense)
+    return any(isinstance(node, ast.Attribute) and node.attr.lstrip("_") == name for node in ast.walk(call.node))
+
+
+def _fields(calls: Iterable[CallSite]) -> Iterator[tuple[str, Tense | None]]:
     """Each date field; one whose tense is handed to a function is found where that is called.
 
     A field kept beside the columns names its tense where it is declared; it is looked at in its form, below.
     """
-    for place, node, tense in _calls(maker, within):
-        file, given = place.partition(":")[0], [ast.unparse(each) for each in node.args]
-        if "tense" in given:
-            before = (_SOURCES / file).read_text(encoding="utf-8").splitlines()[: node.lineno]
-            yield from list(_fields(re.findall(r"def (\w+)", "\n".join(before))[-1], file)) or [(place, None)]
-        elif "field.tense" not in given:
-            yield place, tense
+    for call in calls:
+        if _forwards_tense(call):
+            outer_calls = [outer for outer in list_calls(call.module) if outer.is_call_of(call.caller)]
+            yield from list(_fields(outer_calls)) or [(repr(call), None)]
+        elif not _reads_stored_tense(call):
+            yield repr(call), _find_tense(call)
 
 
-@pytest.mark.parametrize(("place", "tense"), list(_fields()))
+@pytest.mark.parametrize(("place", "tense"), list(_fields(find_calls(DateEdit))))
 def test_every_field_given_the_fifteenth_of_january_in_december_means_the_near_one(
     qtbot: QtBot, place: str, tense: Tense | None
 ) -> None:
@@ -123,7 +126,7 @@ def test_every_form_reads_the_day_by_what_its_field_means(opened: MainWindow, ta
                 if not isinstance(edit, DateEdit):
                     continue
                 assert key in MEANING, f"{made_in}: say below what « {field.title.text()} » ({key}) speaks of"
-                meaning = MEANING.get(f"{made_in} {key}", MEANING[key])
+                meaning = MEANING.get((made_in, key), MEANING[key])
                 edit.setText("15/01")
                 year = this_year if meaning.is_past else this_year + 1
                 assert edit.value() == date(year, 1, 15), f"{made_in} {key}"
@@ -136,26 +139,22 @@ def test_every_form_reads_the_day_by_what_its_field_means(opened: MainWindow, ta
 
 
 def test_no_day_is_read_without_its_tense() -> None:
-    silent = [
-        place
-        for place, node, tense in _calls("parse_date")
-        if tense is None and not any("tense" in ast.unparse(each) for each in node.args)
-    ]
-    assert not silent
+    for call in find_calls(parse_date):
+        assert _find_tense(call) is not None or _forwards_tense(call) or _reads_stored_tense(call), call
 
 
 def test_a_form_and_an_import_read_the_same_day_alike() -> None:
     """K15: « Né(e) le » of a member, of a contact and of a column."""
-    unlike = [
-        f"{place} {node.args[0].value}"
-        for place, node, _tense in _calls("add")
-        if node.args
-        and isinstance(node.args[0], ast.Constant)
-        and str(node.args[0].value) in DATES
-        and ast.unparse(node.args[2]).startswith("DateEdit(")
-        and not ast.unparse(node.args[2]).startswith(f"DateEdit({DATES[str(node.args[0].value)]}")
+    date_fields = [
+        (key, inner)
+        for module in {call.module for call in find_calls(DateEdit)}
+        for call in list_calls(module)
+        if call.is_call_of(Form.add) and call.node.args and (key := getattr(call.node.args[0], "value", None)) in DATES
+        for inner in call.list_nested_calls()
+        if inner.is_call_of(DateEdit)
     ]
-    assert not unlike
+    assert date_fields
+    assert not [(key, call) for key, call in date_fields if _find_tense(call) is not DATES[key]]
 
 
 def test_every_column_of_an_import_that_holds_a_day_has_its_tense() -> None:

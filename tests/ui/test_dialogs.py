@@ -2,16 +2,15 @@
 
 from __future__ import annotations
 
-import ast
 from collections.abc import Callable
 from dataclasses import replace
-from pathlib import Path
 from typing import Any
 
 import pytest
 from PySide6.QtWidgets import QApplication, QDialog, QWidget
 from shiboken6 import isValid
 
+import secretariat.ui
 from secretariat.directory.places import (
     DuesCall,
     MeetingStep,
@@ -27,22 +26,53 @@ from secretariat.meetings.register.rows import Pack
 from secretariat.members.rules import Channel
 from secretariat.ui.dialogs.base import SheetDialog
 from secretariat.ui.dialogs.bug import BugDialog
+from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.dialogs.question import PasswordDialog, Question
+from secretariat.ui.dues.calling import CallMissingDialog, CallYearDialog
+from secretariat.ui.dues.scale_forecast import ComparedDialog
 from secretariat.ui.events.attendance import open_badges, open_half_days
+from secretariat.ui.events.badges import BadgesDialog
+from secretariat.ui.events.half_days import HalfDaysDialog
+from secretariat.ui.events.lists.dialog import ListDialog
+from secretariat.ui.events.lists.which import WhichEventDialog
 from secretariat.ui.home.assistant import NewAssociation
-from secretariat.ui.mailing.account import open_account
-from secretariat.ui.mailing.left import open_left
-from secretariat.ui.mailing.message import open_message
-from secretariat.ui.mailing.messages import open_readers
-from secretariat.ui.mailing.returned import open_returned
+from secretariat.ui.home.help import AboutDialog, HelpDialog
+from secretariat.ui.mailing.account import AccountSheet, open_account
+from secretariat.ui.mailing.left import LeftDialog, open_left
+from secretariat.ui.mailing.message import MessageDialog, open_message
+from secretariat.ui.mailing.messages import MessagesDialog, open_readers
+from secretariat.ui.mailing.returned import ReturnedDialog, open_returned
 from secretariat.ui.main_window import MainWindow
+from secretariat.ui.meetings.candidates import CandidatesDialog
+from secretariat.ui.meetings.meeting_papers import ExtractDialog
+from secretariat.ui.meetings.minutes_dialog import FactDialog
 from secretariat.ui.meetings.minutes_dialogs import ApproveDialog, ErratumDialog, SignDialog
 from secretariat.ui.meetings.minutes_pack import PackDialog
 from secretariat.ui.meetings.second_call import SecondCallDialog
+from secretariat.ui.meetings.ties import TiesDialog
+from secretariat.ui.members.admission import AdmissionDialog
+from secretariat.ui.members.bulk import BulkDialog
+from secretariat.ui.members.cards import CardsDialog
 from secretariat.ui.members.conflict import ConflictDialog
-from secretariat.ui.members.merging import open_merge
-from secretariat.ui.members.separating import open_separation
-from secretariat.ui.privacy.erasing import open_erasure
+from secretariat.ui.members.import_wizard import ImportWizard
+from secretariat.ui.members.labels import LabelsDialog
+from secretariat.ui.members.merging import MergeDialog, open_merge
+from secretariat.ui.members.merging_with import TwinPicker
+from secretariat.ui.members.separating import SeparationDialog, open_separation
+from secretariat.ui.newsletter.people import PeopleDialog
+from secretariat.ui.notes.reader import LineReader
+from secretariat.ui.online.desk import OnlineDesk
+from secretariat.ui.printing import PrintPreview
+from secretariat.ui.privacy.dialog import PrivacyDialog
+from secretariat.ui.privacy.erasing import ErasureDialog, open_erasure
+from secretariat.ui.seasons.dialog import RepeatDialog
+from secretariat.ui.settings.dialog import SettingsDialog
+from secretariat.ui.statutes.dialog import StatutesDialog
+from secretariat.ui.subsidies.dossier import DossierDialog
+from secretariat.ui.subsidies.files import FilesDialog
+from tests.helpers.discovery import (
+    find_subclasses,
+)
 from tests.ui import places
 from tests.ui.hands import Hands
 from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
@@ -51,7 +81,6 @@ from tests.ui.test_subsidies import subsidies
 from tests.ui.trainings import a_training
 from tests.ui.windows import settle
 
-SCREENS = Path(__file__).parents[2] / "secretariat" / "ui"
 # What a task bar and the title bar leave of 1366×768, and of 1280×720, which is also 1920×1080 at 150 %.
 SIZES = {"1366x768": (1366, 688), "1280x720": (1280, 640)}
 
@@ -166,61 +195,61 @@ def conflict(window: MainWindow) -> None:
     ConflictDialog(page, editor, fresh).open()
 
 
-WAYS: dict[str, Callable[[MainWindow], None]] = {
-    "Question": opened_by(lambda window: Question(window, "Supprimer ?", "Rien ne reste.", verb="Supprimer")),
-    "PasswordDialog": opened_by(lambda window: PasswordDialog(window, "serveur/association", "Il a changé.")),
-    "BugDialog": opened_by(lambda window: BugDialog(window, "Détails\n" * 60, "A1B2C3D4")),
-    "SettingsDialog": lambda window: window.show_settings(),
-    "PrivacyDialog": lambda window: window.show_personal_data(),
-    "ErasureDialog": lambda window: open_erasure(window, window.context, window.context.opened.privacy.people()[:1]),
-    "StatutesDialog": lambda window: window.show_statutes(),
-    "HelpDialog": lambda window: window.show_help(),
-    "AboutDialog": lambda window: window.show_about(),
-    "NewAssociation": opened_by(lambda window: NewAssociation(window, window.context)),
-    "PrintPreview": on_members(lambda acts, rows: acts.print_list(rows)),
-    "ImportWizard": lambda window: window.import_members(),
-    "CardsDialog": on_members(lambda acts, rows: acts.make_cards(rows)),
-    "LabelsDialog": on_members(lambda acts, rows: acts.make_labels(rows)),
-    "AdmissionDialog": on_members(lambda acts, rows: acts.admit([each for each in rows if each.state == "candidate"])),
-    "BulkDialog": on_members(lambda acts, _rows: acts.change("category_id")),
-    "TiesDialog": on_meeting(lambda page, _sheet: page.actions_of.show_ties()),
-    "FormDialog": on_members(lambda acts, _rows: acts.change_state()),
-    "ConflictDialog": conflict,
-    "DossierDialog": lambda window: subsidies(window, 5).open_dossier(),
-    "FilesDialog": lambda window: subsidies(window, 1).open_files(),
-    "LineReader": on_members(
+WAYS: dict[type[QDialog], Callable[[MainWindow], None]] = {
+    Question: opened_by(lambda window: Question(window, "Supprimer ?", "Rien ne reste.", verb="Supprimer")),
+    PasswordDialog: opened_by(lambda window: PasswordDialog(window, "serveur/association", "Il a changé.")),
+    BugDialog: opened_by(lambda window: BugDialog(window, "Détails\n" * 60, "A1B2C3D4")),
+    SettingsDialog: lambda window: window.show_settings(),
+    PrivacyDialog: lambda window: window.show_personal_data(),
+    ErasureDialog: lambda window: open_erasure(window, window.context, window.context.opened.privacy.people()[:1]),
+    StatutesDialog: lambda window: window.show_statutes(),
+    HelpDialog: lambda window: window.show_help(),
+    AboutDialog: lambda window: window.show_about(),
+    NewAssociation: opened_by(lambda window: NewAssociation(window, window.context)),
+    PrintPreview: on_members(lambda acts, rows: acts.print_list(rows)),
+    ImportWizard: lambda window: window.import_members(),
+    CardsDialog: on_members(lambda acts, rows: acts.make_cards(rows)),
+    LabelsDialog: on_members(lambda acts, rows: acts.make_labels(rows)),
+    AdmissionDialog: on_members(lambda acts, rows: acts.admit([each for each in rows if each.state == "candidate"])),
+    BulkDialog: on_members(lambda acts, _rows: acts.change("category_id")),
+    TiesDialog: on_meeting(lambda page, _sheet: page.actions_of.show_ties()),
+    FormDialog: on_members(lambda acts, _rows: acts.change_state()),
+    ConflictDialog: conflict,
+    DossierDialog: lambda window: subsidies(window, 5).open_dossier(),
+    FilesDialog: lambda window: subsidies(window, 1).open_files(),
+    LineReader: on_members(
         lambda acts, rows: acts.page.noting.open(
             next(line for row in rows for line in acts.page.app.directory.record(row.id).journal if line.note)
         )
     ),
-    "MergeDialog": on_members(lambda acts, rows: open_merge(acts.page, *(each.id for each in firms_of(rows)[:2]))),
-    "TwinPicker": on_members(lambda acts, rows: acts.merge_with(rows[0])),
-    "SeparationDialog": on_members(separation),
-    "CallYearDialog": lambda window: window.go_to(DuesCall()),
-    "ComparedDialog": who_pays_what,
-    "CallMissingDialog": lambda window: window.go_to(MissingCall()),
-    "ExtractDialog": on_meeting(lambda page, sheet: page.actions_of.papers.ask_extract(sheet)),
-    "CandidatesDialog": on_meeting(lambda page, sheet: page.actions_of.edit_election(sheet.agenda[-1])),
-    "OnlineDesk": on_meeting(lambda page, _sheet: page.actions_of.open_online()),
-    "SecondCallDialog": on_meeting(second_call),
-    "ApproveDialog": on_meeting(lambda page, sheet: ApproveDialog(page.context, page, sheet, (), print).open()),
-    "SignDialog": on_meeting(lambda page, sheet: SignDialog(page.context, page, sheet, ("Léa",), (), print).open()),
-    "AccountSheet": on_mail(lambda page, _row: open_account(page, page.context)),
-    "LeftDialog": on_mail(lambda page, row: open_left(page, page.context, row.id)),
-    "ReturnedDialog": on_mail(lambda page, _row: open_returned(page, page.context)),
-    "MessagesDialog": on_mail(lambda page, row: open_readers(page, page.context, row)),
-    "MessageDialog": on_mail(
+    MergeDialog: on_members(lambda acts, rows: open_merge(acts.page, *(each.id for each in firms_of(rows)[:2]))),
+    TwinPicker: on_members(lambda acts, rows: acts.merge_with(rows[0])),
+    SeparationDialog: on_members(separation),
+    CallYearDialog: lambda window: window.go_to(DuesCall()),
+    ComparedDialog: who_pays_what,
+    CallMissingDialog: lambda window: window.go_to(MissingCall()),
+    ExtractDialog: on_meeting(lambda page, sheet: page.actions_of.papers.ask_extract(sheet)),
+    CandidatesDialog: on_meeting(lambda page, sheet: page.actions_of.edit_election(sheet.agenda[-1])),
+    OnlineDesk: on_meeting(lambda page, _sheet: page.actions_of.open_online()),
+    SecondCallDialog: on_meeting(second_call),
+    ApproveDialog: on_meeting(lambda page, sheet: ApproveDialog(page.context, page, sheet, (), print).open()),
+    SignDialog: on_meeting(lambda page, sheet: SignDialog(page.context, page, sheet, ("Léa",), (), print).open()),
+    AccountSheet: on_mail(lambda page, _row: open_account(page, page.context)),
+    LeftDialog: on_mail(lambda page, row: open_left(page, page.context, row.id)),
+    ReturnedDialog: on_mail(lambda page, _row: open_returned(page, page.context)),
+    MessagesDialog: on_mail(lambda page, row: open_readers(page, page.context, row)),
+    MessageDialog: on_mail(
         lambda page, row: open_message(page, page.context, page.context.opened.outbox.messages(row.id)[0])
     ),
-    "PeopleDialog": on_letter(lambda parts: parts._list_without_domains()),
-    "ErratumDialog": on_meeting(lambda page, sheet: ErratumDialog(page.context, page, sheet, print).open()),
-    "FactDialog": a_vote,
-    "RepeatDialog": lambda window: window.go_to(NextSeason()),
-    "BadgesDialog": on_event(lambda page, sheet: open_badges(page, page.context, sheet)),
-    "HalfDaysDialog": on_event(open_half_days),
-    "ListDialog": places.a_pasted_list,
-    "WhichEventDialog": places.which_event,
-    "PackDialog": on_meeting(
+    PeopleDialog: on_letter(lambda parts: parts._list_without_domains()),
+    ErratumDialog: on_meeting(lambda page, sheet: ErratumDialog(page.context, page, sheet, print).open()),
+    FactDialog: a_vote,
+    RepeatDialog: lambda window: window.go_to(NextSeason()),
+    BadgesDialog: on_event(lambda page, sheet: open_badges(page, page.context, sheet)),
+    HalfDaysDialog: on_event(open_half_days),
+    ListDialog: places.a_pasted_list,
+    WhichEventDialog: places.which_event,
+    PackDialog: on_meeting(
         lambda page, sheet: PackDialog(page.context, page, sheet, Pack(name="a", files=(), lacks=("Statuts",))).open()
     ),
 }
@@ -235,7 +264,8 @@ def test_every_dialog_is_whole_and_closed_by_echap(opened: MainWindow, hands: Ha
     """WINDOW-03, WINDOW-10: no button outside of the screen, and Échap closes, at every scale."""
     opened.resize(*SIZES[screen])
     faults = []
-    for name, open_it in WAYS.items():
+    for dialog_class, open_it in WAYS.items():
+        name = dialog_class.__name__
         open_it(opened)
         settle(opened)
         shown = standing()
@@ -243,7 +273,7 @@ def test_every_dialog_is_whole_and_closed_by_echap(opened: MainWindow, hands: Ha
             faults.append(f"{name}: not opened")
             continue
         dialog = shown[-1]
-        if type(dialog).__name__ != name:
+        if type(dialog) is not dialog_class:
             faults.append(f"{name}: {type(dialog).__name__} instead")
         for look in (assert_within_reach, assert_accessible, lambda each: assert_no_cut_text(each, allow_elided=True)):
             try:
@@ -261,16 +291,8 @@ def test_every_dialog_is_whole_and_closed_by_echap(opened: MainWindow, hands: Ha
 
 
 def test_every_dialog_is_walked() -> None:
-    bases = {"QDialog", "SheetDialog"}
-    made: dict[str, set[str]] = {}
-    for file in SCREENS.rglob("*.py"):
-        for each in ast.walk(ast.parse(file.read_text("utf-8"))):
-            if isinstance(each, ast.ClassDef):
-                made[each.name] = {base.id for base in each.bases if isinstance(base, ast.Name)}
-    for _depth in range(4):
-        bases |= {name for name, above in made.items() if above & bases}
-    parents = set().union(*made.values())
-    assert {name for name in bases if name in made and name not in parents} == set(WAYS)
+    dialogs = find_subclasses(QDialog, secretariat.ui)
+    assert dialogs - {base for dialog in dialogs for base in dialog.__bases__} == set(WAYS)
 
 
 def test_a_sheet_that_is_told_to_stand_in_the_corner_finds_its_place_again(window: QWidget, hands: Hands) -> None:

@@ -6,59 +6,168 @@ import ast
 import re
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import dataclass, fields
 from datetime import date, timedelta
 from decimal import Decimal
 from functools import partial
+from types import ModuleType
 from typing import Any
 
 import pytest
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 from pytestqt.qtbot import QtBot
 
+import secretariat.ui
+import secretariat.ui.bodies.editors
+import secretariat.ui.bodies.hours
+import secretariat.ui.bodies.view
+import secretariat.ui.books.forms
+import secretariat.ui.dues.campaign_year
+import secretariat.ui.dues.due_menu
+import secretariat.ui.dues.pile
+import secretariat.ui.dues.scale
+import secretariat.ui.dues.side
+import secretariat.ui.events.actions
+import secretariat.ui.events.editor
+import secretariat.ui.events.place_forms
+import secretariat.ui.home.help
+import secretariat.ui.mailing.actions
+import secretariat.ui.mailing.wordings
+import secretariat.ui.meetings.candidates
+import secretariat.ui.meetings.decision_editors
+import secretariat.ui.meetings.editors
+import secretariat.ui.meetings.meeting_actions
+import secretariat.ui.meetings.minutes_actions
+import secretariat.ui.meetings.minutes_counts
+import secretariat.ui.meetings.minutes_facts
+import secretariat.ui.meetings.minutes_votes
+import secretariat.ui.meetings.resolution_editor
+import secretariat.ui.meetings.ties
+import secretariat.ui.members.contact
+import secretariat.ui.members.editor_values
+import secretariat.ui.members.firms
+import secretariat.ui.members.lists
+import secretariat.ui.members.moves
+import secretariat.ui.members.noting
+import secretariat.ui.newsletter.parts
+import secretariat.ui.newsletter.tenders
+import secretariat.ui.notes.composer
+import secretariat.ui.notes.forms
+import secretariat.ui.objectives.forms
+import secretariat.ui.pledges.forms
+import secretariat.ui.press.forms
+import secretariat.ui.privacy.request_form
+import secretariat.ui.privacy.years
+import secretariat.ui.projects.forms
+import secretariat.ui.settings.association
+import secretariat.ui.settings.categories
+import secretariat.ui.settings.events
+import secretariat.ui.settings.own_fields
+import secretariat.ui.settings.signatories
+import secretariat.ui.sitting.actions
+import secretariat.ui.sitting.adding
+import secretariat.ui.sitting.election
+import secretariat.ui.sitting.proxies
+import secretariat.ui.sitting.vote_actions
+import secretariat.ui.subsidies.answers
+import secretariat.ui.subsidies.expense
+import secretariat.ui.subsidies.forms
 from secretariat.application import Application
+from secretariat.association.commands import SetStatute, SetWording
 from secretariat.association.records import Association, Signatory
+from secretariat.bank.commands import MatchLine
 from secretariat.base.errors import Refusal
+from secretariat.bodies.commands import EndMandate, RecordDeclaration, SetHourRate
 from secretariat.bodies.records import Body, HoursGiven, Mandate
+from secretariat.books.commands import NumberAccounts, Unlock
 from secretariat.directory.places import DataRequests, WeeklyLetter
+from secretariat.dues.commands import CallDues, CallMissing, CreditInvoice, IssueInvoices, NoteExchange, RecordPayment
+from secretariat.dues.commands.scales import CorrectCalls, NoteHeadcounts, TieScale, TryScale
 from secretariat.dues.records import Scale
 from secretariat.dues.rules import PaymentMethod
-from secretariat.events.commands.tickets import NotePayment
+from secretariat.events.commands import CreateEvent, Register
+from secretariat.events.commands.half_days import SaveHalfDay
+from secretariat.events.commands.tickets import ListFile, NotePayment, SetOffers, TakeList
 from secretariat.events.records import Event, Registration
-from secretariat.meetings.commands import SaveDocument
+from secretariat.guard.commands import SetLimits
+from secretariat.lives.commands import BecomeContact, Merge
+from secretariat.meetings.commands import RecordPresence, SaveDocument
 from secretariat.meetings.decisions.records import Decision
+from secretariat.meetings.preparing.commands import CallSecond, TakeOffers
+from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.records import AgendaItem, Meeting, MeetingDocument
+from secretariat.meetings.sitting.commands import CheckIn, CheckOut, CorrectRoll, OpenSitting, TakeNote
+from secretariat.meetings.statutes.commands import AnswerQuestion
+from secretariat.meetings.voting.commands import (
+    MarkVoted,
+    RecordCounts,
+    RecordNamedVotes,
+    RecordRound,
+    SaveCandidate,
+    SaveResolution,
+    TakeOnlineVotes,
+)
 from secretariat.meetings.voting.records import Election, Resolution
+from secretariat.meetings.writing.commands import (
+    AddAnnex,
+    CorrectCall,
+    CorrectEarlierRound,
+    CorrectMovement,
+    CorrectOpening,
+    CorrectPause,
+    CorrectVote,
+    TellConvocation,
+    WriteResolution,
+)
 from secretariat.members.commands import SaveOwnField
+from secretariat.members.commands.contacts import AddConsent, AddContact, SaveList
+from secretariat.members.commands.moves import AdmitMembers, BulkChange, ChangeState, Readmit
+from secretariat.members.commands.parts import NewAddress, NewConsent, NewContact
+from secretariat.members.commands.records import AddMember, SetHeadcount
 from secretariat.members.records import Category, College, Contact, OwnField, Party
-from secretariat.newsletter.commands import SaveTender
+from secretariat.newsletter.commands import AddBlock, SaveTender, SetBlock
 from secretariat.newsletter.records import Tender
+from secretariat.notes.commands import AddNote, SaveTask
 from secretariat.objectives.records import Action
+from secretariat.pledges.commands import NoteApproach, SignTogether
 from secretariat.pledges.records import Signature
 from secretariat.press.records import PressContact
+from secretariat.privacy.commands import SaveRequest, SaveYears
 from secretariat.privacy.rules import YEARS
+from secretariat.projects.commands import NameRapporteurs, SaveFollowUp, Schedule, StopProject
 from secretariat.projects.records import Project
+from secretariat.reports.commands import SaveSentence
+from secretariat.seasons.commands import Repeat
 from secretariat.store.base import Record
 from secretariat.store.units import WriteUnit
+from secretariat.ui.bodies.view import BodiesView
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.mailing.page import MailPage
 from secretariat.ui.main_window import MainWindow
+from secretariat.ui.meetings.beside import naming
 from secretariat.ui.meetings.candidates import CandidatesDialog
 from secretariat.ui.meetings.minutes_facts import Here, ask_opening
 from secretariat.ui.meetings.minutes_votes import ask_text
 from secretariat.ui.members.contact import open_contact
 from secretariat.ui.privacy.dialog import open_privacy
+from secretariat.ui.projects.forms import Forms
 from secretariat.ui.settings.dialog import open_settings
 from secretariat.ui.subsidies.answers import open_answers
 from secretariat.ui.widgets.form import BEFORE, Form, write
 from secretariat.ui.widgets.recording import recorded_command
+from tests.helpers.discovery import (
+    attribute_name,
+    find_commands,
+    find_imported,
+    find_modules,
+    list_calls,
+    name_pattern,
+)
 from tests.helpers.seats import elsewhere
 from tests.ui import project_ways, rare_ways
 from tests.ui.forms import (
     Way,
-    calls,
     close_dialogs,
-    commands,
     in_bodies,
     meetings,
     members,
@@ -66,7 +175,6 @@ from tests.ui.forms import (
     open_form,
     pledges,
     press,
-    sources,
 )
 from tests.ui.hands import Hands
 from tests.ui.places import a_place, edit_registration
@@ -82,7 +190,7 @@ Open = Callable[[MainWindow], int]
 class Edited:
     """``open_it`` opens the editor of a record and tells its id; ``other`` changes while ``typed`` is typed."""
 
-    made_in: str
+    made_in: ModuleType
     tab: str
     kind: type[Record]
     typed: str
@@ -188,9 +296,11 @@ def edit_in_bodies(which: str) -> Open:
     def open_it(window: MainWindow) -> int:
         found: list[Any] = []
 
-        def edit(view: Any) -> None:
-            rows = getattr(view._loaded, which)
-            found.append((rows.entries if which == "hours" else rows)[0])
+        def edit(view: BodiesView) -> None:
+            loaded = view._loaded
+            found.append(
+                {"bodies": loaded.bodies, "mandates": loaded.mandates, "hours": loaded.hours.entries}[which][0]
+            )
             {"bodies": view._open_body, "mandates": view._open_mandate, "hours": view._open_hours}[which](found[0])
 
         in_bodies(window, edit)
@@ -225,7 +335,12 @@ def edit_scale(window: MainWindow) -> int:
     return page.scale._shown.id
 
 
-_CARDS = {Category: "categories", College: "colleges", OwnField: "fields"}
+def _find_card_list(section: Any, kind: type[Record]) -> Any:
+    if kind is Category:
+        return section.categories
+    if kind is College:
+        return section.colleges
+    return section.fields if kind is OwnField else section.list
 
 
 def edit_own_field(window: MainWindow) -> int:
@@ -242,7 +357,7 @@ def edit_settings(section: str, kind: type[Record]) -> Open:
         settle(window)
         if kind is Association:
             return 1
-        cards: Any = getattr(dialog.section(section), _CARDS.get(kind, "list"))
+        cards: Any = _find_card_list(dialog.section(section), kind)
         card = min(cards.cards, key=lambda each: each.shown.id)
         card.form.focus("name")
         return int(card.shown.id)
@@ -266,7 +381,7 @@ def edit_press_contact(window: MainWindow) -> int:
 
 EDITORS = (
     Edited(
-        made_in="pledges/forms.py",
+        made_in=secretariat.ui.pledges.forms,
         tab="pledges",
         kind=Signature,
         typed="signer",
@@ -274,7 +389,7 @@ EDITORS = (
         open_it=edit_signature,
     ),
     Edited(
-        made_in="press/forms.py",
+        made_in=secretariat.ui.press.forms,
         tab="mail",
         kind=PressContact,
         typed="subjects",
@@ -282,7 +397,7 @@ EDITORS = (
         open_it=edit_press_contact,
     ),
     Edited(
-        made_in="members/editor_values.py",
+        made_in=secretariat.ui.members.editor_values,
         tab="members",
         kind=Party,
         typed="city",
@@ -290,20 +405,34 @@ EDITORS = (
         open_it=edit_member,
     ),
     Edited(
-        made_in="members/contact.py", tab="members", kind=Contact, typed="function", other="since", open_it=edit_contact
+        made_in=secretariat.ui.members.contact,
+        tab="members",
+        kind=Contact,
+        typed="function",
+        other="since",
+        open_it=edit_contact,
     ),
-    Edited(made_in="events/editor.py", tab="events", kind=Event, typed="place", other="host", open_it=edit_event),
     Edited(
-        made_in="events/place_forms.py",
+        made_in=secretariat.ui.events.editor, tab="events", kind=Event, typed="place", other="host", open_it=edit_event
+    ),
+    Edited(
+        made_in=secretariat.ui.events.place_forms,
         tab="events",
         kind=Registration,
         typed="note",
         other="organisation_name",
         open_it=edit_registration,
     ),
-    Edited(made_in="dues/scale.py", tab="dues", kind=Scale, typed="name", other="effective_on", open_it=edit_scale),
     Edited(
-        made_in="meetings/editors.py",
+        made_in=secretariat.ui.dues.scale,
+        tab="dues",
+        kind=Scale,
+        typed="name",
+        other="effective_on",
+        open_it=edit_scale,
+    ),
+    Edited(
+        made_in=secretariat.ui.meetings.editors,
         tab="meetings",
         kind=Meeting,
         typed="room",
@@ -311,7 +440,7 @@ EDITORS = (
         open_it=edit_meeting,
     ),
     Edited(
-        made_in="meetings/editors.py",
+        made_in=secretariat.ui.meetings.editors,
         tab="meetings",
         kind=AgendaItem,
         typed="title",
@@ -319,7 +448,7 @@ EDITORS = (
         open_it=edit_item,
     ),
     Edited(
-        made_in="meetings/editors.py",
+        made_in=secretariat.ui.meetings.editors,
         tab="meetings",
         kind=MeetingDocument,
         typed="title",
@@ -327,7 +456,7 @@ EDITORS = (
         open_it=edit_document,
     ),
     Edited(
-        made_in="meetings/resolution_editor.py",
+        made_in=secretariat.ui.meetings.resolution_editor,
         tab="meetings",
         kind=Resolution,
         typed="title",
@@ -335,7 +464,7 @@ EDITORS = (
         open_it=edit_resolution,
     ),
     Edited(
-        made_in="meetings/candidates.py",
+        made_in=secretariat.ui.meetings.candidates,
         tab="meetings",
         kind=Election,
         typed="seats",
@@ -344,7 +473,7 @@ EDITORS = (
         letter="1",
     ),
     Edited(
-        made_in="meetings/decision_editors.py",
+        made_in=secretariat.ui.meetings.decision_editors,
         tab="meetings",
         kind=Decision,
         typed="text",
@@ -352,7 +481,7 @@ EDITORS = (
         open_it=edit_decision,
     ),
     Edited(
-        made_in="projects/forms.py",
+        made_in=secretariat.ui.projects.forms,
         tab="projects",
         kind=Project,
         typed="title",
@@ -360,7 +489,7 @@ EDITORS = (
         open_it=project_ways.edit_project,
     ),
     Edited(
-        made_in="objectives/forms.py",
+        made_in=secretariat.ui.objectives.forms,
         tab="objectives",
         kind=Action,
         typed="name",
@@ -368,7 +497,7 @@ EDITORS = (
         open_it=project_ways.edit_action,
     ),
     Edited(
-        made_in="bodies/editors.py",
+        made_in=secretariat.ui.bodies.editors,
         tab="meetings",
         kind=Body,
         typed="name",
@@ -376,7 +505,7 @@ EDITORS = (
         open_it=edit_in_bodies("bodies"),
     ),
     Edited(
-        made_in="bodies/editors.py",
+        made_in=secretariat.ui.bodies.editors,
         tab="meetings",
         kind=Mandate,
         typed="title",
@@ -384,16 +513,23 @@ EDITORS = (
         open_it=edit_in_bodies("mandates"),
     ),
     Edited(
-        made_in="bodies/hours.py",
+        made_in=secretariat.ui.bodies.hours,
         tab="meetings",
         kind=HoursGiven,
         typed="task",
         other="minutes",
         open_it=edit_in_bodies("hours"),
     ),
-    Edited(made_in="newsletter/tenders.py", tab="mail", kind=Tender, typed="title", other="link", open_it=edit_tender),
     Edited(
-        made_in="settings/association.py",
+        made_in=secretariat.ui.newsletter.tenders,
+        tab="mail",
+        kind=Tender,
+        typed="title",
+        other="link",
+        open_it=edit_tender,
+    ),
+    Edited(
+        made_in=secretariat.ui.settings.association,
         tab="home",
         kind=Association,
         typed="tagline",
@@ -401,7 +537,7 @@ EDITORS = (
         open_it=edit_settings("association", Association),
     ),
     Edited(
-        made_in="settings/categories.py",
+        made_in=secretariat.ui.settings.categories,
         tab="home",
         kind=Category,
         typed="name",
@@ -409,7 +545,7 @@ EDITORS = (
         open_it=edit_settings("categories", Category),
     ),
     Edited(
-        made_in="settings/categories.py",
+        made_in=secretariat.ui.settings.categories,
         tab="home",
         kind=College,
         typed="name",
@@ -417,7 +553,7 @@ EDITORS = (
         open_it=edit_settings("categories", College),
     ),
     Edited(
-        made_in="settings/own_fields.py",
+        made_in=secretariat.ui.settings.own_fields,
         tab="home",
         kind=OwnField,
         typed="name",
@@ -425,7 +561,7 @@ EDITORS = (
         open_it=edit_own_field,
     ),
     Edited(
-        made_in="settings/signatories.py",
+        made_in=secretariat.ui.settings.signatories,
         tab="home",
         kind=Signatory,
         typed="name",
@@ -549,27 +685,37 @@ def _offers(window: MainWindow) -> None:
     actions.edit_offers(sheet)
 
 
-# The file, the way, what is typed, and what a colleague records in the same form meanwhile; a number is a person.
-OVERTAKEN: tuple[tuple[str, Way, dict[str, Any], dict[str, Any]], ...] = (
-    ("events/place_forms.py", _offers, {"name_0": "Dîner"}, {"name_0": "Étudiant", "late": False}),
-    ("subsidies/forms.py", lambda window: granted(window).edit_record(), {"funder": "État"}, {"asked": "130000"}),
-    ("subsidies/forms.py", rare_ways.a_step("decision"), {"due_on": "demain"}, {"granted": "110000"}),
-    ("subsidies/forms.py", rare_ways.a_step("convention"), {"reference": "C-1"}, {"gap_percent": "33"}),
-    ("subsidies/forms.py", _an_advance, {"due_on": "demain"}, {"amount": "70000"}),
-    ("subsidies/expense.py", _an_expense, {"label": "Paies"}, {"planned": "1234"}),
+# The module, the way, what is typed, and what a colleague records in the same form meanwhile; a number is a person.
+OVERTAKEN: tuple[tuple[ModuleType, Way, dict[str, Any], dict[str, Any]], ...] = (
+    (secretariat.ui.events.place_forms, _offers, {"name_0": "Dîner"}, {"name_0": "Étudiant", "late": False}),
     (
-        "subsidies/answers.py",
+        secretariat.ui.subsidies.forms,
+        lambda window: granted(window).edit_record(),
+        {"funder": "État"},
+        {"asked": "130000"},
+    ),
+    (secretariat.ui.subsidies.forms, rare_ways.a_step("decision"), {"due_on": "demain"}, {"granted": "110000"}),
+    (secretariat.ui.subsidies.forms, rare_ways.a_step("convention"), {"reference": "C-1"}, {"gap_percent": "33"}),
+    (secretariat.ui.subsidies.forms, _an_advance, {"due_on": "demain"}, {"amount": "70000"}),
+    (secretariat.ui.subsidies.expense, _an_expense, {"label": "Paies"}, {"planned": "1234"}),
+    (
+        secretariat.ui.subsidies.answers,
         lambda window: open_answers(view := granted(window), view.dossier),
         {"places": "Niort"},
         {"reached": "Trente élus"},
     ),
-    ("books/forms.py", rare_ways.numbers, {"512000": "512100"}, {"530000": "531000"}),
-    ("meetings/ties.py", the_limits, {"days": "33"}, {"sponsored": "9"}),
-    ("privacy/years.py", _years, {list(YEARS)[1]: "7"}, {list(YEARS)[2]: "8"}),
-    ("projects/forms.py", rare_ways.rapporteurs, {"first_id": 0}, {"second_id": 1}),
-    ("projects/forms.py", project_ways.FORMS["news"], {"text": "Va bien"}, {"aid": "1234", "aid_on": "hier"}),
-    ("meetings/minutes_facts.py", _a_fact(ask_opening), {"room": "Salle B"}, {"secretary": "Zoé Lenoir"}),
-    ("meetings/minutes_votes.py", _a_fact(_an_amendment), {"text": "Voté."}, {"presented_text": "Présenté."}),
+    (secretariat.ui.books.forms, rare_ways.numbers, {"512000": "512100"}, {"530000": "531000"}),
+    (secretariat.ui.meetings.ties, the_limits, {"days": "33"}, {"sponsored": "9"}),
+    (secretariat.ui.privacy.years, _years, {list(YEARS)[1]: "7"}, {list(YEARS)[2]: "8"}),
+    (secretariat.ui.projects.forms, rare_ways.rapporteurs, {"first_id": 0}, {"second_id": 1}),
+    (
+        secretariat.ui.projects.forms,
+        project_ways.FORMS[Forms.news],
+        {"text": "Va bien"},
+        {"aid": "1234", "aid_on": "hier"},
+    ),
+    (secretariat.ui.meetings.minutes_facts, _a_fact(ask_opening), {"room": "Salle B"}, {"secretary": "Zoé Lenoir"}),
+    (secretariat.ui.meetings.minutes_votes, _a_fact(_an_amendment), {"text": "Voté."}, {"presented_text": "Présenté."}),
 )
 
 
@@ -629,59 +775,148 @@ def test_a_small_form_that_was_overtaken_is_refused_and_then_keeps_both(
 
 
 ELSEWHERE = {
-    "dues/campaign_year.py": "steps, nothing typed",
-    "dues/due_menu.py": "a step, nothing typed",
-    "dues/pile.py": "a line that was just typed: refused when the payment is no longer the same",
-    "dues/side.py": "an amount and why: refused when the due is no longer the same",
-    "events/actions.py": "steps, nothing typed",
-    "home/help.py": "the version of the program",
-    "mailing/actions.py": "one address, refused when the record is no longer the same",
-    "meetings/meeting_actions.py": "steps, nothing typed",
-    "meetings/minutes_facts.py": "one note, refused when it is no longer the same",
-    "settings/events.py": "test_seasons.py: cards as those of the categories, of which a kind may have no row yet",
-    "members/noting.py": "one number, refused when the contact is no longer the same",
-    "notes/forms.py": "a note or a task, refused when it is no longer the same: test_notes.py",
-    "members/firms.py": "read again while it is open: refused when the contact is no longer the same",
-    "privacy/request_form.py": "one line of the register, refused when it is no longer the same",
-    "sitting/proxies.py": "steps, nothing typed",
+    secretariat.ui.dues.campaign_year: "steps, nothing typed",
+    secretariat.ui.dues.due_menu: "a step, nothing typed",
+    secretariat.ui.dues.pile: "a line that was just typed: refused when the payment is no longer the same",
+    secretariat.ui.dues.side: "an amount and why: refused when the due is no longer the same",
+    secretariat.ui.events.actions: "steps, nothing typed",
+    secretariat.ui.home.help: "the version of the program",
+    secretariat.ui.mailing.actions: "one address, refused when the record is no longer the same",
+    secretariat.ui.meetings.meeting_actions: "steps, nothing typed",
+    secretariat.ui.meetings.minutes_facts: "one note, refused when it is no longer the same",
+    secretariat.ui.settings.events: "test_seasons.py: cards like the categories, but a kind may have no row yet",
+    secretariat.ui.members.noting: "one number, refused when the contact is no longer the same",
+    secretariat.ui.notes.forms: "a note or a task, refused when it is no longer the same: test_notes.py",
+    secretariat.ui.members.firms: "read again while it is open: refused when the contact is no longer the same",
+    secretariat.ui.privacy.request_form: "one line of the register, refused when it is no longer the same",
+    secretariat.ui.sitting.proxies: "steps, nothing typed",
 }
 
 
+VERSION = attribute_name(lambda: Party.version)
+SENDS_VERSION = rf"\b{VERSION}=|\*\*{naming.__name__}\("
+
+
 def test_every_editor_is_walked() -> None:
-    files = {name for name, text in sources().items() if re.search(r"\bversion=|\*\*naming\(", text)}
+    files = find_modules(SENDS_VERSION, secretariat.ui)
     assert files == {each.made_in for each in EDITORS} | ELSEWHERE.keys() | (files & {each[0] for each in OVERTAKEN})
 
 
+# The fields, other than the version, in which a command says what the form had shown.
+EXPECTED_STATE_FIELDS = (
+    lambda: CorrectOpening.over,
+    lambda: NameRapporteurs.over,
+    lambda: NumberAccounts.over,
+    lambda: SaveFollowUp.over,
+    lambda: SaveSentence.over,
+    lambda: SaveYears.over,
+    lambda: SetBlock.over,
+    lambda: SetLimits.over,
+    lambda: SetOffers.over,
+    lambda: SetWording.over,
+    lambda: WriteResolution.over,
+    lambda: Merge.versions,
+)
 # What the window sends without saying what it had shown, and why that takes nothing away unseen.
+# A command that could say it is listed with the module that sends it without.
 BLIND = {
-    "adds, and replaces nothing": """AddAnnex AddBlock AddConsent AddContact AddMember AddNote BecomeContact CreateEvent
-        NewAddress NewConsent NewContact NoteApproach NoteExchange RecordProxy Register Repeat SignTogether
-        TellConvocation notes/composer.py:SaveTask meetings/candidates.py:SaveCandidate sitting/actions.py:TakeNote
-        sitting/adding.py:SaveResolution members/lists.py:SaveList privacy/request_form.py:SaveRequest""",
-    "a step, judged by what stands then": """AdmitMembers CallDues CallMissing CallSecond CheckIn CheckOut CorrectCalls
-        CreditInvoice IssueInvoices MarkVoted MatchLine OpenSitting Readmit Schedule StopProject TakeList TakeOffers
-        TakeOnlineVotes Unlock members/moves.py:ChangeState bodies/view.py:EndMandate mailing/wordings.py:SetWording""",
-    "says it under another name": "NotePayment RecordPayment SaveHalfDay sitting/vote_actions.py:RecordCounts",
-    "sends only what was typed or chosen": """AnswerQuestion BulkChange CorrectCall CorrectRoll NoteHeadcounts
-        RecordDeclaration RecordNamedVotes RecordPresence SetHeadcount SetHourRate SetStatute TieScale
-        newsletter/parts.py:SetBlock meetings/minutes_actions.py:WriteResolution""",
-    "one fact of a sitting, told whole: the last to tell it is believed": """CorrectEarlierRound CorrectMovement
-        CorrectPause CorrectVote meetings/minutes_counts.py:RecordRound sitting/election.py:RecordRound""",
-    "records nothing": "ListFile TryScale",
+    # Adds, and replaces nothing.
+    AddAnnex,
+    AddBlock,
+    AddConsent,
+    AddContact,
+    AddMember,
+    AddNote,
+    BecomeContact,
+    CreateEvent,
+    NewAddress,
+    NewConsent,
+    NewContact,
+    NoteApproach,
+    NoteExchange,
+    RecordProxy,
+    Register,
+    Repeat,
+    SignTogether,
+    TellConvocation,
+    (secretariat.ui.notes.composer, SaveTask),
+    (secretariat.ui.meetings.candidates, SaveCandidate),
+    (secretariat.ui.sitting.actions, TakeNote),
+    (secretariat.ui.sitting.adding, SaveResolution),
+    (secretariat.ui.members.lists, SaveList),
+    (secretariat.ui.privacy.request_form, SaveRequest),
+    # A step, judged by what stands then.
+    AdmitMembers,
+    CallDues,
+    CallMissing,
+    CallSecond,
+    CheckIn,
+    CheckOut,
+    CorrectCalls,
+    CreditInvoice,
+    IssueInvoices,
+    MarkVoted,
+    MatchLine,
+    OpenSitting,
+    Readmit,
+    Schedule,
+    StopProject,
+    TakeList,
+    TakeOffers,
+    TakeOnlineVotes,
+    Unlock,
+    (secretariat.ui.members.moves, ChangeState),
+    (secretariat.ui.bodies.view, EndMandate),
+    (secretariat.ui.mailing.wordings, SetWording),
+    # Says it under another name.
+    NotePayment,
+    RecordPayment,
+    SaveHalfDay,
+    (secretariat.ui.sitting.vote_actions, RecordCounts),
+    # Sends only what was typed or chosen.
+    AnswerQuestion,
+    BulkChange,
+    CorrectCall,
+    CorrectRoll,
+    NoteHeadcounts,
+    RecordDeclaration,
+    RecordNamedVotes,
+    RecordPresence,
+    SetHeadcount,
+    SetHourRate,
+    SetStatute,
+    TieScale,
+    (secretariat.ui.newsletter.parts, SetBlock),
+    (secretariat.ui.meetings.minutes_actions, WriteResolution),
+    # One fact of a sitting, told whole: the last to tell it is believed.
+    CorrectEarlierRound,
+    CorrectMovement,
+    CorrectPause,
+    CorrectVote,
+    (secretariat.ui.meetings.minutes_counts, RecordRound),
+    (secretariat.ui.sitting.election, RecordRound),
+    # Records nothing.
+    ListFile,
+    TryScale,
 }
 
 
 def test_every_command_of_the_window_says_what_it_was_typed_over() -> None:
     """An editor that sends no version is not found by its version."""
-    told = {"version": r"\bversion=|\*\*naming\(", "versions": r"\bversions=", "over": r"\bover="}
-    blind = {name for name, fields in commands().items() if not fields & told.keys()}
-    blind |= {
-        f"{place.partition(':')[0]}:{name}"
-        for place, name, call in calls()
-        for field in commands().get(name, set()) & told.keys()
-        if not re.search(told[field], ast.unparse(call))
-    }
-    assert blind == set(" ".join(BLIND.values()).split())
+    guards = {VERSION: SENDS_VERSION}
+    for name in map(attribute_name, EXPECTED_STATE_FIELDS):
+        guards[name] = rf"\b{name}="
+    commands = find_commands()
+    blind: set[object] = set()
+    for module in find_modules(name_pattern(*commands), secretariat.ui):
+        for command in find_imported(module, *commands):
+            patterns = [guards[field.name] for field in fields(command) if field.name in guards]
+            calls = [ast.unparse(call.node) for call in list_calls(module) if call.target is command]
+            if not patterns:
+                blind.add(command)
+            elif not all(re.search(pattern, call) for pattern in patterns for call in calls):
+                blind.add((module, command))
+    assert blind == BLIND
 
 
 def test_money_that_a_colleague_noted_meanwhile_is_asked_about(opened: MainWindow) -> None:

@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 import ast
-import re
+import inspect
 import sys
-from collections import Counter
 from collections.abc import Callable
 from dataclasses import replace
 from datetime import date, time
 from decimal import Decimal
-from functools import cache
 from itertools import product
 from pathlib import Path
 from typing import Any
@@ -30,6 +28,11 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
+import secretariat.ui
+import secretariat.ui.bank.sharing
+import secretariat.ui.events.place_forms
+import secretariat.ui.meetings.minutes_dialogs
+import secretariat.ui.members.firms
 from secretariat.association.rules import MeetingKind
 from secretariat.base.errors import Refusal
 from secretariat.directory.places import (
@@ -55,40 +58,90 @@ from secretariat.meetings.voting.rules import words as question_words
 from secretariat.meetings.voting.rules.questions import Question
 from secretariat.members.rules import Channel, State
 from secretariat.store.store import Store
+from secretariat.ui.bank.account import AccountPane
+from secretariat.ui.bodies.editors import BodyEditor, MandateEditor
+from secretariat.ui.bodies.hours import HoursEditor
+from secretariat.ui.bodies.hours_actions import RateEditor
 from secretariat.ui.bodies.person_field import PersonField
+from secretariat.ui.books.forms import open_unlocking
+from secretariat.ui.books.periods import PeriodField
+from secretariat.ui.dues.brackets import BracketRow
+from secretariat.ui.dues.calling import CallDialog
+from secretariat.ui.dues.headcounts_entry import AnswerEntry
+from secretariat.ui.dues.invoices import issue_form
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.dues.payer import PayerEdit
+from secretariat.ui.dues.payment import PaymentPanel
+from secretariat.ui.dues.pile_lines import OtherLine
+from secretariat.ui.dues.pile_row import PileRow
+from secretariat.ui.dues.pile_total import PileTotal
+from secretariat.ui.dues.scale import ScaleView
+from secretariat.ui.dues.side import adjust_form, exchange_form, instalments_form
+from secretariat.ui.events.editor import EventForm
+from secretariat.ui.events.half_days import open_half_day
+from secretariat.ui.events.place_forms import edit_offers, note_payment
 from secretariat.ui.home.assistant import NewAssociation
+from secretariat.ui.home.assistant_steps import FileStep, IdentityStep, YearStep
+from secretariat.ui.mailing.account import AccountSheet
+from secretariat.ui.mailing.account_drafts import DraftsFolder
 from secretariat.ui.mailing.page import MailPage
 from secretariat.ui.mailing.redo import RedoLine
 from secretariat.ui.main_window import MainWindow
+from secretariat.ui.meetings.candidates import CandidatesDialog
+from secretariat.ui.meetings.decision_editors import DecisionEditor
+from secretariat.ui.meetings.editors import DocumentEditor, ItemEditor, MeetingForm
 from secretariat.ui.meetings.meeting_papers import ExtractDialog
 from secretariat.ui.meetings.minutes_course import MinutesCourse
+from secretariat.ui.meetings.minutes_dialog import FactDialog
+from secretariat.ui.meetings.question import QuestionEditor
+from secretariat.ui.meetings.resolution_editor import ResolutionEditor
+from secretariat.ui.meetings.second_call import SecondCallDialog
 from secretariat.ui.meetings.ties import TiesDialog
 from secretariat.ui.members import moves
 from secretariat.ui.members.admission import AdmissionDialog
 from secretariat.ui.members.bulk import BulkDialog
 from secretariat.ui.members.cards import CardsDialog
+from secretariat.ui.members.consents import open_consent
 from secretariat.ui.members.contact import open_contact
 from secretariat.ui.members.controls import MemberField
+from secretariat.ui.members.editor_form import MemberForm
 from secretariat.ui.members.firms import open_change, open_death
 from secretariat.ui.members.lists import open_list
-from secretariat.ui.notes.forms import open_note
+from secretariat.ui.members.moves import open_headcount
+from secretariat.ui.members.sheets_dialog import SheetsDialog
+from secretariat.ui.newsletter.tenders import TenderForm
+from secretariat.ui.notes.forms import open_note, open_task
 from secretariat.ui.notes.tasks import ask_task
+from secretariat.ui.objectives.forms import edit_action, edit_objective
+from secretariat.ui.pledges.forms import approach_form, open_text, signature_form
+from secretariat.ui.press.forms import contact_form, coverage_form, open_release
 from secretariat.ui.privacy.dialog import open_privacy
+from secretariat.ui.privacy.request_form import open_request
+from secretariat.ui.projects.forms import Forms
+from secretariat.ui.settings.cards import RowCard
 from secretariat.ui.settings.dialog import open_settings
+from secretariat.ui.settings.seat import SeatSection
+from secretariat.ui.settings.section import FormSection
+from secretariat.ui.settings.statutes import RuleCard
+from secretariat.ui.sitting.adding import AddingEditor
 from secretariat.ui.sitting.page import SittingPage
+from secretariat.ui.subsidies.answers import open_answers
+from secretariat.ui.subsidies.expense import open_expense
+from secretariat.ui.subsidies.forms import open_step, open_subsidy
 from secretariat.ui.widgets.dates import DateEdit, TimeEdit
 from secretariat.ui.widgets.form import Form, write
 from secretariat.ui.widgets.values import CountEdit, MoneyEdit
+from tests.helpers.discovery import (
+    find_calls,
+    find_subclasses,
+    list_calls,
+)
 from tests.ui import places
 from tests.ui import project_ways as projects
 from tests.ui.forms import (
-    SCREENS,
+    FormBuilder,
     Way,
-    calls,
     close_dialogs,
-    functions,
     in_bodies,
     meetings,
     members,
@@ -97,7 +150,6 @@ from tests.ui.forms import (
     pledges,
     press,
     sending_button,
-    sources,
 )
 from tests.ui.hands import Hands
 from tests.ui.interview import open_statutes
@@ -360,145 +412,142 @@ def in_personal_data(step: Callable[[Any], object], place: Callable[[MainWindow]
     return open_it
 
 
-# By tab, what opens each form; the file that makes the form and, where it makes several, the function.
-WAYS: dict[str, list[tuple[str, Way]]] = {
+# By tab: what builds each form, and how to open it.
+WAYS: dict[str, list[tuple[FormBuilder, Way]]] = {
     "members": [
-        ("members/editor_form.py", lambda window: window.new_record()),
-        ("members/contact.py", lambda window: open_contact(members(window), company(window).id, "", None)),
-        ("members/moves.py:open_headcount", lambda window: moves.open_headcount(members(window), company(window))),
-        ("members/admission.py", admission),
-        ("members/bulk.py", of_many),
+        (MemberForm, lambda window: window.new_record()),
+        (open_contact, lambda window: open_contact(members(window), company(window).id, "", None)),
+        (open_headcount, lambda window: moves.open_headcount(members(window), company(window))),
+        (AdmissionDialog, admission),
+        (BulkDialog._build_form, of_many),
     ],
     "members, notes": [
-        ("notes/forms.py:open_task", lambda window: ask_task(members(window), party=(company(window).id, ""))),
-        ("notes/forms.py:open_note", a_note),
+        (open_task, lambda window: ask_task(members(window), party=(company(window).id, ""))),
+        (open_note, a_note),
     ],
-    "members, lives": [("members/firms.py:_change", a_change_of_firm), ("members/lists.py", a_list)],
-    "members, death": [("members/firms.py:_death", a_death)],
+    "members, lives": [(secretariat.ui.members.firms._change, a_change_of_firm), (open_list, a_list)],
+    "members, death": [(secretariat.ui.members.firms._death, a_death)],
     "dues": [
-        ("dues/payment.py", lambda window: window.current_page().debts.collect()),
+        (PaymentPanel._form, lambda window: window.current_page().debts.collect()),
     ],
     "dues, campaign": [
-        ("dues/payment.py", in_campaign(lambda page: page.new_record())),
-        ("dues/side.py:adjust_form", in_campaign(lambda page: page.edit_record())),
+        (PaymentPanel._form, in_campaign(lambda page: page.new_record())),
+        (adjust_form, in_campaign(lambda page: page.edit_record())),
     ],
     "dues, subsidies": [
-        ("subsidies/forms.py:open_subsidy", lambda window: subsidies(window).new_record()),
-        ("subsidies/forms.py:open_step", lambda window: subsidies(window, 5).say_sent()),
-        ("subsidies/expense.py", lambda window: subsidies(window, 5).edit_expense(None)),
-        ("subsidies/answers.py:open_answers", lambda window: subsidies(window, 5).papers.entries.lines()[0].click()),
+        (open_subsidy, lambda window: subsidies(window).new_record()),
+        (open_step, lambda window: subsidies(window, 5).say_sent()),
+        (open_expense, lambda window: subsidies(window, 5).edit_expense(None)),
+        (open_answers, lambda window: subsidies(window, 5).papers.entries.lines()[0].click()),
     ],
-    "dues, instalments": [("dues/side.py:instalments_form", instalments)],
-    "dues, exchange": [("dues/side.py:exchange_form", an_exchange)],
-    "dues, invoice": [("dues/invoices.py:issue_form", an_invoice)],
-    "dues, call": [("dues/calling.py", lambda window: window.go_to(DuesCall()))],
-    "dues, headcounts": [("dues/headcounts_entry.py", in_headcounts)],
-    "dues, scale": [("dues/scale.py", in_scales)],
-    "dues, unlocking": [("books/forms.py:open_unlocking", unlocking)],
-    "events": [("events/editor.py", lambda window: window.new_record())],
-    "events, half-day": [("events/half_days.py", a_half_day)],
+    "dues, instalments": [(instalments_form, instalments)],
+    "dues, exchange": [(exchange_form, an_exchange)],
+    "dues, invoice": [(issue_form, an_invoice)],
+    "dues, call": [(CallDialog, lambda window: window.go_to(DuesCall()))],
+    "dues, headcounts": [(AnswerEntry, in_headcounts)],
+    "dues, scale": [(ScaleView, in_scales)],
+    "dues, unlocking": [(open_unlocking, unlocking)],
+    "events": [(EventForm, lambda window: window.new_record())],
+    "events, half-day": [(open_half_day, a_half_day)],
     "events, places": [
-        ("events/place_forms.py:_Registration", places.a_correction),
-        ("events/place_forms.py:note_payment", places.a_payment),
-        ("events/place_forms.py:edit_offers", places.an_option),
+        (secretariat.ui.events.place_forms._Registration, places.a_correction),
+        (note_payment, places.a_payment),
+        (edit_offers, places.an_option),
     ],
     "meetings": [
-        ("meetings/editors.py:MeetingForm", lambda window: window.new_record()),
+        (MeetingForm, lambda window: window.new_record()),
         (
-            "meetings/editors.py:ItemEditor",
+            ItemEditor,
             lambda window: on_agenda(window, lambda page, _item: page.editing.edit_item(None)),
         ),
         (
-            "meetings/editors.py:DocumentEditor",
+            DocumentEditor,
             lambda window: on_agenda(window, lambda page, _item: page.editing.edit_document(None)),
         ),
         (
-            "meetings/resolution_editor.py",
+            ResolutionEditor,
             lambda window: on_agenda(window, lambda page, item: page.actions_of.edit_resolution(item)),
         ),
-        ("meetings/decision_editors.py:DecisionEditor", in_decisions),
-        ("bodies/editors.py:BodyEditor", lambda window: in_bodies(window, lambda view: view._open_body(None))),
-        ("bodies/editors.py:MandateEditor", lambda window: in_bodies(window, lambda view: view.new_mandate())),
-        ("bodies/hours.py", lambda window: in_bodies(window, lambda view: view._open_hours(None))),
+        (DecisionEditor, in_decisions),
+        (BodyEditor, lambda window: in_bodies(window, lambda view: view._open_body(None))),
+        (MandateEditor, lambda window: in_bodies(window, lambda view: view.new_mandate())),
+        (HoursEditor, lambda window: in_bodies(window, lambda view: view._open_hours(None))),
     ],
-    "meetings, rate": [("bodies/hours_actions.py", lambda window: in_bodies(window, lambda view: view._open_rate()))],
-    "meetings, ties": [("meetings/ties.py", the_limits)],
-    "projects": [(f"projects/forms.py:Forms.{name}", way) for name, way in projects.FORMS.items()],
+    "meetings, rate": [(RateEditor, lambda window: in_bodies(window, lambda view: view._open_rate()))],
+    "meetings, ties": [(TiesDialog.ask_limits, the_limits)],
+    "projects": list(projects.FORMS.items()),
     "objectives": [
-        ("objectives/forms.py:edit_objective", projects.an_objective),
-        ("objectives/forms.py:edit_action", lambda window: window.new_record()),
+        (edit_objective, projects.an_objective),
+        (edit_action, lambda window: window.new_record()),
     ],
-    "meetings, election": [("meetings/candidates.py", an_election)],
+    "meetings, election": [(CandidatesDialog, an_election)],
     "meetings, minutes": [
-        ("meetings/minutes_dialogs.py", minutes("CA-04", lambda course: course.go(MinutesState.SIGNED))),
-        ("meetings/minutes_dialogs.py", minutes("CA-04", lambda course: course.go(MinutesState.APPROVED))),
-        ("meetings/minutes_dialogs.py", minutes("CA-02", lambda course: course.add_erratum())),
-    ],
-    "meetings, fact": [("meetings/minutes_dialog.py", a_fact)],
-    "meetings, second": [("meetings/second_call.py", a_second_call)],
-    "meetings, sitting": [("sitting/adding.py", lambda window: a_sitting(window).actions_of.begin_resolution())],
-    "meetings, versions": [("meetings/question.py", the_versions)],
-    "home, personal data": [
-        ("privacy/request_form.py", in_personal_data(lambda part: part.new_request(), lambda _window: DataRequests())),
         (
-            "members/consents.py",
+            secretariat.ui.meetings.minutes_dialogs._StepDialog,
+            minutes("CA-04", lambda course: course.go(MinutesState.SIGNED)),
+        ),
+        (
+            secretariat.ui.meetings.minutes_dialogs._StepDialog,
+            minutes("CA-04", lambda course: course.go(MinutesState.APPROVED)),
+        ),
+        (secretariat.ui.meetings.minutes_dialogs._StepDialog, minutes("CA-02", lambda course: course.add_erratum())),
+    ],
+    "meetings, fact": [(FactDialog, a_fact)],
+    "meetings, second": [(SecondCallDialog, a_second_call)],
+    "meetings, sitting": [(AddingEditor, lambda window: a_sitting(window).actions_of.begin_resolution())],
+    "meetings, versions": [(QuestionEditor, the_versions)],
+    "home, personal data": [
+        (open_request, in_personal_data(lambda part: part.new_request(), lambda _window: DataRequests())),
+        (
+            open_consent,
             in_personal_data(
                 lambda part: part.note_consent("image", False),
                 lambda window: PersonalData(window.context.opened.directory.rows()[0].id),
             ),
         ),
     ],
-    "mail": [("mailing/redo.py", a_refused_address)],
+    "mail": [(RedoLine._open, a_refused_address)],
     "pledges": [
-        ("pledges/forms.py:open_text", lambda window: pledges(window).new_text()),
-        ("pledges/forms.py:signature_form", lambda window: (page := pledges(window)).sign(page.sheet.to_ask[0])),
-        ("pledges/forms.py:approach_form", lambda window: pledges(window, 2).note_approach()),
+        (open_text, lambda window: pledges(window).new_text()),
+        (signature_form, lambda window: (page := pledges(window)).sign(page.sheet.to_ask[0])),
+        (approach_form, lambda window: pledges(window, 2).note_approach()),
     ],
     "mail, press": [
-        (f"press/forms.py:{name}", lambda window, part=part: press(window, part).new_record())
-        for part, name in (("releases", "open_release"), ("contacts", "contact_form"), ("coverage", "coverage_form"))
+        (open_release, lambda window: press(window, "releases").new_record()),
+        (contact_form, lambda window: press(window, "contacts").new_record()),
+        (coverage_form, lambda window: press(window, "coverage").new_record()),
     ],
-    "mail, letter": [("newsletter/tenders.py", a_tender)],
+    "mail, letter": [(TenderForm, a_tender)],
     "home": [
-        ("settings/cards.py", in_settings("categories", "Ajouter une catégorie")),
-        ("settings/cards.py", in_settings("signatories", "Ajouter un signataire")),
-        ("settings/cards.py", in_settings("events", "Ajouter un type")),
-        ("settings/section.py", in_identity),
-        ("settings/statutes.py", lambda window: open_settings(window, window.context, "statutes")),
+        (RowCard, in_settings("categories", "Ajouter une catégorie")),
+        (RowCard, in_settings("signatories", "Ajouter un signataire")),
+        (RowCard, in_settings("events", "Ajouter un type")),
+        (FormSection, in_identity),
+        (RuleCard._show_form, lambda window: open_settings(window, window.context, "statutes")),
     ],
 }
 ALL_WAYS = WAYS | RARE
 ELSEWHERE = {
-    "books/periods.py": "test_accountant.py: chooses what is shown, and records nothing",
-    **{
-        f"home/assistant_steps.py:{name}Step": "below: there is no association yet"
-        for name in ("Identity", "Year", "File")
-    },
-    "mailing/account.py": "test_mail_account.py: kept by this computer, in no association",
-    "mailing/account_drafts.py": "test_desk_drafts.py: kept by this computer, in no association",
-    "meetings/meeting_papers.py": "below: gives a paper, and records nothing",
-    "members/sheets_dialog.py": "below: gives a paper, and records nothing",
-    "settings/seat.py": "no button: each field holds as soon as it is chosen",
+    PeriodField.ask_days: "test_accountant.py: chooses what is shown, and records nothing",
+    IdentityStep: "below: there is no association yet",
+    YearStep: "below: there is no association yet",
+    FileStep: "below: there is no association yet",
+    AccountSheet._made_form: "test_mail_account.py: kept by this computer, in no association",
+    DraftsFolder: "test_desk_drafts.py: kept by this computer, in no association",
+    ExtractDialog: "below: gives a paper, and records nothing",
+    SheetsDialog: "below: gives a paper, and records nothing",
+    SeatSection: "no button: each field holds as soon as it is chosen",
 }
 MONEY_ELSEWHERE = {
-    "bank/account.py:AccountPane": "test_bank.py: the balance, with a doubled key",
-    "bank/sharing.py:_Part": "test_bank.py: shares, with a double click",
-    "dues/brackets.py:BracketRow": "sent with the form of dues/scale.py",
-    "dues/payment.py:PaymentPanel": "in the form of that file",
-    "dues/pile_lines.py:OtherLine": "sent with the row of the pile",
-    "dues/pile_row.py:PileRow": "test_pile.py: double clicks and doubled keys",
-    "dues/pile_total.py:PileTotal": "compared with the pile",
-    "projects/forms.py:Forms._money": "in the forms of that file",
+    AccountPane: "test_bank.py: the balance, with a doubled key",
+    secretariat.ui.bank.sharing._Part: "test_bank.py: shares, with a double click",
+    BracketRow: "sent with the form of the scale",
+    PaymentPanel: "in the form of that file",
+    OtherLine: "sent with the row of the pile",
+    PileRow: "test_pile.py: double clicks and doubled keys",
+    PileTotal: "compared with the pile",
+    Forms._money: "in the forms of that file",
 }
-
-
-@cache
-def makers() -> dict[str, str]:
-    """The function that makes each form, by the name that it has above."""
-    found = {place for place, name, _call in calls() if name == "Form"}
-    found |= {f"{file}:{name}" for file, text in sources().items() for name in re.findall(r"(\w+)\(Form\):", text)}
-    count = Counter(place.partition(":")[0] for place in found)
-    return {file if count[file := place.partition(":")[0]] == 1 else place: place for place in found}
 
 
 @pytest.fixture
@@ -508,21 +557,22 @@ def signed_forms(monkeypatch: pytest.MonkeyPatch) -> None:
 
     def signing(form: Form, parent: QWidget | None = None) -> None:
         build(form, parent)
-        code = sys._getframe(1).f_code
-        file = Path(code.co_filename).relative_to(SCREENS).as_posix()
-        form.setProperty("maker", f"{file}:{code.co_qualname}".removesuffix(".__init__"))
+        frame = sys._getframe(1)
+        form.setProperty("maker", f"{frame.f_globals['__name__']}:{frame.f_code.co_qualname}".removesuffix(".__init__"))
 
     monkeypatch.setattr(Form, "__init__", signing)
 
 
-def money_fields(tab: str) -> set[tuple[str, str]]:
+def money_fields(tab: str) -> set[tuple[FormBuilder, str]]:
     """Those that the sources give, in whichever branch, to the forms that this tab is the last to walk."""
     last = {made_in: each for each, ways in ALL_WAYS.items() for made_in, _way in ways}
     return {
-        (made_in, key)
+        (made_in, call.node.args[0].value)
         for made_in in last
         if last[made_in] == tab
-        for key in re.findall(r"\.add\('(\w+)'.*(?:MoneyEdit|_money)\(", ast.unparse(functions()[makers()[made_in]]))
+        for call in list_calls(inspect.getmodule(made_in))
+        if call.is_call_of(Form.add) and call.caller is made_in and isinstance(call.node.args[0], ast.Constant)
+        if any(inner.is_call_of(MoneyEdit) or inner.is_call_of(Forms._money) for inner in call.list_nested_calls())
     }
 
 
@@ -576,7 +626,7 @@ def test_a_form_that_is_sent_twice_records_once(
         settle(opened)
         QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)  # the form that was there before
         form = open_form(opened)
-        assert form.property("maker") == makers()[made_in]
+        assert form.property("maker") == f"{made_in.__module__}:{made_in.__qualname__}"
         unseen -= set(product([made_in], form.fields))
         last = app.history(limit=1)[0].id
         done: list[str] = []
@@ -639,7 +689,7 @@ def test_what_is_typed_in_a_form_outlives_echap(opened: MainWindow, hands: Hands
         settle(opened)
         form = open_form(opened)
         begun = form.window().focusWidget()
-        if made_in != "settings/statutes.py" and isinstance(begun, QAbstractButton | QAbstractItemView | None):
+        if made_in != RuleCard._show_form and isinstance(begun, QAbstractButton | QAbstractItemView | None):
             lost.append(f"{made_in}: the cursor is not where one types, but in {begun}")
         form.window().activateWindow()
         field = typing_in(form)
@@ -699,9 +749,11 @@ def test_what_is_recorded_once_its_form_was_left_is_no_draft(opened: MainWindow,
 
 
 def test_every_form_is_walked() -> None:
-    assert makers().keys() == {made_in for ways in ALL_WAYS.values() for made_in, _way in ways} | ELSEWHERE.keys()
-    with_money = {place for place, name, _call in calls() if name == "MoneyEdit"}
-    assert with_money - set(makers().values()) == MONEY_ELSEWHERE.keys()
+    builders = {call.caller for call in find_calls(Form, secretariat.ui)} | find_subclasses(Form, secretariat.ui)
+    assert builders == {made_in for ways in ALL_WAYS.values() for made_in, _way in ways} | ELSEWHERE.keys()
+    with_money = {call.caller for call in find_calls(MoneyEdit, secretariat.ui)}
+    assert with_money - builders == MONEY_ELSEWHERE.keys()
+    assert any(money_fields(tab) for tab in ALL_WAYS)
 
 
 def test_the_assistant_whose_button_is_clicked_twice_makes_one_association(

@@ -13,7 +13,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 from PySide6.QtCore import QEvent, Qt
 from PySide6.QtGui import QFocusEvent
-from PySide6.QtWidgets import QApplication, QDoubleSpinBox, QLineEdit, QPlainTextEdit, QWidget
+from PySide6.QtWidgets import QApplication, QLineEdit, QPlainTextEdit, QWidget
 from pytestqt.qtbot import QtBot
 
 from secretariat.base.dates import Tense
@@ -103,15 +103,6 @@ def test_a_wrong_amount_is_refused_in_words_and_francs_have_no_decimals(qtbot: Q
     field.setText("10,5")
     with pytest.raises(Refusal):
         field.checked_value()
-
-
-def test_no_screen_uses_a_raw_number_field_for_money() -> None:
-    from pathlib import Path
-
-    import secretariat.ui
-
-    sources = Path(secretariat.ui.__file__).parent.rglob("*.py")
-    assert not [file.name for file in sources if QDoubleSpinBox.__name__ in file.read_text(encoding="utf-8")]
 
 
 @pytest.mark.parametrize(

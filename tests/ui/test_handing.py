@@ -8,11 +8,13 @@ from pathlib import Path
 import pytest
 from PySide6.QtGui import QDesktopServices
 
-import secretariat
+import secretariat.ui.handing
 from secretariat.ui.handing import open_file
 from secretariat.ui.main_window import MainWindow
+from tests.helpers.discovery import (
+    find_modules,
+)
 
-SOURCE = Path(secretariat.__file__).parent
 _WAYS_OUT = re.compile(
     r"openUrl|QDesktopServices|setOpenExternalLinks\(True|startDetached|startfile|webbrowser|xdg-open|os\.system"
 )
@@ -25,12 +27,7 @@ def nobody_answers(monkeypatch: pytest.MonkeyPatch) -> None:
 
 def test_there_is_one_door_to_other_programs() -> None:
     """MAIL-03."""
-    found = {
-        file.relative_to(SOURCE).as_posix()
-        for file in SOURCE.rglob("*.py")
-        if _WAYS_OUT.search(file.read_text(encoding="utf-8"))
-    }
-    assert found == {"ui/handing.py"}
+    assert find_modules(_WAYS_OUT) == {secretariat.ui.handing}
 
 
 def test_a_file_that_no_program_opens_can_be_found(window: MainWindow, home: Path, nobody_answers: None) -> None:

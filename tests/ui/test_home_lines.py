@@ -87,6 +87,7 @@ def test_every_place_is_answered_by_its_page() -> None:
     }
     for room, page in answers.items():
         source = inspect.getsource(page)
+        assert room.__subclasses__()
         assert not [each.__name__ for each in room.__subclasses__() if f"{each.__name__}(" not in source]
 
 

@@ -13,6 +13,7 @@ from PySide6.QtGui import QGuiApplication, QImage
 from PySide6.QtWidgets import QApplication, QMainWindow, QPushButton, QWidget
 from pytestqt.qtbot import QtBot
 
+import secretariat.ui
 from secretariat.base.errors import EnvironmentFault, Refusal
 from secretariat.base.progress import Progress
 from secretariat.ui.act import act
@@ -422,7 +423,7 @@ def test_sql_that_a_screen_runs_in_the_window_thread_is_noticed(look: Theme) -> 
 
     read()
     assert conftest._statements == []
-    screen = compile("read()", str(Path("secretariat") / "ui" / "page.py"), "exec")
+    screen = compile("read()", str(Path(secretariat.ui.__path__[0]) / "page.py"), "exec")
     exec(screen, {"read": read})
     assert len(conftest._statements) == 1
     conftest._statements.clear()

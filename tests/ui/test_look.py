@@ -4,21 +4,23 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from pathlib import Path
 
 import pytest
 from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtWidgets import QApplication, QWidget
 
+import secretariat.ui
+import secretariat.ui.widgets.completion
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.completion import completion
 from secretariat.ui.widgets.fields import ComboField
+from tests.helpers.discovery import (
+    find_modules,
+)
 from tests.ui import test_screens
 from tests.ui.looking import assert_no_cut_text
 from tests.ui.windows import settle
-
-SCREENS = Path(__file__).parents[2] / "secretariat" / "ui"
 
 
 class Strays(QObject):
@@ -79,8 +81,7 @@ def test_lists_that_open_have_an_edge(look: Theme, window: MainWindow, scheme: s
 def test_every_completion_looks_the_same() -> None:
     """WINDOW-14: those of names had no edge."""
     making = re.compile(r"\bQCompleter\(|\(QCompleter\)")
-    made = [file.name for file in SCREENS.rglob("*.py") if making.search(file.read_text("utf-8"))]
-    assert made == ["completion.py"]
+    assert find_modules(making, secretariat.ui) == {secretariat.ui.widgets.completion}
 
 
 def test_the_header_says_the_whole_year_of_a_short_name(opened: MainWindow) -> None:
@@ -111,5 +112,4 @@ def test_the_actions_of_several_members_are_whole_beside_an_open_form(opened: Ma
 
 def test_every_hour_is_that_of_the_association() -> None:
     """WINDOW-14: « Enregistré à 3 h 28 » beside « 4 h 28 », where the computer keeps another time."""
-    own = [file.name for file in SCREENS.rglob("*.py") if ".astimezone()" in file.read_text("utf-8")]
-    assert not own
+    assert not find_modules(r"\.astimezone\(\)", secretariat.ui)

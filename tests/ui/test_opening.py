@@ -13,6 +13,8 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QPushButton
 from pytestqt.qtbot import QtBot
 
+import secretariat.ui
+import secretariat.ui.window_pages
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.application.founding import Founding
@@ -23,6 +25,7 @@ from secretariat.members.commands import SaveCollege
 from secretariat.store.faults import WrongPassword
 from secretariat.store.restoring import restore_backup
 from secretariat.ui.act import act
+from secretariat.ui.context import UiContext
 from secretariat.ui.home.assistant import NewAssociation
 from secretariat.ui.home.rescue import say_gone
 from secretariat.ui.home.safer_place import SaferPlace
@@ -30,7 +33,10 @@ from secretariat.ui.home.welcome import WelcomePage
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.settings.association import IdentitySection
 from secretariat.ui.settings.dialog import open_settings
-from tests.ui.forms import sources
+from tests.helpers.discovery import (
+    attribute_name,
+    find_modules,
+)
 from tests.ui.interview import open_statutes
 from tests.ui.windows import another_association, settle
 
@@ -372,7 +378,8 @@ def test_a_file_that_was_replaced_is_said_once_and_opened_again(opened: MainWind
 
 def test_an_association_is_left_in_one_way() -> None:
     """Whoever lets go of it by himself forgets the e-mails that leave, or what is typed."""
-    assert [name for name, text in sources().items() if "context.app = None" in text] == ["window_pages.py"]
+    closing = rf"\.{attribute_name(lambda: UiContext.app)} = None"
+    assert find_modules(closing, secretariat.ui) == {secretariat.ui.window_pages}
 
 
 def test_no_e_mail_leaves_from_an_association_that_was_left(

@@ -26,6 +26,8 @@ from PySide6.QtWidgets import (
 from sqlalchemy import String, Text
 
 import secretariat.ui
+import secretariat.ui.mailing.desk_letter
+import secretariat.ui.menus
 from secretariat import bootstrap
 from secretariat.base.settings import Settings
 from secretariat.store.base import Record
@@ -33,6 +35,9 @@ from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.minutes_text import MinutesText
 from secretariat.ui.widgets.basics import button
 from secretariat.ui.widgets.plain import PlainMenu
+from tests.helpers.discovery import (
+    find_modules,
+)
 from tests.ui.screens import SCREENS, bring_statement
 from tests.ui.test_screens import WALKS, put_away
 from tests.ui.windows import settle
@@ -183,14 +188,12 @@ def test_an_ampersand_in_a_name_is_a_letter() -> None:
 
 def test_every_menu_shows_names_as_they_are() -> None:
     """Only the menu bar marks keys."""
-    sources = Path(secretariat.ui.__file__).parent.rglob("*.py")
-    qt = re.compile(r"\bQMenu\(")
-    assert {each.name for each in sources if qt.search(each.read_text(encoding="utf-8"))} == {"menus.py"}
+    assert find_modules(r"\bQMenu\(", secretariat.ui) == {secretariat.ui.menus}
 
 
 def test_no_screen_writes_markup_that_would_be_shown_as_it_is() -> None:
     """What is painted makes its own tooltips, where the pointer of a walk does not come."""
-    sources = Path(secretariat.ui.__file__).parent.rglob("*.py")
     markup = re.compile(r"</(qt|html|p|b|i|span|nobr)>|<br\b|html(\.| import )escape")
-    found = [each.name for each in sources if markup.search(each.read_text(encoding="utf-8"))]
-    assert found == ["desk_letter.py"], "which reads its own marks of bold"
+    assert find_modules(markup, secretariat.ui) == {secretariat.ui.mailing.desk_letter}, (
+        "which reads its own marks of bold"
+    )

@@ -16,7 +16,12 @@ from secretariat.base.resources import resource
 from secretariat.ui import icons
 from secretariat.ui.stylesheet import contrast, high_contrast, tokens
 from secretariat.ui.theme import Theme, set_prop, with_equal_figures
-from secretariat.ui.widgets.basics import button
+from secretariat.ui.widgets.basics import Picture, Tile, button, icon_button
+from secretariat.ui.widgets.panels import EmptyState
+from tests.helpers.discovery import (
+    name_pattern,
+    read_sources,
+)
 
 TEXT = [
     ("text", "surface"),
@@ -97,11 +102,9 @@ def test_no_colour_is_written_outside_the_tokens() -> None:
 
 
 def test_every_icon_asked_for_is_there() -> None:
-    asked = re.compile(
-        r'(?:icon=|icon_button\(|icon_pixmap\(|set_icon\(\w+, |Picture\(|Tile\(|EmptyState\()\s*"([a-z]+)"'
-    )
-    package = Path(secretariat.ui.__file__).parent
-    names = {name for file in package.rglob("*.py") for name in asked.findall(file.read_text(encoding="utf-8"))}
+    takers = name_pattern(icon_button, icons.icon_pixmap, Picture, Tile, EmptyState)
+    asked = re.compile(rf'(?:icon(?:_name)?=|{takers}\(|{name_pattern(icons.set_icon)}\(\w+, )\s*"([a-z]+)"')
+    names = {name for source in read_sources(secretariat.ui).values() for name in asked.findall(source)}
     drawn = {file.stem for file in resource("icons").glob("*.svg")}
     assert "check" in names
     assert not names - drawn

@@ -10,8 +10,22 @@ from pathlib import Path
 import grimp
 import pytest
 
+import secretariat.__main__
+import secretariat.application
+import secretariat.documents
+import secretariat.ui
+import secretariat.ui.draw
+import secretariat.ui.icons
+import secretariat.ui.theme
+from secretariat.ui.context import Feed, UiContext
+from secretariat.ui.theme import Theme
+from tests.helpers.discovery import (
+    attribute_name,
+    find_modules,
+)
+
 ROOT = Path(__file__).resolve().parents[2]
-SOURCES = sorted((ROOT / "secretariat").rglob("*.py"))
+SOURCES = sorted(Path(secretariat.__path__[0]).rglob("*.py"))
 
 
 def _text(path: Path) -> str:
@@ -21,7 +35,7 @@ def _text(path: Path) -> str:
 def test_colours_stand_in_the_tokens_only() -> None:
     wrong = [
         f"{path.relative_to(ROOT)}:{number}"
-        for path in (ROOT / "secretariat" / "ui").rglob("*.py")
+        for path in Path(secretariat.ui.__path__[0]).rglob("*.py")
         for number, text in enumerate(_text(path).splitlines(), 1)
         if re.search(r"[\"']#[0-9A-Fa-f]{6}\b", text) and "#000000" not in text
     ]
@@ -58,7 +72,9 @@ def test_nothing_of_one_computer_is_written_down() -> None:
     assert not [str(path.relative_to(ROOT)) for path in files if path.exists() and marks.search(_text(path))]
 
 
-@pytest.mark.parametrize("name", ["secretariat.__main__", "secretariat.application", "secretariat.documents"])
+@pytest.mark.parametrize(
+    "name", [secretariat.__main__.__name__, secretariat.application.__name__, secretariat.documents.__name__]
+)
 def test_the_wall_under_qt_holds_when_imported(name: str) -> None:
     code = f"import sys, {name}; sys.exit('PySide6' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", code], cwd=ROOT, check=False).returncode == 0
@@ -66,9 +82,13 @@ def test_the_wall_under_qt_holds_when_imported(name: str) -> None:
 
 def test_what_outlives_a_screen_calls_it_by_a_method_that_goes_with_it() -> None:
     # A lambda stays connected after its widget was deleted; a method of a QObject does not.
-    lasting = re.compile(r"(theme\.current\(\)|feed|\btheme)\.changed\.connect\(lambda")
-    wrong = [str(path.relative_to(ROOT)) for path in SOURCES if lasting.search(_text(path))]
-    assert not wrong, wrong
+    feed, theme = attribute_name(lambda: UiContext.feed), attribute_name(lambda: UiContext.theme)
+    for signal in (
+        rf"{feed}\.{attribute_name(lambda: Feed.changed)}",
+        rf"({secretariat.ui.theme.current.__name__}\(\)|\b{theme})\.{attribute_name(lambda: Theme.changed)}",
+    ):
+        assert find_modules(rf"{signal}\.connect\(")
+        assert not find_modules(rf"{signal}\.connect\(\s*lambda")
 
 
 def test_no_file_reaches_back_into_another() -> None:
@@ -79,4 +99,4 @@ def test_no_file_reaches_back_into_another() -> None:
     while ends := {each for each in left if not imports[each] & left or not any(each in imports[one] for one in left)}:
         left -= ends
     # The look of the program knows its pictograms, which are drawn in its colours.
-    assert left == {"secretariat.ui.draw", "secretariat.ui.icons", "secretariat.ui.theme"}
+    assert left == {secretariat.ui.draw.__name__, secretariat.ui.icons.__name__, secretariat.ui.theme.__name__}

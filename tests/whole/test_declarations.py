@@ -3,18 +3,25 @@
 from __future__ import annotations
 
 import ast
+from collections import defaultdict
 from collections.abc import Iterator
-from importlib import import_module
-from pathlib import Path
+from dataclasses import fields, is_dataclass
 
 import pytest
 
-import secretariat.application
+import secretariat.application  # noqa: F401 (declares every table)
 from secretariat.members.transfer.fields import FIELDS
 from secretariat.store.base import Base
+from secretariat.store.migrate import scripts
+from secretariat.store.units import WriteUnit
 from secretariat.ui.menus import ACTIONS
+from tests.helpers.discovery import (
+    find_calls,
+    parse_module,
+    read_sources,
+    resolve,
+)
 
-SOURCES = Path(secretariat.application.__file__).parents[1]
 COLUMNS = {column.name for table in Base.metadata.tables.values() for column in table.columns}
 # From how many names on they are a list: two fields are a pair (« phone or mobile »).
 DECLARED = (
@@ -52,11 +59,12 @@ def _lists(source: str) -> Iterator[int]:
 
 def test_no_source_lists_tables_fields_or_actions_that_are_declared_elsewhere() -> None:
     """A new one is then added in one place: take the others from ``columns``, ``fields()`` or a mark beside them."""
+    assert all(names for _least, names in DECLARED)
     wrong = [
-        f"{path.relative_to(SOURCES)}:{line}"
-        for path in sorted(SOURCES.rglob("*.py"))
-        if "migrations" not in path.parts  # a schema written out
-        for line in _lists(path.read_text(encoding="utf-8"))
+        f"{module}:{line}"
+        for module, source in read_sources().items()
+        if scripts().name not in module.split(".")  # a schema written out
+        for line in _lists(source)
     ]
     assert not wrong, wrong
 
@@ -81,25 +89,23 @@ def test_what_a_list_of_declared_names_is(source: str, is_list: bool) -> None:
     assert any(_lists(source)) == is_list
 
 
-def _lost(path: Path) -> Iterator[tuple[str, set[str]]]:
-    """By action that writes a request into a row by the names that both have: the fields that go nowhere."""
-    module = import_module(".".join(path.relative_to(SOURCES.parent).with_suffix("").parts).removesuffix(".__init__"))
-    tree = ast.parse(path.read_text(encoding="utf-8"))
-    read = {
-        node.attr for node in ast.walk(tree) if isinstance(node, ast.Attribute) and ast.unparse(node.value) == "command"
-    }
-    for action in (node for node in ast.walk(tree) if isinstance(node, ast.FunctionDef)):
-        calls = [node for node in ast.walk(action) if isinstance(node, ast.Call)]
-        kinds = [ast.unparse(call.args[0]) for call in calls if ast.unparse(call.func) == "unit.save"]
-        if kinds:
-            request = next(ast.unparse(each.annotation or each) for each in action.args.args if each.arg == "command")
-            columns = {column.name for kind in kinds for column in getattr(module, kind).__table__.columns}
-            yield action.name, {*getattr(module, request).__dataclass_fields__} - columns - read
-
-
 def test_every_field_of_a_request_is_a_column_of_its_row_or_is_read_by_the_action() -> None:
     """One that is called otherwise would be typed, accepted, and never written."""
-    saving = [path for path in SOURCES.rglob("*.py") if "unit.save(" in path.read_text(encoding="utf-8")]
-    found = dict(each for path in saving for each in _lost(path))
-    assert len(found) > 15
-    assert not {action: lost for action, lost in found.items() if lost}
+    used_names = defaultdict(set)
+    for call in find_calls(WriteUnit.save):
+        model = resolve(call.module, call.node.args[0]) if call.node.args else None
+        if not hasattr(model, "__table__"):  # a method of the same name on another class
+            continue
+        parameter = ast.unparse(call.node.args[2])
+        if parameter not in call.parameter_types:  # a command nested in the one that the action takes
+            parameter = next(name for name, annotation in call.parameter_types.items() if is_dataclass(annotation))
+        used_names[call.caller, call.parameter_types[parameter]] |= {
+            column.name for column in model.__table__.columns
+        } | {
+            node.attr
+            for node in ast.walk(parse_module(call.module))
+            if isinstance(node, ast.Attribute) and getattr(node.value, "id", None) == parameter
+        }
+    assert len(used_names) > 15
+    for (action, command), names in used_names.items():
+        assert {field.name for field in fields(command)} <= names, action

@@ -7,10 +7,63 @@ import shutil
 import sys
 from collections.abc import Callable, Iterator
 from contextlib import suppress
+from importlib import import_module
 from pathlib import Path
 
 import pytest
 
+import secretariat.application.door.page
+import secretariat.application.sent
+import secretariat.association.phrases
+import secretariat.base.apart
+import secretariat.base.catalogues
+import secretariat.base.databases
+import secretariat.base.geography
+import secretariat.base.i18n
+import secretariat.base.leftovers
+import secretariat.base.logs
+import secretariat.base.places
+import secretariat.base.settings
+import secretariat.books.printing
+import secretariat.books.service
+import secretariat.documents.merging
+import secretariat.documents.metadata
+import secretariat.documents.target
+import secretariat.dues.service.letters
+import secretariat.interchange.calendars
+import secretariat.interchange.messages
+import secretariat.interchange.spreadsheets
+import secretariat.interchange.vcards
+import secretariat.interchange.writers
+import secretariat.meetings.register.reads.seen
+import secretariat.meetings.register.service.afterwards
+import secretariat.meetings.voting.transfer
+import secretariat.pledges.transfer
+import secretariat.privacy.service.answers
+import secretariat.search.rules.questions
+import secretariat.selftest
+import secretariat.store.backup
+import secretariat.store.copying
+import secretariat.store.engine
+import secretariat.store.restoring
+import secretariat.store.seal
+import secretariat.subsidies.service.dossiers
+import secretariat.ui.dialogs.files
+import secretariat.ui.drafts
+import secretariat.ui.home.help
+import secretariat.ui.home.safer_place
+import secretariat.ui.icons
+import secretariat.ui.mailing.desk_sending
+import secretariat.ui.mailing.message
+import secretariat.ui.meetings.meeting_actions
+import secretariat.ui.members.noting
+import secretariat.ui.online.desk
+import secretariat.ui.pledges.actions
+import secretariat.ui.printing
+import secretariat.ui.search.documents
+import secretariat.ui.stylesheet
+import secretariat.ui.subsidies.files
+import secretariat.ui.theme
 from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation
 from secretariat.association.records import Association
@@ -27,62 +80,63 @@ from secretariat.store.restoring import restore_backup
 from secretariat.store.store import Store
 from secretariat.ui.mailing.desk_compose import read_file
 from tests.helpers.beside import is_guarded, look_from_outside
-
-ROOT = Path(__file__).resolve().parents[2]
+from tests.helpers.discovery import (
+    read_sources,
+)
 
 # Who opens files by itself, and why none of them can be an association: all others use ``read_chosen``.
 OPENERS = {
-    "application/sent.py": "the numbers of what left this seat, in its own folder",
-    "association/phrases.py": "the texts of the program",
-    "base/apart.py": "the lines between two processes",
-    "base/catalogues.py": "the catalogues of the program",
-    "base/databases.py": "what it has found to be no database",
-    "base/geography.py": "the communes of the program",
-    "base/i18n.py": "the catalogues of the program",
-    "base/leftovers.py": "the notes of the seat",
-    "base/logs.py": "the logs of the seat",
-    "base/places.py": "the list of file systems",
-    "base/settings.py": "the settings of the seat",
-    "books/printing/__init__.py": "workbooks that were just written",
-    "books/service/__init__.py": "a new file, made by replacing",
-    "documents/merging.py": "letters that were just printed",
-    "documents/metadata.py": "the colours of the program",
-    "documents/target.py": "a new file, made by replacing",
-    "dues/service/letters.py": "a paper that was sent, written anew",
-    "interchange/calendars.py": "a new file, made by replacing",
-    "interchange/messages.py": "a new file, made by replacing",
-    "interchange/spreadsheets.py": "a new file, made by replacing",
-    "interchange/vcards.py": "a new file, made by replacing",
-    "interchange/writers.py": "a new file, made by replacing",
-    "meetings/register/reads/seen.py": "what the seat remembers of fingerprints",
-    "meetings/register/service/afterwards.py": "new files, made by replacing",
-    "pledges/transfer.py": "a new file, made by replacing",
-    "privacy/service/answers.py": "a new file, made by replacing",
-    "search/rules/questions.py": "the synonyms of the program",
-    "selftest.py": "files of its own",
-    "store/backup.py": "the notes beside backups",
-    "store/copying.py": "a file that does not exist yet",
-    "application/door/page.py": "the page of the door, and the colours of the program",
-    "store/engine.py": "a file that does not exist yet",
-    "store/restoring.py": "a file that nobody has open",
-    "store/seal.py": "a new copy; the file itself only in another process",
-    "subsidies/service/dossiers.py": "a new file, made by replacing",
-    "meetings/voting/transfer.py": "a new file of voters, put in its place when it is whole",
-    "ui/drafts.py": "the drafts of the seat",
-    "ui/home/help.py": "the help of the program, and the licences",
-    "ui/home/safer_place.py": "the drafts of the seat",
-    "ui/icons.py": "the icons of the program",
-    "ui/mailing/desk_sending.py": "letters that were just written",
-    "ui/mailing/message.py": "a file that went with a message",
-    "ui/meetings/meeting_actions.py": "a new copy of a document",
-    "ui/members/noting.py": "a new copy of a file of a record",
-    "ui/online/desk.py": "a new copy of a file of votes",
-    "ui/pledges/actions.py": "a new copy of a proof or a document",
-    "ui/printing.py": "a PDF that was just written",
-    "ui/search/documents.py": "a new copy of a document",
-    "ui/stylesheet.py": "the colours and the style of the program",
-    "ui/subsidies/files.py": "a new copy of a paper of a subsidy",
-    "ui/theme.py": "drawings of the program",
+    secretariat.application.sent: "the numbers of what left this seat, in its own folder",
+    secretariat.association.phrases: "the texts of the program",
+    secretariat.base.apart: "the lines between two processes",
+    secretariat.base.catalogues: "the catalogues of the program",
+    secretariat.base.databases: "what it has found to be no database",
+    secretariat.base.geography: "the communes of the program",
+    secretariat.base.i18n: "the catalogues of the program",
+    secretariat.base.leftovers: "the notes of the seat",
+    secretariat.base.logs: "the logs of the seat",
+    secretariat.base.places: "the list of file systems",
+    secretariat.base.settings: "the settings of the seat",
+    secretariat.books.printing: "workbooks that were just written",
+    secretariat.books.service: "a new file, made by replacing",
+    secretariat.documents.merging: "letters that were just printed",
+    secretariat.documents.metadata: "the colours of the program",
+    secretariat.documents.target: "a new file, made by replacing",
+    secretariat.dues.service.letters: "a paper that was sent, written anew",
+    secretariat.interchange.calendars: "a new file, made by replacing",
+    secretariat.interchange.messages: "a new file, made by replacing",
+    secretariat.interchange.spreadsheets: "a new file, made by replacing",
+    secretariat.interchange.vcards: "a new file, made by replacing",
+    secretariat.interchange.writers: "a new file, made by replacing",
+    secretariat.meetings.register.reads.seen: "what the seat remembers of fingerprints",
+    secretariat.meetings.register.service.afterwards: "new files, made by replacing",
+    secretariat.pledges.transfer: "a new file, made by replacing",
+    secretariat.privacy.service.answers: "a new file, made by replacing",
+    secretariat.search.rules.questions: "the synonyms of the program",
+    secretariat.selftest: "files of its own",
+    secretariat.store.backup: "the notes beside backups",
+    secretariat.store.copying: "a file that does not exist yet",
+    secretariat.application.door.page: "the page of the door, and the colours of the program",
+    secretariat.store.engine: "a file that does not exist yet",
+    secretariat.store.restoring: "a file that nobody has open",
+    secretariat.store.seal: "a new copy; the file itself only in another process",
+    secretariat.subsidies.service.dossiers: "a new file, made by replacing",
+    secretariat.meetings.voting.transfer: "a new file of voters, put in its place when it is whole",
+    secretariat.ui.drafts: "the drafts of the seat",
+    secretariat.ui.home.help: "the help of the program, and the licences",
+    secretariat.ui.home.safer_place: "the drafts of the seat",
+    secretariat.ui.icons: "the icons of the program",
+    secretariat.ui.mailing.desk_sending: "letters that were just written",
+    secretariat.ui.mailing.message: "a file that went with a message",
+    secretariat.ui.meetings.meeting_actions: "a new copy of a document",
+    secretariat.ui.members.noting: "a new copy of a file of a record",
+    secretariat.ui.online.desk: "a new copy of a file of votes",
+    secretariat.ui.pledges.actions: "a new copy of a proof or a document",
+    secretariat.ui.printing: "a PDF that was just written",
+    secretariat.ui.search.documents: "a new copy of a document",
+    secretariat.ui.stylesheet: "the colours and the style of the program",
+    secretariat.ui.subsidies.files: "a new copy of a paper of a subsidy",
+    secretariat.ui.theme: "drawings of the program",
 }
 READING = {"read_bytes", "read_text", "write_bytes", "write_text"}
 COPYING = {"copy", "copy2", "copyfile", "copyfileobj", "copytree", "move"}
@@ -109,15 +163,15 @@ def _opens(node: ast.AST) -> bool:
 def test_nobody_opens_files_by_a_way_of_his_own() -> None:
     """STORE-01."""
     found, dialogs = set(), set()
-    for path in (ROOT / "secretariat").rglob("*.py"):
-        name = path.relative_to(ROOT / "secretariat").as_posix()
-        tree = ast.parse(path.read_text(encoding="utf-8"))
+    for name, source in read_sources().items():
+        tree = ast.parse(source)
         if any(map(_opens, ast.walk(tree))):
-            found.add(name)
+            found.add(import_module(name))
         if any(isinstance(node, ast.Name) and node.id in OF_QT for node in ast.walk(tree)):
-            dialogs.add(name)
+            dialogs.add(import_module(name))
+    assert secretariat.base.databases in found
     assert found <= set(OPENERS), "read a chosen file with read_chosen, or say here why it is no association"
-    assert dialogs == {"ui/dialogs/files.py"}
+    assert dialogs == {secretariat.ui.dialogs.files}
 
 
 @pytest.fixture(scope="session")

@@ -4,51 +4,71 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from pathlib import Path
+from importlib import import_module
 
 import pytest
 
-from secretariat.base.text import Namesakes, begins_name, is_named_in, is_same_name
+import secretariat.base.text
+import secretariat.cli.bank
+import secretariat.cli.lists
+import secretariat.cli.scales
+import secretariat.events.rules.lists.tables
+import secretariat.interchange.spreadsheets
+import secretariat.meetings.voting.rules.online.people
+import secretariat.members.changes.editing
+import secretariat.members.changes.insertion
+import secretariat.members.service.bulk
+import secretariat.members.service.groups
+import secretariat.members.service.lists
+import secretariat.members.service.own_fields
+import secretariat.members.transfer.assembly
+import secretariat.members.transfer.writing
+import secretariat.newsletter.service
+import secretariat.ui.members.import_columns
+from secretariat.base.text import Namesakes, begins_name, fold, is_named_in, is_same_name, squeeze, words
 from secretariat.meetings.sitting.rules import Officers
 from secretariat.notes.rules import colleague_named
 from secretariat.ui.sitting.officer_names import whole_name
+from tests.helpers.discovery import (
+    read_sources,
+)
 
-ROOT = Path(__file__).resolve().parents[2] / "secretariat"
+_FOLD, _SQUEEZE, _WORDS = fold.__name__, squeeze.__name__, words.__name__
 _NAME = r"[\w.]*(?:name|payer|partners|assignee|author|signer|secretary|representative|_by|organi[sz]ation)\b"
-_FOLDED = rf"(?:\bfold\((?:squeeze\()?{_NAME}\)+|\b{_NAME}\.(?:casefold|lower)\(\))"
+_FOLDED = rf"(?:\b{_FOLD}\((?:{_SQUEEZE}\()?{_NAME}\)+|\b{_NAME}\.(?:casefold|lower)\(\))"
 ON_THE_SPOT = re.compile(
-    rf"{_FOLDED}(?: [!=]= | in | not in |: |\])|(?:[!=]= |\.get\(|\.pop\(| in \(){_FOLDED}|map\(fold, {_NAME}"
-    rf"|(?:set\(|\{{\*)words\({_NAME}|sorted\(\w*words\(\w+\)\)"
+    rf"{_FOLDED}(?: [!=]= | in | not in |: |\])|(?:[!=]= |\.get\(|\.pop\(| in \(){_FOLDED}|map\({_FOLD}, {_NAME}"
+    rf"|(?:set\(|\{{\*){_WORDS}\({_NAME}|sorted\(\w*(?:words|{_WORDS})\(\w+\)\)"
 )
 # How many lines of each file may.
 ALLOWED = {
-    "base/text.py": 1,
+    secretariat.base.text: 1,
     # Names of domains, categories, fields, lists, scales, accounts, tariffs and sheets.
-    "cli/bank.py": 1,
-    "cli/lists.py": 1,
-    "cli/scales.py": 2,
-    "events/rules/lists/tables.py": 1,
-    "interchange/spreadsheets.py": 1,
-    "members/changes/editing.py": 1,
-    "members/changes/insertion.py": 2,
-    "members/service/bulk.py": 3,
-    "members/service/groups.py": 1,
-    "members/service/lists.py": 1,
-    "members/service/own_fields.py": 2,
-    "members/transfer/writing.py": 1,
-    "newsletter/service/__init__.py": 1,
-    "ui/members/import_columns.py": 1,
-    "members/transfer/assembly.py": 1,  # words that stand in the place of a name
-    "meetings/voting/rules/online/people.py": 1,  # a ballot is nobody's unless it has his very words: it is asked
+    secretariat.cli.bank: 1,
+    secretariat.cli.lists: 1,
+    secretariat.cli.scales: 2,
+    secretariat.events.rules.lists.tables: 1,
+    secretariat.interchange.spreadsheets: 1,
+    secretariat.members.changes.editing: 1,
+    secretariat.members.changes.insertion: 2,
+    secretariat.members.service.bulk: 3,
+    secretariat.members.service.groups: 1,
+    secretariat.members.service.lists: 1,
+    secretariat.members.service.own_fields: 2,
+    secretariat.members.transfer.writing: 1,
+    secretariat.newsletter.service: 1,
+    secretariat.ui.members.import_columns: 1,
+    secretariat.members.transfer.assembly: 1,  # words that stand in the place of a name
+    secretariat.meetings.voting.rules.online.people: 1,  # ballots need an exact name, else the user is asked
 }
 
 
 def test_no_name_is_compared_in_a_way_of_its_own() -> None:
     found = Counter(
-        path.relative_to(ROOT).as_posix()
-        for path in ROOT.rglob("*.py")
-        for line in path.read_text("utf-8").splitlines()
-        if ("fold" in line or "lower" in line or "words(" in line) and ON_THE_SPOT.search(line)
+        import_module(module)
+        for module, source in read_sources().items()
+        for line in source.splitlines()
+        if any(hint in line for hint in (_FOLD, _WORDS, "casefold", "lower", "words(")) and ON_THE_SPOT.search(line)
     )
     assert dict(found) == ALLOWED
 
