@@ -222,72 +222,104 @@ class ListedDues:
     ) -> Settled:
         """``known`` is what earlier lines said, by the ``first`` line of their member and by year."""
         payments = []
-        paid_here = {each.year for each in called if (here := self._dues.get((party_id, each.year))) and here.received}
-        warnings = [
-            _("“{text}” does not say that dues were paid: no payment is recorded.", text=each.unclear)
-            for each in called
-            if each.unclear and not each.is_paid and each.year not in paid_here
-        ]
-        warnings += [
-            _("“{text}” is not a past day: the payment is dated today.", text=each.unclear)
-            for each in called
-            if each.unclear and each.is_paid and not each.paid_on
-        ]
-        warnings += [
-            _("The list does not say that {year} is paid, yet a payment is recorded here.", year=str(each.year))
-            for each in called
-            if not each.is_paid and each.year in paid_here
-        ]
-        for told in (each for each in called if each.is_paid):
-            earlier = known.get((first, told.year))
-            said = known[first, told.year] = _together(earlier, told)
-            if said is earlier:
+        warnings = self._list_cell_warnings(called, party_id)
+        paid = [payment for payment in called if payment.is_paid]
+        for payment in paid:
+            earlier = known.get((first, payment.year))
+            combined = known[first, payment.year] = _together(earlier, payment)
+            if combined is earlier:
                 continue
-            label = pgettext("column", "Dues {year}", year=str(said.year))
-            due: Any = self._dues.get((party_id, said.year))
-            part = said.amount if due is None else _part(said, due)
-            if part is not None and earlier is not None:
-                part -= (earlier.amount or ZERO) if due is None else max(_part(earlier, due), ZERO)
-            if part is None or part > 0:
-                self._years.add(said.year)
-                self._has_uncalled |= due is None
-                self._has_undated |= said.paid_on is None
-                self._total = None if part is None or self._total is None else self._total + part
-                amount = _("paid") if part is None else _("{amount} paid", amount=money(part, self._currency))
-                before = _("{amount} due", amount=money(due.amount - due.received, self._currency)) if due else ""
-                how = means_text(told.method, told.cheque_number)
-                how = _("on {date} {how}", date=short_date(told.paid_on), how=how) if told.paid_on else how
-                after = f"{amount} {how}".strip()
-                payments.append(Difference(label=label, before=before, after=after))
-            elif due.received < min(due.amount, said.amount or due.amount):
-                warnings.append(_("{label}: the payment was cancelled here, it is not recorded again.", label=label))
-            elif told.paid_on and due.received < due.amount and (party_id, told.paid_on) not in self._days:
-                warnings.append(
-                    _(
-                        "{label}: as much is recorded, but not on {day}. If this is one more payment, type it.",
-                        label=label,
-                        day=short_date(told.paid_on),
-                    )
-                )
-            elif owed := [str(year) for year in self._campaigns if self._owes(party_id, year, told.amount)]:
-                warnings.append(
-                    _(
-                        "{label} is paid here already: nothing is recorded. As much is owed for {years}.",
-                        label=label,
-                        years=enumeration(owed),
-                    )
-                )
-            if due is not None and said.amount and said.amount > due.amount:
+            label = pgettext("column", "Dues {year}", year=str(combined.year))
+            due: Any = self._dues.get((party_id, combined.year))
+            amount = _compute_new_amount(combined, earlier, due)
+            if amount is None or amount > 0:
+                self._add_to_summary(combined, amount, due)
+                payments.append(self._describe_payment(label, payment, amount, due))
+            elif warning := self._explain_skipped_payment(label, party_id, payment, combined.amount, due):
+                warnings.append(warning)
+            if due is not None and combined.amount and combined.amount > due.amount:
                 warnings.append(
                     _(
                         "{label}: the list says {amount}, {called} was called. Only that is recorded.",
                         label=label,
-                        amount=money(said.amount, self._currency),
+                        amount=money(combined.amount, self._currency),
                         called=money(due.amount, self._currency),
                     )
                 )
-        columns = tuple(at for said in called if said.is_paid for at in said.columns)
+        columns = tuple(index for payment in paid for index in payment.columns)
         return Settled(columns=columns, payments=tuple(payments), warnings=tuple(warnings))
+
+    def _list_cell_warnings(self, payments: Sequence[Said], party_id: int) -> list[str]:
+        """Return warnings about cells that were not understood, or that disagree with a recorded payment."""
+        paid_years = {
+            payment.year for payment in payments if (due := self._dues.get((party_id, payment.year))) and due.received
+        }
+        warnings = [
+            _("“{text}” does not say that dues were paid: no payment is recorded.", text=payment.unclear)
+            for payment in payments
+            if payment.unclear and not payment.is_paid and payment.year not in paid_years
+        ]
+        warnings += [
+            _("“{text}” is not a past day: the payment is dated today.", text=payment.unclear)
+            for payment in payments
+            if payment.unclear and payment.is_paid and not payment.paid_on
+        ]
+        warnings += [
+            _("The list does not say that {year} is paid, yet a payment is recorded here.", year=str(payment.year))
+            for payment in payments
+            if not payment.is_paid and payment.year in paid_years
+        ]
+        return warnings
+
+    def _add_to_summary(self, payment: Said, amount: Decimal | None, due: Any) -> None:
+        """Count a payment in the figures that the user confirms before anything is recorded."""
+        self._years.add(payment.year)
+        self._has_uncalled |= due is None
+        self._has_undated |= payment.paid_on is None
+        self._total = None if amount is None or self._total is None else self._total + amount
+
+    def _describe_payment(self, label: str, payment: Said, amount: Decimal | None, due: Any) -> Difference:
+        """Return the preview of a payment: what was owed before, then how much was paid, when and how."""
+        amount_text = _("paid") if amount is None else _("{amount} paid", amount=money(amount, self._currency))
+        before = _("{amount} due", amount=money(due.amount - due.received, self._currency)) if due else ""
+        details = means_text(payment.method, payment.cheque_number)
+        if payment.paid_on:
+            details = _("on {date} {how}", date=short_date(payment.paid_on), how=details)
+        return Difference(label=label, before=before, after=f"{amount_text} {details}".strip())
+
+    def _explain_skipped_payment(
+        self, label: str, party_id: int, payment: Said, listed_total: Decimal | None, due: Any
+    ) -> str:
+        """Return a warning about a listed payment that adds nothing, or an empty text if it is a plain duplicate.
+
+        ``listed_total`` is the sum of this line and of the member's earlier lines for the same year.
+        """
+        if due.received < min(due.amount, listed_total or due.amount):
+            return _("{label}: the payment was cancelled here, it is not recorded again.", label=label)
+        if payment.paid_on and due.received < due.amount and (party_id, payment.paid_on) not in self._days:
+            return _(
+                "{label}: as much is recorded, but not on {day}. If this is one more payment, type it.",
+                label=label,
+                day=short_date(payment.paid_on),
+            )
+        if owed_years := [str(year) for year in self._campaigns if self._owes(party_id, year, payment.amount)]:
+            return _(
+                "{label} is paid here already: nothing is recorded. As much is owed for {years}.",
+                label=label,
+                years=enumeration(owed_years),
+            )
+        return ""
+
+
+def _compute_new_amount(combined: Said, earlier: Said | None, due: Any) -> Decimal | None:
+    """Return what a line adds to the recorded payments and to the member's earlier lines.
+
+    Returns ``None`` when the list gives no amount and the dues are not called yet (``due`` is ``None``).
+    """
+    amount = combined.amount if due is None else _part(combined, due)
+    if amount is not None and earlier is not None:
+        amount -= (earlier.amount or ZERO) if due is None else max(_part(earlier, due), ZERO)
+    return amount
 
 
 def _together(earlier: Said | None, said: Said) -> Said:

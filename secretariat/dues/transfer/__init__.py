@@ -130,6 +130,10 @@ class _Column:
     """Whether it writes that nothing is left: an empty cell does not say so."""
 
 
+_ColumnValues = Sequence[tuple[_Column, object]]
+"""The values parsed from one line, with their columns; ``None`` stands for a cell that was not understood."""
+
+
 class _Cheque(str):
     """The number of a cheque."""
 
@@ -171,52 +175,68 @@ class DuesColumns:
 
     def read(self, cells: Sequence[str]) -> Iterator[Said]:
         """What one line says of each year."""
-        for titled, columns in self.groups.items():
-            read = [(column, column.read(cells[column.at])) for column in columns if cells[column.at]]
-            # How somebody pays proves nothing where another column says whether, when or how much.
-            proofs = [column for column in columns if column.is_proof]
-            proofs = [column for column in proofs if not column.is_means] or proofs
-            year, less = self._doubts(cells, read, titled, proofs)
-            read = [(column, value) for column, value in read if not column.is_less]
-            unread = [column for column, value in read if value is None and (column.tells or column.read == self._when)]
-            unclear = less + [cells[column.at] for column in unread]
-            read = [(column, each) for column, value in read for each in (value if type(value) is tuple else (value,))]
-            told = [(column, value) for column, value in read if value is not None and not column.is_left]
-            told = [(column, value) for column, value in told if column in proofs or not _is_sum(column, value)]
-            if not told and not unclear:
-                continue
-            values = [value for _column, value in told]
-            proven = [value for column, value in told if column in proofs]
-            if not proven:
-                unclear += [cells[column.at] for column, _value in told if column.is_means]
-            parts = [value for column, value in told if column.is_part and isinstance(value, Decimal)]
-            received = [sum(parts, ZERO)] if parts else [value for value in proven if isinstance(value, Decimal)]
-            amount = max(received or (value for value in values if isinstance(value, Decimal)), default=None)
-            asked = [value for column, value in told if not column.is_proof and isinstance(value, Decimal)]
-            if amount and asked and all(column.is_means for column in proofs):
-                amount = min(amount, max(asked))  # the cheque paid a gift or a shirt too
-            days = [value for value in values if isinstance(value, date)]
-            is_said = bool(proven) if proofs else any(column.tells for column, _value in told)
-            is_said &= bool(proven) or all(cells[column.at] for column in columns if column.has_zeros)
-            left = [value for column, value in read if column.is_left and value not in (False, ZERO)]
-            if left and not received:
-                amount = amount - left[0] if amount is not None and isinstance(left[0], Decimal) else ZERO
-            # « exonéré » or « 15 (étudiant) » beside « oui »: something was paid, nobody knows how much.
-            prices = (value for column, value in read if not column.is_proof and column.read == self._paid_or_when)
-            is_open = amount is None and None in prices
-            is_doubted = bool(less) or any(column.is_proof and column.read != self._when for column in unread)
-            is_denied = (is_open and bool(unclear)) or is_doubted or any(value is False for value in values)
-            named = next((value for value in values if type(value) is str), year)
-            yield Said(
-                columns=tuple(column.at for column, _value in told if not unclear),
-                unclear=unclear[0] if unclear else "",
-                year=self._year(str(named) or self._titled, days[0] if days else None),
-                is_paid=is_said and not is_denied and (amount is None or amount > 0),
-                amount=amount,
-                paid_on=days[0] if days else None,
-                method=next((value for value in values if isinstance(value, PaymentMethod)), PaymentMethod.UNKNOWN),
-                cheque_number=next((str(value) for value in values if isinstance(value, _Cheque)), ""),
-            )
+        for header_year, columns in self.groups.items():
+            if (payment := self._read_year(cells, header_year, columns)) is not None:
+                yield payment
+
+    def _read_year(self, cells: Sequence[str], header_year: str, columns: Sequence[_Column]) -> Said | None:
+        """Read the payment of one line from the columns of one year; return ``None`` if they hold nothing."""
+        proofs = _select_proof_columns(columns)
+        parsed = [(column, column.read(cells[column.at])) for column in columns if cells[column.at]]
+        year, doubts = self._doubts(cells, parsed, header_year, proofs)
+        parsed = [(column, value) for column, value in parsed if not column.is_less]
+        unreadable = self._find_unreadable_columns(parsed)
+        unclear = doubts + [cells[column.at] for column in unreadable]
+        parsed = _flatten_values(parsed)
+        evidence = _select_evidence(parsed, proofs)
+        if not evidence and not unclear:
+            return None
+        if not _has_proof(evidence, proofs):
+            unclear += [cells[column.at] for column, _value in evidence if column.is_means]
+        amount = _compute_paid_amount(parsed, evidence, proofs)
+        # « exonéré » or « 15 (étudiant) » beside « oui »: something was paid, nobody knows how much.
+        is_amount_unknown = amount is None and bool(unclear) and self._has_unreadable_price(parsed)
+        is_denied = bool(doubts) or is_amount_unknown or self._is_contradicted(evidence, unreadable)
+        is_paid = _claims_payment(cells, columns, evidence, proofs) and not is_denied and (amount is None or amount > 0)
+        return self._build_payment(evidence, year, amount, unclear, is_paid=is_paid)
+
+    def _find_unreadable_columns(self, parsed: _ColumnValues) -> list[_Column]:
+        """Return the payment and date columns whose cell was not understood."""
+        return [column for column, value in parsed if value is None and (column.tells or column.read == self._when)]
+
+    def _has_unreadable_price(self, parsed: _ColumnValues) -> bool:
+        """Return whether a column of amounts asked has a cell that was not understood."""
+        return None in (value for column, value in parsed if not column.is_proof and column.read == self._paid_or_when)
+
+    def _is_contradicted(self, evidence: _ColumnValues, unreadable: Sequence[_Column]) -> bool:
+        """Return whether a cell says « non », or a proof of payment other than a date was not understood."""
+        has_unreadable_proof = any(column.is_proof and column.read != self._when for column in unreadable)
+        return has_unreadable_proof or any(value is False for _column, value in evidence)
+
+    def _build_payment(
+        self,
+        evidence: _ColumnValues,
+        default_year: str,
+        amount: Decimal | None,
+        unclear: Sequence[str],
+        *,
+        is_paid: bool,
+    ) -> Said:
+        """Build the result for one year, with the first date, year, method and cheque number in ``evidence``."""
+        values = [value for _column, value in evidence]
+        paid_on = next((value for value in values if isinstance(value, date)), None)
+        # Only a plain string is a year: a cheque number is a subclass of str.
+        year = next((value for value in values if type(value) is str), default_year)
+        return Said(
+            columns=() if unclear else tuple(column.at for column, _value in evidence),
+            unclear=unclear[0] if unclear else "",
+            year=self._year(str(year) or self._titled, paid_on),
+            is_paid=is_paid,
+            amount=amount,
+            paid_on=paid_on,
+            method=next((value for value in values if isinstance(value, PaymentMethod)), PaymentMethod.UNKNOWN),
+            cheque_number=next((str(value) for value in values if isinstance(value, _Cheque)), ""),
+        )
 
     def _doubts(
         self, cells: Sequence[str], read: Sequence[tuple[_Column, object]], year: str, proofs: Sequence[_Column]
@@ -252,8 +272,8 @@ class DuesColumns:
             return None
         if key == "ordered_on":
             return _Column(at=at, read=self._day)
-        said = folded_words(_YES_OR_NO.sub("", header))
-        words = {word for word in said if not (word.isdecimal() or _RANK.fullmatch(word))}
+        header_words = folded_words(_YES_OR_NO.sub("", header))
+        words = {word for word in header_words if not (word.isdecimal() or _RANK.fullmatch(word))}
         is_denied = "non" in words and bool(words & _RECEIVED)
         if (words & _LEFT or is_denied) and words <= _LEFT | _RECEIVED | _ASKED | _PLAIN | {"non", "payer", "regler"}:
             left = partial(self._left, is_settled="solde" in words)
@@ -261,41 +281,83 @@ class DuesColumns:
         if len(means := words - _NUMBERED) == 1 and (method := _METHODS.get(means.pop().removesuffix("s"))):
             under = partial(self._under, method)  # « 1er chèque », « Espèces », « N° chèque »
             return _Column(at=at, read=under, is_proof=True, is_part=True, is_means=True)
-        if not words <= _RECEIVED | _ASKED | _PLAIN or said[-1:] == ("du",):
+        if not words <= _RECEIVED | _ASKED | _PLAIN or header_words[-1:] == ("du",):
             return None
+        return self._classify_payment_column(at, header, words, cells, has_rank=any(map(_RANK.fullmatch, header_words)))
+
+    def _classify_payment_column(
+        self, index: int, header: str, words: set[str], cells: Sequence[str], *, has_rank: bool
+    ) -> _Column | None:
+        """Classify a column whose header may be about dues: by the header if that is enough, else by the cells.
+
+        Args:
+            words: The normalized words of the header, without numbers.
+            cells: A sample of the filled cells.
+            has_rank: Whether the header numbers an instalment, as in « 2e versement ».
+        """
         has_come = words & _ASKED and words & {"recu", "recue"}
         is_received = bool(words & _RECEIVED or {"a", "jour"} <= words or has_come)
         is_of_dues = bool(words & _ASKED - _PRICES or YEARS.fullmatch(header.strip()))
         if not (is_received or is_of_dues or words & (_PRICES | _PERIOD)):
             return None
         if is_received and words & _HOW - {"par"} and any(map(_method_of, cells)):
-            return _Column(at=at, read=_means, is_proof=True, is_means=True)
+            return _Column(at=index, read=_means, is_proof=True, is_means=True)
         if is_received and "date" in words:
-            return _Column(at=at, read=self._when, is_proof=True, tells=any(map(self._when, cells)))
-        for read in (year_of, _method_of, self._when, self._paid):
-            read_ones = [value for cell in cells if (value := read(cell)) is not None]
-            if len(read_ones) * 2 <= len(cells):
-                continue
-            if read is year_of:
-                return _Column(at=at, read=read, is_proof=is_received or is_of_dues, tells=is_received or is_of_dues)
-            if read == self._when and not (is_received or is_of_dues):
-                return None
-            is_flag = sum(isinstance(value, bool) for value in read_ones) * 2 > len(read_ones)
-            is_proof = is_received or is_flag or read != self._paid
-            tells = read is not _method_of and (is_received or is_of_dues or self._is_of_orders)
-            is_part = read == self._paid and is_received and any(map(_RANK.fullmatch, said))
-            reader = self._part if is_part else self._paid_or_when if read == self._paid else read
-            reader = _means if read is _method_of else reader
-            return _Column(
-                at=at, read=reader, is_proof=is_proof, tells=tells, is_part=is_part, is_means=read is _method_of
-            )
+            return _Column(at=index, read=self._when, is_proof=True, tells=any(map(self._when, cells)))
+        for parser in (year_of, _method_of, self._when, self._paid):
+            values = [value for cell in cells if (value := parser(cell)) is not None]
+            if len(values) * 2 > len(cells):
+                return self._classify_uniform_column(
+                    index, parser, values, is_received=is_received, is_of_dues=is_of_dues, has_rank=has_rank
+                )
+        return self._classify_mixed_column(index, words, cells, is_received=is_received, is_of_dues=is_of_dues)
+
+    def _classify_uniform_column(
+        self,
+        index: int,
+        parser: Callable[[str], object],
+        values: Sequence[object],
+        *,
+        is_received: bool,
+        is_of_dues: bool,
+        has_rank: bool,
+    ) -> _Column | None:
+        """Classify a column that mostly holds one kind of value: years, methods, dates, or amounts and yes/no.
+
+        Args:
+            parser: The function that understood most cells, and returned ``values``.
+            is_received: Whether the header is about money received, as « Payé » is.
+            is_of_dues: Whether the header names dues or a year.
+            has_rank: Whether the header numbers an instalment.
+        """
+        is_about_payment = is_received or is_of_dues
+        if parser is year_of:
+            return _Column(at=index, read=parser, is_proof=is_about_payment, tells=is_about_payment)
+        if parser is _method_of:
+            return _Column(at=index, read=_means, is_proof=True, is_means=True)
+        if parser == self._when:
+            return _Column(at=index, read=parser, is_proof=True, tells=True) if is_about_payment else None
+        is_yes_or_no = sum(isinstance(value, bool) for value in values) * 2 > len(values)
+        is_instalment = is_received and has_rank
+        return _Column(
+            at=index,
+            read=self._part if is_instalment else self._paid_or_when,
+            is_proof=is_received or is_yes_or_no,
+            tells=is_about_payment or self._is_of_orders,
+            is_part=is_instalment,
+        )
+
+    def _classify_mixed_column(
+        self, index: int, words: set[str], cells: Sequence[str], *, is_received: bool, is_of_dues: bool
+    ) -> _Column | None:
+        """Classify a column in which no kind of value fills more than half of the cells."""
         if is_of_dues and not is_received and any(type(self._paid_or_when(cell)) in (Decimal, tuple) for cell in cells):
-            return _Column(at=at, read=self._paid_or_when, tells=True)  # a few amounts among remarks
+            return _Column(at=index, read=self._paid_or_when, tells=True)  # a few amounts among remarks
         if not is_received or words & _HOW:
             return None
         # Where it is said how a payment stands, each cell decides, and words that are not understood prove nothing.
         tells = any(self._paid_or_when(cell) for cell in cells)
-        return _Column(at=at, read=self._paid_or_when, is_proof=True, tells=tells)
+        return _Column(at=index, read=self._paid_or_when, is_proof=True, tells=tells)
 
     def _beside(self, at: int, header: str, cells: Sequence[str], *, is_next: bool) -> _Column | None:
         """« Mode », « Date » or « Réduction » behind a column of dues: they say more of a payment."""
@@ -355,6 +417,68 @@ class DuesColumns:
         except Refusal:
             return None
         return amount if amount >= 0 else None
+
+
+def _select_proof_columns(columns: Sequence[_Column]) -> list[_Column]:
+    """Return the columns in which a filled cell proves a payment."""
+    proofs = [column for column in columns if column.is_proof]
+    # How somebody pays proves nothing where another column says whether, when or how much.
+    return [column for column in proofs if not column.is_means] or proofs
+
+
+def _flatten_values(parsed: _ColumnValues) -> list[tuple[_Column, object]]:
+    """Return one entry per value: a cell such as « chq 12/02 » holds both a method and a date."""
+    return [(column, part) for column, value in parsed for part in (value if type(value) is tuple else (value,))]
+
+
+def _select_evidence(parsed: _ColumnValues, proofs: Sequence[_Column]) -> _ColumnValues:
+    """Return the values that describe the payment.
+
+    Leaves out unreadable cells, balances, and amounts under a payment method when another column is the proof.
+    """
+    return [
+        (column, value)
+        for column, value in parsed
+        if value is not None and not column.is_left and (column in proofs or not _is_sum(column, value))
+    ]
+
+
+def _has_proof(evidence: _ColumnValues, proofs: Sequence[_Column]) -> bool:
+    return any(column in proofs for column, _value in evidence)
+
+
+def _claims_payment(
+    cells: Sequence[str], columns: Sequence[_Column], evidence: _ColumnValues, proofs: Sequence[_Column]
+) -> bool:
+    """Return whether a line fills the cells that a payment needs; another cell may still contradict them."""
+    if proofs:
+        return _has_proof(evidence, proofs)
+    # Where other lines write a balance of zero, an empty balance does not mean that all was paid.
+    has_balances = all(cells[column.at] for column in columns if column.has_zeros)
+    return has_balances and any(column.tells for column, _value in evidence)
+
+
+def _compute_paid_amount(parsed: _ColumnValues, evidence: _ColumnValues, proofs: Sequence[_Column]) -> Decimal | None:
+    """Return the amount paid, or ``None`` if the line gives no amount.
+
+    Takes the sum of the instalments, else the largest amount received, else the amount asked less the balance.
+    """
+    amounts = [(column, value) for column, value in evidence if isinstance(value, Decimal)]
+    instalments = [value for column, value in amounts if column.is_part]
+    received = [sum(instalments, ZERO)] if instalments else [value for column, value in amounts if column in proofs]
+    amount = max(received or [value for _column, value in amounts], default=None)
+    prices = [value for column, value in amounts if not column.is_proof]
+    if amount and prices and all(column.is_means for column in proofs):
+        amount = min(amount, max(prices))  # the cheque paid a gift or a shirt too
+    return amount if received else _deduct_balance(amount, parsed)
+
+
+def _deduct_balance(price: Decimal | None, parsed: _ColumnValues) -> Decimal | None:
+    """Subtract the balance still owed, if any, from a price; the result is zero if either figure is unknown."""
+    balances = [value for column, value in parsed if column.is_left and value not in (False, ZERO)]
+    if not balances:
+        return price
+    return price - balances[0] if price is not None and isinstance(balances[0], Decimal) else ZERO
 
 
 def _is_sum(column: _Column, value: object) -> bool:
