@@ -40,47 +40,82 @@ def gaps(
     session: Session, stories: Stories, entries: Sequence[Entry], lines: Sequence[Booked], span: Span, today: date
 ) -> tuple[Gap, ...]:
     """The gravest first."""
-    waiting = [row for id_, row in stories.line_rows.items() if id_ not in stories.matches]
-    waiting = [row for row in waiting if span.holds(stories.lines[row.id].on)]
-    late = [row for id_, row in stories.line_rows.items() if stories.lines[id_].on > span.last_on]
-    typed = typed_already(session) if waiting else set()
-    twice, waiting = [row for row in waiting if row.id in typed], [row for row in waiting if row.id not in typed]
-    bounces = [line for line in waiting if line.amount < 0 and BOUNCED.search(fold(line.text))]
-    matched = {match.slip_id for matches in stories.matches.values() for match in matches}
-    told_until = max((row.booked_on for row in stories.line_rows.values() if not row.is_online), default=date.min)
-    slips = [row for id_, row in stories.slip_rows.items() if id_ not in matched and span.holds(row.deposited_on)]
-    received = [story for story in stories.payments.values() if story.amount_on(span.last_on)]
-    in_hand = [story for story in received if story.held_in is Account.CHEQUES and story.banking is None]
-    gone_back = [row for row in _gone_back(stories, matched) if span.holds(row.cancelled_on)]
+    matched_slip_ids = {match.slip_id for matches in stories.matches.values() for match in matches}
+    amounts_by_kind: dict[Lack, list[Decimal]] = {
+        **_collect_unmatched_lines(session, stories, span),
+        **_collect_late_lines(stories, span),
+        **_collect_open_amounts(session, stories, span, today),
+        Lack.SLIPS: _collect_unmatched_slips(stories, span, matched_slip_ids) if lines else [],
+    }
+    money_gaps = []
+    for kind, amounts in amounts_by_kind.items():
+        if nonzero := [amount for amount in amounts if amount]:
+            money_gaps.append(_added(kind, nonzero))
+    cancelled = [row for row in _gone_back(stories, matched_slip_ids) if span.holds(row.cancelled_on)]
+    if cancelled:
+        unrefunded = [row.amount - stories.payments[row.id].refunded_by(LATEST) for row in cancelled]
+        money_gaps.append(_added(Lack.GONE_BACK, unrefunded, tuple(row.number for row in cancelled)))
+    statement_gaps = list(_statements(session, span, today))
+    missing_periods = [gap.days for gap in statement_gaps if gap.lack is Lack.STATEMENT]
+    checked_numbers = {row.number for row in (*stories.slip_rows.values(), *cancelled)}
+    money_gaps += _unseen(stories, span, missing_periods, checked_numbers)
+    if difference := apart(entries, stories.lines.values(), stories.unseen, span):
+        money_gaps.append(Gap(lack=Lack.APART, amount=difference))
+    money_gaps.sort(key=lambda gap: [*Lack].index(gap.lack))
+    return (*_no_statement(session, stories, span), *statement_gaps, *money_gaps)
+
+
+def _collect_unmatched_lines(session: Session, stories: Stories, span: Span) -> dict[Lack, list[Decimal]]:
+    """Return the amounts of the period's unmatched bank lines: those already typed, bounced payments, and the rest."""
+    unmatched = [row for line_id, row in stories.line_rows.items() if line_id not in stories.matches]
+    unmatched = [row for row in unmatched if span.holds(stories.lines[row.id].on)]
+    typed_ids = typed_already(session) if unmatched else set()
+    amounts: dict[Lack, list[Decimal]] = {Lack.TWICE: [], Lack.BOUNCES: [], Lack.LINES: []}
+    for row in unmatched:
+        if row.id in typed_ids:
+            amounts[Lack.TWICE].append(row.amount)
+        elif row.amount < 0 and BOUNCED.search(fold(row.text)):
+            amounts[Lack.BOUNCES].append(-row.amount)
+        else:
+            amounts[Lack.LINES].append(row.amount)
+    return amounts
+
+
+def _collect_late_lines(stories: Stories, span: Span) -> dict[Lack, list[Decimal]]:
+    """Return the amounts of the period's bank lines that enter the accounts, or are explained, only after its end."""
+    late = [row for line_id, row in stories.line_rows.items() if stories.lines[line_id].on > span.last_on]
     explained = [line for line in stories.lines.values() if line.explained_on and span.holds(line.on)]
-    amounts: dict[Lack, list[Decimal]] = {
+    return {
         Lack.LATE_LINES: [row.amount for row in late if span.holds(row.booked_on)],
-        Lack.TWICE: [line.amount for line in twice],
-        Lack.CHEQUES: [story.amount for story in in_hand if story.amount_on(LATEST) or story.refunds],
-        Lack.KEPT: [each.amount for each in kept_cheques(session) if each.paid_on <= span.last_on],
-        Lack.BOUNCES: [-line.amount for line in bounces],
-        Lack.LINES: [line.amount for line in waiting if line not in bounces],
         Lack.LATER: [
             line.amount
             if line.waits(span.last_on)
-            else sum((each.amount for each in line.typed if not each.counts(span.last_on)), ZERO)
+            else sum((movement.amount for movement in line.typed if not movement.counts(span.last_on)), ZERO)
             for line in explained
         ],
-        Lack.SLIPS: [row.total for row in slips if lines and row.deposited_on <= told_until],
-        Lack.CREDITS: [min(each.credit_on(span.last_on), each.credit_on(LATEST)) for each in received],
+    }
+
+
+def _collect_open_amounts(session: Session, stories: Stories, span: Span, today: date) -> dict[Lack, list[Decimal]]:
+    """Return the amounts of cheques not deposited, of unused credits, and of the debts of members who left."""
+    received = [payment for payment in stories.payments.values() if payment.amount_on(span.last_on)]
+    in_hand = [payment for payment in received if payment.held_in is Account.CHEQUES and payment.banking is None]
+    return {
+        Lack.CHEQUES: [cheque.amount for cheque in in_hand if cheque.amount_on(LATEST) or cheque.refunds],
+        Lack.KEPT: [cheque.amount for cheque in kept_cheques(session) if cheque.paid_on <= span.last_on],
+        Lack.CREDITS: [min(payment.credit_on(span.last_on), payment.credit_on(LATEST)) for payment in received],
         Lack.LEFT: [row.balance for row in debts(session, today, Due.called_on <= span.last_on) if row.has_left],
     }
-    counted = {lack: [amount for amount in each if amount] for lack, each in amounts.items()}
-    found = [_added(lack, each) for lack, each in counted.items() if each]
-    if gone_back:
-        rests = [row.amount - stories.payments[row.id].refunded_by(LATEST) for row in gone_back]
-        found.append(_added(Lack.GONE_BACK, rests, tuple(row.number for row in gone_back)))
-    missing = list(_statements(session, span, today))
-    said = {row.number for row in (*stories.slip_rows.values(), *gone_back)}
-    found += _unseen(stories, span, [each.days for each in missing if each.lack is Lack.STATEMENT], said)
-    if difference := apart(entries, stories.lines.values(), stories.unseen, span):
-        found.append(Gap(lack=Lack.APART, amount=difference))
-    return (*_no_statement(session, stories, span), *missing, *sorted(found, key=lambda gap: [*Lack].index(gap.lack)))
+
+
+def _collect_unmatched_slips(stories: Stories, span: Span, matched_ids: Container[int | None]) -> list[Decimal]:
+    """Return the totals of the period's unmatched deposit slips, up to the date of the last imported bank line."""
+    last_booked_on = max((row.booked_on for row in stories.line_rows.values() if not row.is_online), default=date.min)
+    return [
+        row.total
+        for slip_id, row in stories.slip_rows.items()
+        if slip_id not in matched_ids and span.holds(row.deposited_on) and row.deposited_on <= last_booked_on
+    ]
 
 
 def of_places(missing: Decimal) -> tuple[Gap, ...]:
