@@ -215,45 +215,70 @@ def _who(draft: Draft, shape: Shape) -> None:
     """An organisation with its first contact, or a person: told by the kind when there is one, else by the names."""
     values = draft.values
     kind = values.pop("kind", None)
+    _split_whole_names(values, shape, kind)
+    name = values.get("name", "")
+    first, last = values.get("first_name", ""), values.get("last_name", "")
+    if kind is None and name and (first or last) and _is_full_name(name, first, last):
+        kind = PartyKind.PERSON if first else PartyKind.ORGANISATION
+        if not first:  # the last name only repeats the name of the organisation
+            del values["last_name"]
+            last = ""
+    if kind is None and not (name or first or values.get("civility")) and _is_firm(last, values):
+        name, last = values.pop("last_name"), ""
+    draft.kind = _guess_party_kind(values, name, first, last) if kind is None else kind
+    if draft.kind is PartyKind.PERSON:
+        _fill_person_names(draft, name, first, last)
+    else:
+        _fill_organisation_names(draft, name, first, last)
+
+
+def _split_whole_names(values: dict[str, Any], shape: Shape, kind: PartyKind | None) -> None:
+    """Replace the full-name fields of ``values`` by an organisation's name, or by the parts of a person's name."""
     for key in WHOLE_NAMES:
         whole = values.pop(key, "")
         if whole and not values.get("name") and kind is not PartyKind.PERSON and is_of_firm(whole):
             values["name"] = whole
         elif whole and bare(whole) != bare(values.get("name", "")):
             _take_apart(whole, values, family_first=key in shape.family_first, organisation=values.get("name", ""))
-    name = values.get("name", "")
-    first, last = values.get("first_name", ""), values.get("last_name", "")
-    if kind is None and name and (first or last):
-        both = bare(name)
-        if both in (bare(first + last), bare(last + first)):
-            kind = PartyKind.PERSON if first else PartyKind.ORGANISATION
-            last = last if first else values.pop("last_name") and ""
-    if kind is None and not (name or first or values.get("civility")) and _is_firm(last, values):
-        name, last = values.pop("last_name"), ""
-    if kind is None and last and fold(name) in _IN_PERSON:
-        kind = PartyKind.PERSON
-    if kind is None and not (first or last or "siret" in values) and is_addressed(name):
-        kind = PartyKind.ORGANISATION if any(key.startswith("contact.") for key in values) else PartyKind.PERSON
-    if kind is None:
-        kind = PartyKind.ORGANISATION if name or not (first or last) else PartyKind.PERSON
-    draft.kind = kind
-    if kind is PartyKind.PERSON:
-        values.pop("name", None)
-        if not (first or last):
-            civility, first, last, behind = split_full_name(name)
-            name = ""
-            for key, value in (("civility", civility), ("function", behind)):
-                if value:
-                    values.setdefault(key, value)
-        elif not last:
-            first, last = "", first
-        values["first_name"], values["last_name"] = first, last
-        draft.name = f"{first} {last}".strip()
-        if name and bare(name) not in (bare(first + last), bare(last + first)):
-            values.setdefault("extra", {})[BY_KEY["name"].label] = name
-        if function := values.pop("function", ""):
-            values.setdefault("extra", {})[BY_KEY["function"].label] = function
-        return
+
+
+def _is_full_name(name: str, first: str, last: str) -> bool:
+    """Return whether ``name`` consists of the first and the last name, in either order."""
+    return bare(name) in (bare(first + last), bare(last + first))
+
+
+def _guess_party_kind(values: dict[str, Any], name: str, first: str, last: str) -> PartyKind:
+    """Guess whether a line is a person or an organisation from its organisation name, first name and last name."""
+    if last and fold(name) in _IN_PERSON:
+        return PartyKind.PERSON
+    if not (first or last or "siret" in values) and is_addressed(name):
+        return PartyKind.ORGANISATION if any(key.startswith("contact.") for key in values) else PartyKind.PERSON
+    return PartyKind.ORGANISATION if name or not (first or last) else PartyKind.PERSON
+
+
+def _fill_person_names(draft: Draft, name: str, first: str, last: str) -> None:
+    """Set the names of a person; keep an organisation name and a function as extra fields."""
+    values = draft.values
+    values.pop("name", None)
+    if not (first or last):
+        civility, first, last, suffix = split_full_name(name)
+        name = ""
+        for key, value in (("civility", civility), ("function", suffix)):
+            if value:
+                values.setdefault(key, value)
+    elif not last:
+        first, last = "", first
+    values["first_name"], values["last_name"] = first, last
+    draft.name = f"{first} {last}".strip()
+    if name and not _is_full_name(name, first, last):
+        values.setdefault("extra", {})[BY_KEY["name"].label] = name
+    if function := values.pop("function", ""):
+        values.setdefault("extra", {})[BY_KEY["function"].label] = function
+
+
+def _fill_organisation_names(draft: Draft, name: str, first: str, last: str) -> None:
+    """Set the name of an organisation, and move the personal fields of the line to its first contact."""
+    values = draft.values
     if not name and (first or last):
         name = f"{first} {last}".strip()
     elif not name and "siret" in values:

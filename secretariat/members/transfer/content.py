@@ -63,39 +63,69 @@ _FIRMS = (
 def by_content(table: Table) -> list[str]:
     """The fields of a headerless file: what each column holds; the name is its most varied text."""
     columns = [[row.cells[at] for row in table.rows[:SAMPLE] if row.cells[at]] for at in range(len(table.headers))]
-    keys = [_content_of(values) for values in columns]
-    keys = [key if key == "phone" or key not in keys[:at] else "" for at, key in enumerate(keys)]
-    phones = [at for at, key in enumerate(keys) if key == "phone"]
-    for at in phones[1:]:
-        keys[at] = "mobile" if at == phones[1] else ""
-    if "postcode" in keys:
-        after = keys.index("postcode") + 1
-        if after < len(keys) and not keys[after] and columns[after]:
-            keys[after] = "city"
-    texts = [at for at, key in enumerate(keys) if not key and _is_text(columns[at])]
-    if texts:
-        most = max(texts, key=lambda at: (len({fold(value) for value in columns[at]}), -at))
-        following = [at for at in texts if at == most + 1 and _looks_like_people(columns[most], columns[at])]
-        pair = [at for at in texts if at == most + 1 and at + 1 in texts and _are_first_names(columns[at + 1])]
-        if pair:  # a firm, then the two names of whom it sends
-            keys[most], most = "name", most + 1
-        if pair or following:
-            is_turned = not pair and _are_first_names(columns[most]) and not _are_first_names(columns[most + 1])
-            keys[most + is_turned], keys[most + 1 - is_turned] = "last_name", "first_name"
-        else:
-            keys[most] = "full_name" if are_people(columns[most], is_told=True) else "name"
-        if "street" not in keys and "postcode" in keys:
-            before = keys.index("postcode") - 1
-            if before >= 0 and not keys[before] and before in texts:
-                keys[before] = "street"
-    counts = [at for at, key in enumerate(keys) if not key and _all_match(columns[at], _COUNT)]
-    if len(counts) == 1 and 1 < len(columns[counts[0]]) == len(set(columns[counts[0]])):
-        keys[counts[0]] = "number"
+    keys = _guess_keys_by_format(columns)
+    # Each step below fills some of the keys that are still empty, so their order matters.
+    _assign_city_after_postcode(keys, columns)
+    text_indexes = [index for index, key in enumerate(keys) if not key and _is_text(columns[index])]
+    if text_indexes:
+        _assign_names(keys, columns, text_indexes)
+        _assign_street_before_postcode(keys, text_indexes)
+    _assign_member_number(keys, columns)
     if "city" not in keys:
-        town = next((at for at in texts if not keys[at] and are_towns(columns[at])), None)
-        if town is not None:
-            keys[town] = "city"
-    return [key or (KEPT_AS_EXTRA if columns[at] else "") for at, key in enumerate(keys)]
+        city_index = next((index for index in text_indexes if not keys[index] and are_towns(columns[index])), None)
+        if city_index is not None:
+            keys[city_index] = "city"
+    return [key or (KEPT_AS_EXTRA if columns[index] else "") for index, key in enumerate(keys)]
+
+
+def _guess_keys_by_format(columns: Sequence[Sequence[str]]) -> list[str]:
+    """Return the field key of each column that has a known format (e-mail, date, SIRET…), else an empty text.
+
+    A field goes to the first column that fits; a second column of telephone numbers is the mobile.
+    """
+    keys: list[str] = []
+    for values in columns:
+        key = _content_of(values)
+        if key == "phone" and key in keys:
+            key = "mobile"
+        keys.append("" if key in keys else key)
+    return keys
+
+
+def _assign_city_after_postcode(keys: list[str], columns: Sequence[Sequence[str]]) -> None:
+    if "postcode" in keys:
+        index = keys.index("postcode") + 1
+        if index < len(keys) and not keys[index] and columns[index]:
+            keys[index] = "city"
+
+
+def _assign_names(keys: list[str], columns: Sequence[Sequence[str]], text_indexes: Sequence[int]) -> None:
+    """Assign name fields in ``keys`` to the most varied text column and, where they fit, to the next two."""
+    first = max(text_indexes, key=lambda index: (len({fold(value) for value in columns[index]}), -index))
+    second, third = first + 1, first + 2
+    if second in text_indexes and third in text_indexes and _are_first_names(columns[third]):
+        keys[first], keys[second], keys[third] = "name", "last_name", "first_name"  # a firm and its representative
+    elif second in text_indexes and _looks_like_people(columns[first], columns[second]):
+        if _are_first_names(columns[first]) and not _are_first_names(columns[second]):
+            keys[first], keys[second] = "first_name", "last_name"
+        else:
+            keys[first], keys[second] = "last_name", "first_name"
+    else:
+        keys[first] = "full_name" if are_people(columns[first], is_told=True) else "name"
+
+
+def _assign_street_before_postcode(keys: list[str], text_indexes: Sequence[int]) -> None:
+    if "street" not in keys and "postcode" in keys:
+        index = keys.index("postcode") - 1
+        if index in text_indexes and not keys[index]:
+            keys[index] = "street"
+
+
+def _assign_member_number(keys: list[str], columns: Sequence[Sequence[str]]) -> None:
+    """Assign the member number in ``keys`` if exactly one free column holds small numbers, and they all differ."""
+    indexes = [index for index, key in enumerate(keys) if not key and _all_match(columns[index], _COUNT)]
+    if len(indexes) == 1 and 1 < len(columns[indexes[0]]) == len(set(columns[indexes[0]])):
+        keys[indexes[0]] = "number"
 
 
 def holds(key: str, values: Sequence[str]) -> bool:

@@ -273,64 +273,118 @@ def left_out(table: Table, mapping: Mapping) -> list[str]:
 
 def _tell_context(headers: Sequence[str], found: list[Claim | None], columns: Sequence[Sequence[str]]) -> None:
     """Settle the headers that mean one thing or another according to the company they keep."""
-    names = [name_of(header) for header in headers]
-    present = set(names)
-    is_order = bool(present & {"referencecommande", "formule", "montantadhesion"})
-    has_first_name = any(each and each[0] in _FIRST_NAMES for each in found)
-    is_register = {"adrslibvoie", "titre"} <= present
-    told = [BY_KEY[each[0]] for each in found if each and each[0]]
-    is_of_people = any(each.form is PartyKind.PERSON or each.key == "function" for each in told)
-
-    def put(at: int, key: str, rank: int = 0) -> None:
-        found[at] = Claim(key, rank)
-
-    for at, (name, values) in enumerate(zip(names, columns, strict=True)):
-        if found[at] == _KEPT:
-            continue  # somebody else's
-        if name == "titre":
-            if is_register:
-                put(at, "name")
-            else:
-                before = "titre" in names[:at]
-                put(at, "civility" if not before and all(map(is_civility, values)) else "function", 40)
-        elif name == "statut" and {"organisation", "representant"} <= present and are_computed(values):
-            put(at, "")  # our own list, as its screen shows it
-            if names[at + 1 :] and names[at + 1].startswith("cotisation"):
-                put(at + 1, "")
-        elif name == "numero" and is_order:
-            put(at, "")
-        elif name == "statut" and is_order:
-            put(at, "order_status", 40)
-        elif name == "date" and is_order:
-            put(at, "ordered_on", 40)
-        elif name == "id":
-            put(at, "number" if _are_numbers(values) and not is_register and not is_order else "", 60)
-        elif (each := found[at]) and each.key == "joined_on" and _ENDS.intersection(header_words(headers[at])):
-            put(at, KEPT_AS_EXTRA)
-        elif name in ("datedecreation", "datecreation", "creation"):  # of the firm, or of its record in some program
-            put(at, KEPT_AS_EXTRA if has_first_name or not present & {"siret", "siren"} else "founded_on")
-        elif name == "position" and is_register:
-            put(at, KEPT_AS_EXTRA)
-        elif name == "numero" and _is_of_house(found, columns, at):
-            put(at, "street", 60)
-        elif name in ("n", "no"):
-            is_of_house = _beside(found, at, "street")  # « Rue, N° » is written too
-            put(at, "street" if is_of_house else "number" if _are_numbers(values) else "", 60)
-        elif name == "numero" and _are_repeated(values):
-            put(at, KEPT_AS_EXTRA)
-        elif name == "contact" and (each := found[at]) and each.key == "contact.1.name":
-            put(at, "contact.1.name" if not has_first_name else "contact.1.last_name", 40)
-        elif (each := found[at]) and each[0] == "name" and are_flags(values):
-            put(at, "" if names.count(name) > 1 or "companyname" in present else KEPT_AS_EXTRA)
-        elif each and each[0] == "name" and are_people(values, name, is_told=is_of_people):
-            put(at, "full_name", 40)
-        elif name == "adresse" and at + 1 < len(names) and values and all("@" in value for value in values):
-            put(at, "email", 60)
-        elif each and each[0] in ("category", "state") and _beside(found, at, ADDRESS) > 1:
-            put(at, KEPT_AS_EXTRA)  # « City, State, Zip »
+    resolver = _AmbiguousHeaderResolver(headers, found, columns)
+    for index in range(len(headers)):
+        if found[index] != _KEPT:  # such a column is about somebody other than the member
+            resolver.resolve_column(index)
     for at, header in enumerate(headers):
         if not found[at] and columns[at] and not ELSE & set(header_words(header)):
             found[at] = _of_address(found, at, columns[at])
+
+
+class _AmbiguousHeaderResolver:
+    """Choose the field of a header such as « Titre », « Statut » or « N° » from its cells and the other columns.
+
+    Each ``_resolve_…`` method returns the new claim of a column, or ``None`` if none of its rules applies.
+    A claim with an empty key leaves the column out of the import.
+    """
+
+    def __init__(self, headers: Sequence[str], claims: list[Claim | None], columns: Sequence[Sequence[str]]) -> None:
+        self._headers, self._claims, self._columns = headers, claims, columns
+        self._names = [name_of(header) for header in headers]
+        self._name_set = set(self._names)
+        self._is_order_export = bool(self._name_set & {"referencecommande", "formule", "montantadhesion"})
+        self._is_register_export = {"adrslibvoie", "titre"} <= self._name_set
+        keys = [claim.key for claim in claims if claim and claim.key]
+        self._has_first_name = any(key in _FIRST_NAMES for key in keys)
+        self._lists_people = any(BY_KEY[key].form is PartyKind.PERSON or BY_KEY[key].key == "function" for key in keys)
+
+    def resolve_column(self, index: int) -> None:
+        """Update ``claims`` in place by the first rule that applies to a column."""
+        name, values = self._names[index], self._columns[index]
+        if name == "statut" and {"organisation", "representant"} <= self._name_set and are_computed(values):
+            # This is an export of our own member list, whose status and dues columns are computed.
+            self._claims[index] = Claim("", 0)
+            if index + 1 < len(self._names) and self._names[index + 1].startswith("cotisation"):
+                self._claims[index + 1] = Claim("", 0)
+            return
+        self._claims[index] = (
+            self._resolve_title(index, name, values)
+            or self._resolve_export_column(name, values)
+            or self._resolve_date(index, name)
+            or self._resolve_number(index, name, values)
+            or self._resolve_name(index, name, values)
+            or self._resolve_address(index, name, values)
+            or self._claims[index]
+        )
+
+    def _get_key(self, index: int) -> str:
+        claim = self._claims[index]
+        return claim.key if claim else ""
+
+    def _resolve_title(self, index: int, name: str, values: Sequence[str]) -> Claim | None:
+        """Read « Titre » as the name of an association, a civility or a function."""
+        if name != "titre":
+            return None
+        if self._is_register_export:
+            return Claim("name", 0)
+        is_first = "titre" not in self._names[:index]
+        return Claim("civility" if is_first and all(map(is_civility, values)) else "function", 40)
+
+    def _resolve_export_column(self, name: str, values: Sequence[str]) -> Claim | None:
+        """Read the headers that have a special meaning in an export of orders or of the register of associations."""
+        if name == "numero" and self._is_order_export:
+            return Claim("", 0)
+        if name == "statut" and self._is_order_export:
+            return Claim("order_status", 40)
+        if name == "date" and self._is_order_export:
+            return Claim("ordered_on", 40)
+        if name == "position" and self._is_register_export:
+            return Claim(KEPT_AS_EXTRA, 0)
+        if name == "id":
+            is_member_number = _are_numbers(values) and not self._is_register_export and not self._is_order_export
+            return Claim("number" if is_member_number else "", 60)
+        return None
+
+    def _resolve_date(self, index: int, name: str) -> Claim | None:
+        """Distinguish an end date from the joining date, and the creation of a record from that of a firm."""
+        if self._get_key(index) == "joined_on" and _ENDS.intersection(header_words(self._headers[index])):
+            return Claim(KEPT_AS_EXTRA, 0)
+        if name in ("datedecreation", "datecreation", "creation"):
+            lists_firms = not self._has_first_name and bool(self._name_set & {"siret", "siren"})
+            return Claim("founded_on" if lists_firms else KEPT_AS_EXTRA, 0)
+        return None
+
+    def _resolve_number(self, index: int, name: str, values: Sequence[str]) -> Claim | None:
+        """Read « Numéro » or « N° » as a house number, a member number or neither."""
+        if name == "numero" and _is_of_house(self._claims, self._columns, index):
+            return Claim("street", 60)
+        if name == "numero" and _are_repeated(values):
+            return Claim(KEPT_AS_EXTRA, 0)
+        if name in ("n", "no"):
+            if _beside(self._claims, index, "street"):  # « Rue, N° » is written too
+                return Claim("street", 60)
+            return Claim("number" if _are_numbers(values) else "", 60)
+        return None
+
+    def _resolve_name(self, index: int, name: str, values: Sequence[str]) -> Claim | None:
+        """Recognise a name column that holds the last names of contacts, yes/no flags, or people instead of firms."""
+        key = self._get_key(index)
+        if name == "contact" and key == "contact.1.name":
+            return Claim("contact.1.last_name" if self._has_first_name else "contact.1.name", 40)
+        if key == "name" and are_flags(values):
+            return Claim("" if self._names.count(name) > 1 or "companyname" in self._name_set else KEPT_AS_EXTRA, 0)
+        if key == "name" and are_people(values, name, is_told=self._lists_people):
+            return Claim("full_name", 40)
+        return None
+
+    def _resolve_address(self, index: int, name: str, values: Sequence[str]) -> Claim | None:
+        """Recognise e-mail addresses under « Adresse », and the region in « City, State, Zip »."""
+        if name == "adresse" and index + 1 < len(self._names) and values and all("@" in value for value in values):
+            return Claim("email", 60)
+        if self._get_key(index) in ("category", "state") and _beside(self._claims, index, ADDRESS) > 1:
+            return Claim(KEPT_AS_EXTRA, 0)
+        return None
 
 
 def _of_address(found: Sequence[Claim | None], at: int, values: Sequence[str]) -> Claim | None:
