@@ -160,33 +160,23 @@ class _Reader:
             return self.cell(row, held)
 
         payer = f"{cell(Held.PAYER_FIRST_NAME)} {cell(Held.PAYER_LAST_NAME)}".strip()
-        first, last = cell(Held.FIRST_NAME), cell(Held.LAST_NAME)
-        if not (first and last):
-            parts = split_full_name(cell(Held.NAME) or last or first or payer, family_first=self._family_first)
-            first, last = parts.first_name, parts.last_name
-        name = tidy_name(f"{first} {last}") if any(map(str.isalpha, first + last)) else ""
-        own = cell(Held.EMAIL) if bare(cell(Held.EMAIL)) != _UNNAMED else ""
-        email, unusable = sorted_email(own or cell(Held.PAYER_EMAIL))
-        status, means, said_paid = cell(Held.STATUS), cell(Held.METHOD), cell(Held.PAID)
-        amount = self._amount(row, self._at.get(Held.AMOUNT))
-        is_told = self._is_sold or any(map(str.isdecimal, said_paid))
-        is_back = any(self._has_minus(row, self._at[each]) for each in (Held.AMOUNT, Held.PAID) if each in self._at)
-        if amount is None and is_told and (amount := self._amount(row, self._at.get(Held.PAID))) is not None:
-            amount = self._less_fees(row, amount)
-        method = next((_METHODS[word] for word in words(f"{means} {said_paid}") if word in _METHODS), None)
-        is_online = self._is_sold and method in (None, PaymentMethod.CARD) and "hors" not in words(status)
+        name, last_name = self._read_name(row, payer)
+        own_email = cell(Held.EMAIL) if bare(cell(Held.EMAIL)) != _UNNAMED else ""
+        email, unusable = sorted_email(own_email or cell(Held.PAYER_EMAIL))
+        status = cell(Held.STATUS)
+        amount = self._read_price(row)
+        is_refund = self._is_refund(row)
+        method, is_online = self._read_payment_method(row)
         is_part, is_disputed = _says(status, ("partiel", "partial")), _says(status, _DISPUTED)
-        is_unpaid = is_disputed or _says(f"{status} {means}", _UNPAID) or _denies(f"{status} {means}", _PAID)
-        is_unpaid = is_unpaid or _says(said_paid, _UNPAID) or (bool(said_paid) and not is_taken(said_paid))
         return ListLine(
             id=str(row.line),
             number=row.line,
             name=name,
-            last_name=tidy_name(last),
+            last_name=last_name,
             email=email,
             organisation=cell(Held.ORGANISATION),
             payer_email=cell(Held.PAYER_EMAIL) or email,
-            is_payers_email=not own and bool(payer) and not is_same_name(payer, name),
+            is_payers_email=not own_email and bool(payer) and not is_same_name(payer, name),
             note=" · ".join(filter(None, (cell(Held.NOTE), unusable, status if is_part or is_disputed else ""))),
             ticket=cell(Held.TICKET) or (cell(Held.ORDER) and f"{cell(Held.ORDER)}/"),
             reference=cell(Held.ORDER),
@@ -194,21 +184,63 @@ class _Reader:
             status=status,
             tariff=cell(Held.TARIFF),
             amount=amount,
-            order=Order.REFUNDED if is_back else Order.STANDS if is_part else _order(status, cell(Held.ATTENDS)),
-            is_given_back=is_back,
-            extras={
-                self._question(asked): -price if self._has_minus(row, at) and not is_back else price
-                for at, asked in self._priced.items()
-                if (price := self._amount(row, at))
-            },
+            order=Order.REFUNDED if is_refund else Order.STANDS if is_part else _order(status, cell(Held.ATTENDS)),
+            is_given_back=is_refund,
+            extras=self._read_extras(row, is_refund=is_refund),
             discount=self._amount(row, self._at.get(Held.DISCOUNT)) or ZERO,
-            is_paid=amount is not None and (is_told or bool(said_paid)) and not is_unpaid,
-            is_settled=amount is None and " ".join(words(said_paid)) in _SETTLED | _METHODS.keys(),
-            method=method or (PaymentMethod.CARD if is_online else PaymentMethod.UNKNOWN),
+            is_paid=amount is not None and not is_disputed and self._is_marked_paid(row),
+            is_settled=amount is None and " ".join(words(cell(Held.PAID))) in _SETTLED | _METHODS.keys(),
+            method=method,
             is_online=is_online,
             options={self._question(at): squeeze(row.cells[at])[:_LONGEST] for at in self._questions if row.cells[at]},
             came=_says(status, _CAME) if self._tells_who_came else None,
         )
+
+    def _read_name(self, row: Row, payer: str) -> tuple[str, str]:
+        """Return the full name and the last name of the attendee, or of the payer if the row names no attendee."""
+        first, last = self.cell(row, Held.FIRST_NAME), self.cell(row, Held.LAST_NAME)
+        if not (first and last):
+            full_name = self.cell(row, Held.NAME) or last or first or payer
+            parts = split_full_name(full_name, family_first=self._family_first)
+            first, last = parts.first_name, parts.last_name
+        name = tidy_name(f"{first} {last}") if any(map(str.isalpha, first + last)) else ""
+        return name, tidy_name(last)
+
+    def _read_price(self, row: Row) -> Decimal | None:
+        """Return the amount of a row, else what was paid less the buyer's fees, else ``None``."""
+        price = self._amount(row, self._at.get(Held.AMOUNT))
+        # In a hand-made list, the « Payé » column may hold « oui » instead of an amount.
+        if price is None and (self._is_sold or any(map(str.isdecimal, self.cell(row, Held.PAID)))):
+            paid = self._amount(row, self._at.get(Held.PAID))
+            return None if paid is None else self._less_fees(row, paid)
+        return price
+
+    def _is_refund(self, row: Row) -> bool:
+        return any(self._has_minus(row, self._at[column]) for column in (Held.AMOUNT, Held.PAID) if column in self._at)
+
+    def _read_payment_method(self, row: Row) -> tuple[PaymentMethod, bool]:
+        """Return the payment method, and whether the payment was made online."""
+        text = f"{self.cell(row, Held.METHOD)} {self.cell(row, Held.PAID)}"
+        method = next((_METHODS[word] for word in words(text) if word in _METHODS), None)
+        status = self.cell(row, Held.STATUS)
+        is_online = self._is_sold and method in (None, PaymentMethod.CARD) and "hors" not in words(status)
+        return method or (PaymentMethod.CARD if is_online else PaymentMethod.UNKNOWN), is_online
+
+    def _is_marked_paid(self, row: Row) -> bool:
+        """Return whether a row counts as paid; an order of a ticketing site does, unless a cell says otherwise."""
+        status = f"{self.cell(row, Held.STATUS)} {self.cell(row, Held.METHOD)}"
+        paid_text = self.cell(row, Held.PAID)
+        if _says(status, _UNPAID) or _denies(status, _PAID) or _says(paid_text, _UNPAID):
+            return False
+        return is_taken(paid_text) if paid_text else self._is_sold
+
+    def _read_extras(self, row: Row, *, is_refund: bool) -> dict[str, Decimal]:
+        """Return the prices of the paid options by title; on a refund they are all positive."""
+        return {
+            self._question(title_index): -price if self._has_minus(row, price_index) and not is_refund else price
+            for price_index, title_index in self._priced.items()
+            if (price := self._amount(row, price_index))
+        }
 
     def _question(self, at: int) -> str:
         return squeeze(self._headers[at]).removeprefix("Champ additionnel:").strip()[:_LONGEST]
