@@ -11,7 +11,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.association import reads as association_reads
-from secretariat.association.rules import ASSEMBLIES, MeetingKind, ReferenceDay
+from secretariat.association.rules import ASSEMBLIES, MeetingKind, ReferenceDay, Statutes
 from secretariat.base.dates import add_months
 from secretariat.base.fields import made_from
 from secretariat.base.formats import short_date
@@ -179,57 +179,89 @@ def candidate_warnings(
 ) -> dict[int, tuple[Reason, ...]]:
     """What the statutes would say against each candidate, by candidate: shown, and decided by those who chair."""
     statutes = meeting_reads.statutes_of(session, meeting)
-    of_board = association_reads.statutes_on(session, MeetingKind.BOARD, meeting.held_on)
-    known = [each for each in candidates if each.withdrawn_at is None]
-    members = {each.id: each.organisation_id or each.person_id for each in known}
+    board_statutes = association_reads.statutes_on(session, MeetingKind.BOARD, meeting.held_on)
+    running = [candidate for candidate in candidates if candidate.withdrawn_at is None]
+    members = {candidate.id: candidate.organisation_id or candidate.person_id for candidate in running}
     party_ids = [party_id for party_id in members.values() if party_id is not None]
-    paid_by = meeting.held_on
-    if statutes.reference_day is ReferenceDay.MONTH_BEFORE:
-        paid_by = reference_day(statutes, held_on=meeting.held_on, convened_on=None, fixed_on=None, today=today)
-    found_standings = standings(session, min(today, paid_by), party_ids) if party_ids else {}
-    joined = joined_on(session, party_ids)
-    taken = taken_seats(session, election.body_id, meeting.held_on)
-    groups = _groups(session, [*party_ids, *taken])
+    membership_warnings = _check_memberships(session, statutes, party_ids, meeting.held_on, today)
+    seat_holder_ids = taken_seats(session, election.body_id, meeting.held_on)
+    groups = _groups(session, [*party_ids, *seat_holder_ids])
     seated = seated_already(session, meeting, election)
     due_on = meeting.candidacies_due_on
     if due_on is None and meeting.kind in ASSEMBLIES:
         due_on = meeting.held_on - timedelta(days=statutes.candidacies_before(meeting.held_on))
-    found: dict[int, tuple[Reason, ...]] = {}
-    for each in known:
-        party_id = members[each.id]
-        reasons = [seated[each.person_id]] if each.person_id in seated else []
-        if due_on is not None and each.received_on is not None and each.received_on > due_on:
+    warnings: dict[int, tuple[Reason, ...]] = {}
+    for candidate in running:
+        reasons = [seated[candidate.person_id]] if candidate.person_id in seated else []
+        if due_on is not None and candidate.received_on is not None and candidate.received_on > due_on:
             reasons.append((_LATE, {"date": short_date(due_on)}))
-        standing_ = found_standings.get(party_id or 0)
-        if party_id is None or party_id not in joined:
-            reasons.append((_NOT_A_MEMBER, {}))
+        if members[candidate.id] in membership_warnings:
+            reasons += membership_warnings[members[candidate.id]]
         else:
-            months = statutes.standing_seniority_months
-            since = joined[party_id]
-            if months and (since is None or add_months(since, months) > meeting.held_on):
-                reasons.append(_too_recent(since, months, statutes.articles.get("standing_seniority_months", "")))
-            if statutes.candidates_up_to_date and standing_ is not None and not standing_.is_up_to_date:
-                reasons.append((_UNPAID, {}))
-        person = session.get(Party, each.person_id) if statutes.standing_age and each.person_id else None
-        if person and person.born_on and add_months(person.born_on, 12 * statutes.standing_age) > meeting.held_on:
-            reasons.append((_TOO_YOUNG, {"age": statutes.standing_age}))
-        limit = statutes.max_successive_mandates
-        if limit is not None and each.person_id is not None:
-            held = successive_mandates(session, election.body_id, each.person_id, meeting.held_on)
-            if held >= limit:
-                reasons.append((_TOO_MANY_MANDATES, {"held": held, "limit": limit}))
-        if each.organisation_id is not None:
-            same = [*taken, *(other.organisation_id for other in known if other is not each)]
-            if of_board.seats_per_organisation is not None and (
-                same.count(each.organisation_id) >= of_board.seats_per_organisation
-            ):
-                reasons.append((_SEATS_PER_ORGANISATION, {"limit": of_board.seats_per_organisation}))
-            group = groups.get(each.organisation_id, each.organisation_id)
-            in_group = sum(groups.get(other or 0, other) == group for other in same if other is not None)
-            if of_board.seats_per_group is not None and in_group >= of_board.seats_per_group:
-                reasons.append((_SEATS_PER_GROUP, {"limit": of_board.seats_per_group}))
-        found[each.id] = tuple(reasons)
-    return found
+            reasons.append((_NOT_A_MEMBER, {}))
+        reasons += _check_age_and_mandates(session, statutes, candidate.person_id, election.body_id, meeting.held_on)
+        if candidate.organisation_id is not None:
+            other_ids = [*seat_holder_ids, *(other.organisation_id for other in running if other is not candidate)]
+            reasons += _check_seat_limits(board_statutes, candidate.organisation_id, other_ids, groups)
+        warnings[candidate.id] = tuple(reasons)
+    return warnings
+
+
+def _check_memberships(
+    session: Session, statutes: Statutes, party_ids: Sequence[int], held_on: date, today: date
+) -> dict[int | None, list[Reason]]:
+    """Return the warnings about seniority and unpaid dues by party id; parties that are not members have no entry."""
+    paid_by = held_on
+    if statutes.reference_day is ReferenceDay.MONTH_BEFORE:
+        paid_by = reference_day(statutes, held_on=held_on, convened_on=None, fixed_on=None, today=today)
+    dues_statuses = standings(session, min(today, paid_by), party_ids) if party_ids else {}
+    months = statutes.standing_seniority_months
+    warnings: dict[int | None, list[Reason]] = {}
+    for party_id, since in joined_on(session, party_ids).items():
+        reasons: list[Reason] = []
+        if months and (since is None or add_months(since, months) > held_on):
+            reasons.append(_too_recent(since, months, statutes.articles.get("standing_seniority_months", "")))
+        dues_status = dues_statuses.get(party_id)
+        if statutes.candidates_up_to_date and dues_status is not None and not dues_status.is_up_to_date:
+            reasons.append((_UNPAID, {}))
+        warnings[party_id] = reasons
+    return warnings
+
+
+def _check_age_and_mandates(
+    session: Session, statutes: Statutes, person_id: int | None, body_id: int, held_on: date
+) -> list[Reason]:
+    """Return warnings if a person is too young to stand, or has reached the limit of successive mandates."""
+    reasons: list[Reason] = []
+    person = session.get(Party, person_id) if statutes.standing_age and person_id else None
+    if person and person.born_on and add_months(person.born_on, 12 * statutes.standing_age) > held_on:
+        reasons.append((_TOO_YOUNG, {"age": statutes.standing_age}))
+    limit = statutes.max_successive_mandates
+    if limit is not None and person_id is not None:
+        mandate_count = successive_mandates(session, body_id, person_id, held_on)
+        if mandate_count >= limit:
+            reasons.append((_TOO_MANY_MANDATES, {"held": mandate_count, "limit": limit}))
+    return reasons
+
+
+def _check_seat_limits(
+    statutes: Statutes, organisation_id: int, other_ids: Sequence[int | None], groups: Mapping[int, int]
+) -> list[Reason]:
+    """Return warnings if an organisation, or its group, could get more seats than the statutes allow.
+
+    Args:
+        other_ids: The organisation of every seat that stays taken and of every other candidate.
+        groups: The head of the group, by organisation id.
+    """
+    reasons: list[Reason] = []
+    limit = statutes.seats_per_organisation
+    if limit is not None and other_ids.count(organisation_id) >= limit:
+        reasons.append((_SEATS_PER_ORGANISATION, {"limit": limit}))
+    group_id = groups.get(organisation_id, organisation_id)
+    group_seats = sum(groups.get(other_id, other_id) == group_id for other_id in other_ids if other_id is not None)
+    if statutes.seats_per_group is not None and group_seats >= statutes.seats_per_group:
+        reasons.append((_SEATS_PER_GROUP, {"limit": statutes.seats_per_group}))
+    return reasons
 
 
 def is_outgoing(mandate: Mandate, day: date) -> bool:

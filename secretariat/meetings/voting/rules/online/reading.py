@@ -254,35 +254,63 @@ def _totals(found: Reading, asked: VoteFile | None) -> list[Total]:
 
 
 def _fill(found: Reading, ground: Ground, answers: Answers, given: Mapping[str, Counter[str]]) -> None:
-    named = {key for line in found.lines for key in line.ballots}
-    polls = [poll for poll in ground.open_polls if found.takes_totals or poll.key in named]
-    found.barred = [poll for poll in ground.polls if not poll.is_open and poll.key in {*named, *given}]
-    concerned = set(given) or {poll.key for poll in polls}
-    found.earlier = [each for each in ground.taken if each.counted_as is answers.counted_as and each.polls & concerned]
-    listed = {party_id: by for each in found.earlier for party_id, by in each.waiting.items()}
-    found.replaces = answers.replaces or (found.table is None and bool(listed))
-    gone = answers.counted_as if found.replaces else None
-    voted = {poll.key: {party_id for party_id, way in poll.cast.items() if way is not gone} for poll in polls}
+    polls = _select_polls(found, ground, given)
+    found.earlier = _find_earlier_imports(ground, answers.counted_as, set(given) or {poll.key for poll in polls})
+    listed_voters = {party_id: cast_by for earlier in found.earlier for party_id, cast_by in earlier.waiting.items()}
+    found.replaces = answers.replaces or (found.table is None and bool(listed_voters))
+    replaced = answers.counted_as if found.replaces else None
+    voted = {poll.key: {party_id for party_id, way in poll.cast.items() if way is not replaced} for poll in polls}
     judge(found.lines, ground, voted, (line for line, party_id in answers.people.items() if party_id))
     boxes = [fill(poll, found.lines, ground, voted[poll.key], has_choices=not found.takes_totals) for poll in polls]
     for box in boxes:
-        poll = box.poll
-        for party_id in (listed.keys() & poll.cast.keys()) if found.table is None else ():
-            put(box, party_id, listed[party_id], ground)
+        if found.table is None:  # totals without a list belong to the voters of an earlier import
+            for party_id in listed_voters.keys() & box.poll.cast.keys():
+                put(box, party_id, listed_voters[party_id], ground)
         if found.takes_totals:
-            told = {"": given[poll.key]} if poll.key in given and poll.colleges == ("",) else {}
-            for college, counts in answers.totals.get(poll.key, told).items():
-                own = +Counter({key: votes for key, votes in counts.items() if key in poll.boxes})
-                if own:
-                    box.counts[college] = own + Counter({BALLOTS: box.votes[college]} if poll.seats else {})
-        is_of_room = found.table is None and not box.voters
-        kept = ADVANCE if is_of_room else set(CountedAs)
-        box.before = tuple(each for each in poll.counted if each.counted_as in kept and each.counted_as is not gone)
-        left = ground.moment.voters() - box.voters.keys() - voted[poll.key] - poll.recused
-        is_over = poll.is_online_only or ground.is_after or (ground.is_past and not ground.is_sitting)
-        is_whole = is_over or (ground.is_sitting and (is_of_room or not left))
-        box.is_final = is_whole and not (poll.seats is not None and voted[poll.key])
+            _apply_totals(box, answers, given)
+        is_room_count = found.table is None and not box.voters
+        _keep_earlier_counts(box, replaced, is_room_count=is_room_count)
+        box.is_final = _is_count_final(box, ground, voted[box.poll.key], is_room_count=is_room_count)
     found.boxes = boxes
+
+
+def _select_polls(reading: Reading, context: Ground, file_totals: Mapping[str, Counter[str]]) -> list[Poll]:
+    """Return the open polls that the files may fill, and note on ``reading`` those that they name but are not open."""
+    ballot_keys = {key for line in reading.lines for key in line.ballots}
+    reading.barred = [poll for poll in context.polls if not poll.is_open and poll.key in {*ballot_keys, *file_totals}]
+    return [poll for poll in context.open_polls if reading.takes_totals or poll.key in ballot_keys]
+
+
+def _find_earlier_imports(context: Ground, counted_as: CountedAs, poll_keys: set[str]) -> list[Taken]:
+    """Return the earlier imports, by the same way of voting, into any of these polls."""
+    return [earlier for earlier in context.taken if earlier.counted_as is counted_as and earlier.polls & poll_keys]
+
+
+def _apply_totals(box: Box, answers: Answers, file_totals: Mapping[str, Counter[str]]) -> None:
+    """Set the counts of a box to the totals that the user typed or, in a poll without colleges, to the file's."""
+    poll = box.poll
+    default_totals = {"": file_totals[poll.key]} if poll.key in file_totals and poll.colleges == ("",) else {}
+    for college, counts in answers.totals.get(poll.key, default_totals).items():
+        positive_counts = +Counter({key: votes for key, votes in counts.items() if key in poll.boxes})
+        if positive_counts:
+            box.counts[college] = positive_counts + Counter({BALLOTS: box.votes[college]} if poll.seats else {})
+
+
+def _keep_earlier_counts(box: Box, replaced: CountedAs | None, *, is_room_count: bool) -> None:
+    """Copy into a box the recorded counts that stay; a count of the room keeps only the votes cast in advance."""
+    kept = ADVANCE if is_room_count else set(CountedAs)
+    box.before = tuple(
+        count for count in box.poll.counted if count.counted_as in kept and count.counted_as is not replaced
+    )
+
+
+def _is_count_final(box: Box, context: Ground, earlier_voters: set[int], *, is_room_count: bool) -> bool:
+    """Return whether the import completes a poll; it never completes an election that has earlier voters."""
+    poll = box.poll
+    remaining_voters = context.moment.voters() - box.voters.keys() - earlier_voters - poll.recused
+    is_over = poll.is_online_only or context.is_after or (context.is_past and not context.is_sitting)
+    is_complete = is_over or (context.is_sitting and (is_room_count or not remaining_voters))
+    return is_complete and not (poll.seats is not None and earlier_voters)
 
 
 def _count_voters(found: Reading, ground: Ground) -> None:
