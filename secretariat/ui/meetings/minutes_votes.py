@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping, Sequence
 from datetime import date
 from functools import partial
 from typing import Any
@@ -53,46 +54,22 @@ def ask_text(here: Here, fact: ResolutionFact, *, is_changed: bool = False) -> F
 
 def ask_vote(here: Here, fact: ResolutionFact | None = None) -> FactDialog:
     """The counts and the hour of a vote on a resolution, or on a text that the sitting did not record at all."""
-    sheet, writing = here.page.sitting, here.context.opened.writing
+    writing = here.context.opened.writing
     is_voted = fact is not None and fact.tally is not None
-    by_college = sheet.statutes.votes_by_college
-    colleges = sorted({each.college for each in sheet.electors if each.may_vote}) if by_college else [""]
-    said = called(fact) if fact is not None else ""
-    if fact is not None and fact.advance_count:
-        said = _("{resolution} · without the votes cast in advance, which stay", resolution=said)
-    has_text = fact is None or (not fact.text and not fact.rounds)
-    height = 290 + 70 * (len(colleges) + (fact is None)) + 130 * has_text
-    dialog = here.dialog(_("Count of the vote") if is_voted else _("Forgotten vote"), said, min(height, 620))
-    form, item = dialog.form, next((each for each in sheet.meeting.agenda if each.id == here.item_id), None)
+    tallies = _get_tallies_by_college(here, fact)
+    choices = [Choice.FOR, Choice.AGAINST, Choice.ABSTENTION]
+    if any(tally.blank_count or tally.null_count for tally in tallies.values()):
+        choices += [Choice.BLANK, Choice.NULL]
+    dialog = _create_vote_dialog(here, fact, len(tallies), is_voted=is_voted)
     near = fact.instant if fact is not None and is_voted else here.at
     values: dict[str, Any] = {"at": here.hour(near)}
     if fact is None:
-        form.add("title", _("Title"), QLineEdit(), required=True)
-    if has_text:
-        form.add("text", _("Text voted"), QPlainTextEdit())
-    if (
-        fact is None
-        and item is not None
-        and not any(each.resolutions for each in here.page.facts.items if each.id == item.id)
-    ):
-        values |= {"title": item.title, "text": standard_text(item.subject, sheet.meeting.kind)}
-    kept = {"": fact.in_room} if fact is not None else {}
-    if fact is not None and not fact.advance_count:  # the figures of a college do not tell its votes in advance apart
-        kept |= {each.college: each.tally for each in fact.colleges}
-    tallies = {college: kept.get(college) or Tally() for college in colleges}
-    choices = [Choice.FOR, Choice.AGAINST, Choice.ABSTENTION]
-    if any(each.blank_count or each.null_count for each in tallies.values()):
-        choices += [Choice.BLANK, Choice.NULL]
-    for rank, college in enumerate(colleges):
-        if college:
-            form.section(college, rule=False)
-        for choice in choices:
-            form.add(f"{choice.value}_{rank}", _(choice.label).capitalize(), CountEdit(least=0, figures=6), 4)
-            values[f"{choice.value}_{rank}"] = tallies[college].of(choice) if tallies[college].total else None
-    form.add("at", _("Hour"), TimeEdit(), 4, required=True)
-    if sheet.statutes.casting_vote:
-        options = [(None, "—"), *((each.value, _(each.label).capitalize()) for each in choices[:2])]
-        form.add("casting", _("In a tie, the chair voted"), ComboField(options), 8)
+        values |= _suggest_resolution(here)
+    values |= _add_count_fields(dialog, tallies, choices)
+    dialog.form.add("at", _("Hour"), TimeEdit(), 4, required=True)
+    if here.page.sitting.statutes.casting_vote:
+        options = [(None, "—"), *((choice.value, _(choice.label).capitalize()) for choice in choices[:2])]
+        dialog.form.add("casting", _("In a tie, the chair voted"), ComboField(options), 8)
     if fact is not None and fact.state is ResolutionState.PENDING:
         dialog.offer(_("It was not put to the vote"), partial(writing.confirm_not_put, fact.id), "minus")
 
@@ -100,7 +77,7 @@ def ask_vote(here: Here, fact: ResolutionFact | None = None) -> FactDialog:
         def tally(rank: int) -> Tally:
             return sum((Tally().plus(each, typed[f"{each.value}_{rank}"] or 0) for each in choices), Tally())
 
-        counts = tuple(Counted(college=college, tally=tally(rank)) for rank, college in enumerate(colleges))
+        counts = tuple(Counted(college=college, tally=tally(rank)) for rank, college in enumerate(tallies))
         return CorrectVote(
             meeting_id=here.meeting_id,
             resolution_id=fact.id if fact else None,
@@ -115,6 +92,57 @@ def ask_vote(here: Here, fact: ResolutionFact | None = None) -> FactDialog:
 
     first = "for_0" if is_voted else ""
     return dialog.ask(here.name("vote", fact.id if fact else None), values, make, writing.correct_vote, first)
+
+
+def _get_tallies_by_college(here: Here, fact: ResolutionFact | None) -> dict[str, Tally]:
+    """Return the recorded votes of the room by college, sorted by name; without colleges the only key is empty."""
+    meeting = here.page.sitting
+    colleges = [""]
+    if meeting.statutes.votes_by_college:
+        colleges = sorted({elector.college for elector in meeting.electors if elector.may_vote})
+    recorded = {"": fact.in_room} if fact is not None else {}
+    if fact is not None and not fact.advance_count:  # the figures of a college do not tell its votes in advance apart
+        recorded |= {result.college: result.tally for result in fact.colleges}
+    return {college: recorded.get(college) or Tally() for college in colleges}
+
+
+def _create_vote_dialog(here: Here, fact: ResolutionFact | None, college_count: int, *, is_voted: bool) -> FactDialog:
+    """Create the dialog of a vote, with fields for the title and the text where the resolution lacks them."""
+    subtitle = called(fact) if fact is not None else ""
+    if fact is not None and fact.advance_count:
+        subtitle = _("{resolution} · without the votes cast in advance, which stay", resolution=subtitle)
+    needs_text = fact is None or (not fact.text and not fact.rounds)
+    height = 290 + 70 * (college_count + (fact is None)) + 130 * needs_text
+    dialog = here.dialog(_("Count of the vote") if is_voted else _("Forgotten vote"), subtitle, min(height, 620))
+    if fact is None:
+        dialog.form.add("title", _("Title"), QLineEdit(), required=True)
+    if needs_text:
+        dialog.form.add("text", _("Text voted"), QPlainTextEdit())
+    return dialog
+
+
+def _suggest_resolution(here: Here) -> dict[str, str]:
+    """Return a default title and text from the current agenda item, unless that item has a resolution already."""
+    meeting = here.page.sitting.meeting
+    agenda_item = next((item for item in meeting.agenda if item.id == here.item_id), None)
+    if agenda_item is None or any(item.resolutions for item in here.page.facts.items if item.id == agenda_item.id):
+        return {}
+    return {"title": agenda_item.title, "text": standard_text(agenda_item.subject, meeting.kind)}
+
+
+def _add_count_fields(
+    dialog: FactDialog, tallies: Mapping[str, Tally], choices: Sequence[Choice]
+) -> dict[str, int | None]:
+    """Add one field per college and choice to the dialog, and return their initial values by field name."""
+    values: dict[str, int | None] = {}
+    for rank, (college, tally) in enumerate(tallies.items()):
+        if college:
+            dialog.form.section(college, rule=False)
+        for choice in choices:
+            field_name = f"{choice.value}_{rank}"
+            dialog.form.add(field_name, _(choice.label).capitalize(), CountEdit(least=0, figures=6), 4)
+            values[field_name] = tally.of(choice) if tally.total else None
+    return values
 
 
 def ask_mandates(here: Here, election_id: int, ends_on: date | None) -> FactDialog:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QLabel, QWidget
@@ -10,7 +11,7 @@ from PySide6.QtWidgets import QLabel, QWidget
 from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.meetings.phrases import clauses, reasons_text
 from secretariat.meetings.voting.rows import CandidateRow, ElectionRow, RoundRow
-from secretariat.meetings.voting.rules.elections import keeps_seat
+from secretariat.meetings.voting.rules.elections import RoundOutcome, keeps_seat
 from secretariat.meetings.voting.rules.words import ElectionKind
 from secretariat.members.rules import Gender
 from secretariat.ui import theme
@@ -58,6 +59,35 @@ class _Line(QWidget):
 def _sized(widget: QWidget, width: int) -> QWidget:
     widget.setFixedWidth(theme.current().px(width))
     return widget
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class _CandidateScores:
+    """The votes of the latest round by candidate id; ``no`` is empty unless the election is by approval."""
+
+    yes: dict[int, int]
+    no: dict[int, int]
+    winner_ids: set[int]
+    """Candidates who are elected, or would be if the round were closed now."""
+    tied_ids: tuple[int, ...]
+    are_fields_filled: bool
+    is_round_closed: bool
+    has_preview: bool
+
+
+def _describe_winner(candidate: CandidateRow, scores: _CandidateScores) -> tuple[str, str, str] | None:
+    """Return the status (text, tone, sign) of a candidate who is or would be elected, else ``None``."""
+    is_woman, is_elected = candidate.gender is Gender.WOMAN, candidate.elected_in is not None
+    if is_elected and not keeps_seat(candidate):
+        return _("Declines the seat"), "neutral", ""
+    if scores.no and candidate.id in scores.winner_ids and (is_elected or scores.are_fields_filled):
+        return pgettext("woman", "Elected") if is_woman else pgettext("man", "Elected"), "ok", "done"
+    if is_elected:
+        text = _("She is elected in round {number}") if is_woman else _("Elected in round {number}")
+        return text.format(number=candidate.elected_in), "ok", "done"
+    if candidate.id in scores.winner_ids:
+        return _("She would be elected") if is_woman else _("Would be elected"), "info", "part"
+    return None
 
 
 class CandidatesCard(Card):
@@ -118,55 +148,69 @@ class CandidatesCard(Card):
 
     def show_result(self, election: ElectionRow, preview: Preview | None, expressed: int) -> None:
         """Say what became of each, or would; approved candidates are sorted once the last box is full."""
-        outcome = preview.outcome if preview is not None else None
-        last = election.round_rows[-1] if election.round_rows else None
-        is_full = all(field.text() for field in self.boxes)
-        is_over = last is not None and last.figures is not None
-        level = last.figures.level if last is not None and last.figures is not None else ()
-        if outcome is not None and outcome.tie is not None:
-            level = outcome.tie.contender_ids
-        seated = {each.id for each in election.candidates if keeps_seat(each)} | set(outcome.elected if outcome else ())
-        yes, no = ({id_: field.number for id_, field in each.items()} for each in (self.fields, self.noes))
-        if last is not None and not is_over:  # the boxes hold the room alone
-            yes = {id_: votes + last.online.votes.get(id_, 0) for id_, votes in yes.items()}
-            no = {id_: votes + last.online.against.get(id_, 0) for id_, votes in no.items()}
-        if no and (is_over or (is_full and outcome is not None)):
-            self._arrange(sorted(self.lines, key=lambda id_: (id_ not in seated, yes[id_] <= no[id_], -yes[id_])))
-        is_sorted = bool(no) and set(self.order[: len(seated)]) == seated and (is_over or is_full)
-        self.is_sorted = is_sorted and outcome is not None
-        for each in election.candidates:
-            if (own := self.lines.get(each.id)) is None:
+        scores = self._collect_scores(election, preview.outcome if preview is not None else None)
+        is_sorted = self._sort_by_approval(scores)
+        self.is_sorted = is_sorted and scores.has_preview
+        for candidate in election.candidates:
+            if (widget := self.lines.get(candidate.id)) is None:
                 continue
-            for bar, field, token in zip(own.bars, own.fields, ("ok_fill", "bad_fill"), strict=False):
+            for bar, field, token in zip(widget.bars, widget.fields, ("ok_fill", "bad_fill"), strict=False):
                 bar.set_parts([BarPart(value=field.number, token=token)], total=max(expressed, field.number, 1))
-            set_prop(own.rule, strong=is_sorted and 0 < len(seated) == self.order.index(each.id))
-            is_woman = each.gender is Gender.WOMAN
-            is_told = bool(no) and all(field.text() for field in own.fields) and (is_over or outcome is not None)
-            if each.elected_in is not None and not keeps_seat(each):
-                own.state.set_state(_("Declines the seat"), "neutral")
-            elif no and each.id in seated and (each.elected_in is not None or is_full):
-                own.state.set_state(
-                    pgettext("woman", "Elected") if is_woman else pgettext("man", "Elected"), "ok", "done"
-                )
-            elif each.elected_in is not None:
-                said = _("She is elected in round {number}") if is_woman else _("Elected in round {number}")
-                own.state.set_state(said.format(number=each.elected_in), "ok", "done")
-            elif each.id in seated:
-                own.state.set_state(_("She would be elected") if is_woman else _("Would be elected"), "info", "part")
-            elif each.id in level:
-                own.state.set_state(_("As many votes"), "warn", "act")
-            elif is_told and yes[each.id] <= no[each.id]:
-                own.state.set_state(_("More no") if yes[each.id] < no[each.id] else _("As many no"), "bad", "none")
-            elif is_told and is_sorted:
-                said = ngettext(
-                    "No. {rank} for {count} seat",
-                    "No. {rank} for {count} seats",
-                    election.seats,
-                    rank=self.order.index(each.id) + 1,
-                )
-                own.state.set_state(said, "neutral", "none")
-            else:
-                own.state.set_state("")
+            # A stronger line separates the winners from the others.
+            set_prop(widget.rule, strong=is_sorted and 0 < len(scores.winner_ids) == self.order.index(candidate.id))
+            status = _describe_winner(candidate, scores)
+            if status is None:
+                status = self._describe_unelected(candidate.id, scores, election.seats, is_sorted=is_sorted)
+            widget.state.set_state(*status)
+
+    def _collect_scores(self, election: ElectionRow, outcome: RoundOutcome | None) -> _CandidateScores:
+        """Combine the typed votes, the online votes and the previewed outcome of the latest round."""
+        last_round = election.round_rows[-1] if election.round_rows else None
+        figures = last_round.figures if last_round is not None else None
+        tied_ids = figures.level if figures is not None else ()
+        if outcome is not None and outcome.tie is not None:
+            tied_ids = outcome.tie.contender_ids
+        elected_ids = {candidate.id for candidate in election.candidates if keeps_seat(candidate)}
+        yes = {id_: field.number for id_, field in self.fields.items()}
+        no = {id_: field.number for id_, field in self.noes.items()}
+        if last_round is not None and figures is None:  # in an open round, the fields hold only the votes of the room
+            yes = {id_: votes + last_round.online.votes.get(id_, 0) for id_, votes in yes.items()}
+            no = {id_: votes + last_round.online.against.get(id_, 0) for id_, votes in no.items()}
+        return _CandidateScores(
+            yes=yes,
+            no=no,
+            winner_ids=elected_ids | set(outcome.elected if outcome else ()),
+            tied_ids=tied_ids,
+            are_fields_filled=all(field.text() for field in self.boxes),
+            is_round_closed=figures is not None,
+            has_preview=outcome is not None,
+        )
+
+    def _sort_by_approval(self, scores: _CandidateScores) -> bool:
+        """Sort a fully counted approval election; return whether it is one, and its winners now come first."""
+        yes, no, winner_ids = scores.yes, scores.no, scores.winner_ids
+        if not no or not (scores.is_round_closed or scores.are_fields_filled):
+            return False
+        if scores.is_round_closed or scores.has_preview:
+            self._arrange(sorted(self.lines, key=lambda id_: (id_ not in winner_ids, yes[id_] <= no[id_], -yes[id_])))
+        return set(self.order[: len(winner_ids)]) == winner_ids
+
+    def _describe_unelected(
+        self, candidate_id: int, scores: _CandidateScores, seats: int, *, is_sorted: bool
+    ) -> tuple[str, str, str]:
+        """Return the status (text, tone, sign) that explains why a candidate has no seat; the text may be empty."""
+        if candidate_id in scores.tied_ids:
+            return _("As many votes"), "warn", "act"
+        is_counted = all(field.text() for field in self.lines[candidate_id].fields)
+        if scores.no and is_counted and (scores.is_round_closed or scores.has_preview):
+            yes, no = scores.yes[candidate_id], scores.no[candidate_id]
+            if yes <= no:
+                return _("More no") if yes < no else _("As many no"), "bad", "none"
+            if is_sorted:
+                rank = self.order.index(candidate_id) + 1
+                text = ngettext("No. {rank} for {count} seat", "No. {rank} for {count} seats", seats, rank=rank)
+                return text, "neutral", "none"
+        return "", "neutral", ""
 
     def _arrange(self, order: list[int]) -> None:
         if order != self.order:

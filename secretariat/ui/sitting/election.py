@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import replace
+from dataclasses import dataclass, replace
 
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
@@ -13,7 +13,7 @@ from secretariat.base.i18n import _, ngettext, pgettext
 from secretariat.meetings.voting.commands import RecordRound
 from secretariat.meetings.voting.phrases import round_explanation
 from secretariat.meetings.voting.rows import ElectionRow, RoundRow, VoterRow
-from secretariat.meetings.voting.rules.elections import keeps_seat, needs_absolute
+from secretariat.meetings.voting.rules.elections import RoundOutcome, keeps_seat, needs_absolute
 from secretariat.meetings.voting.rules.electorate import ways_in_advance
 from secretariat.meetings.voting.rules.words import (
     ELECTION_KIND_LABELS,
@@ -49,6 +49,17 @@ from secretariat.ui.widgets.panels import Card
 from secretariat.ui.widgets.tabbing import set_tab_order
 
 KEEP_MS = 700
+
+
+@dataclass(frozen=True, slots=True)
+class _ElectionPrompt:
+    """The content of the result strip, with the label (``action``) and the state of its main button."""
+
+    tone: str
+    text: str
+    detail: str
+    action: str
+    is_enabled: bool = True
 
 
 class ElectionView(QWidget):
@@ -349,69 +360,106 @@ class ElectionView(QWidget):
             return
         round_, expressed = self._open_round, self._expressed
         present, online = max(live.moment.votes, self._votes), round_.online_ballots if round_ is not None else 0
-        is_waited = bool(online) and present > online and not self.ballots.text()  # the room: no partial result
-        self.candidates.show_result(election, None if is_waited else self._preview, expressed)
-        whole = self._command(round_) if round_ is not None else None
-        expressed += round_.online.expressed if round_ is not None and not is_waited else 0
-        decided = round_explanation(election.round_rows[-1], election) if election.round_rows else ()
+        # Online votes alone would be a partial result: show none until the ballots of the room are counted.
+        awaits_room = bool(online) and present > online and not self.ballots.text()
+        self.candidates.show_result(election, None if awaits_room else self._preview, expressed)
+        expressed += round_.online.expressed if round_ is not None and not awaits_room else 0
+        outcome = self._preview.outcome if self._preview is not None and not awaits_room else None
+        self._update_count_summary(election, live, expressed, present - online)
+        self._update_secondary_buttons(election, outcome)
+        prompt = self._build_final_prompt(election) or self._build_blocked_prompt(live)
+        if prompt is None and round_ is not None:
+            prompt = self._build_counting_prompt(election, round_, expressed, present, awaits_room=awaits_room)
+            if self._is_approved and prompt.is_enabled:
+                prompt = self._adapt_prompt_to_approval(prompt, election, outcome)
+        self._show_prompt(prompt or self._build_next_round_prompt(election))
+
+    def _update_count_summary(self, election: ElectionRow, live: LiveSitting, expressed: int, room_votes: int) -> None:
+        """Show how the latest round was decided or, until then, how many votes are counted."""
+        explanation = round_explanation(election.round_rows[-1], election) if election.round_rows else ()
         is_absolute = needs_absolute(
             election.kind, len(election.round_rows), election.rounds, live.sheet.statutes.first_round_is_absolute
         )
-        counted = counted_text(election, max(expressed, 0), present - online, is_absolute=is_absolute)
-        self.expressed.setText(" ".join(decided) or f"{counted} {online_text(round_)}".strip())
-        have_left = round_ is not None and self.ballots.number > live.moment.votes  # while the tellers counted
-        is_lost = not (live.moment.quorum.is_reached or election.is_closed or have_left)
-        outcome = self._preview.outcome if self._preview is not None and not is_waited else None
-        self.lot.setVisible(round_ is not None and outcome is not None and outcome.tie is not None)
+        summary = counted_text(election, max(expressed, 0), room_votes, is_absolute=is_absolute)
+        self.expressed.setText(" ".join(explanation) or f"{summary} {online_text(self._open_round)}".strip())
+
+    def _update_secondary_buttons(self, election: ElectionRow, outcome: RoundOutcome | None) -> None:
+        """Update the buttons that break a tie and that end the election between two rounds."""
+        is_round_open = self._open_round is not None
+        self.lot.setVisible(is_round_open and outcome is not None and outcome.tie is not None)
         self.lot.setText(_("Dates of birth…") if undated(election, self._preview) else _("Draw lots"))
-        is_between = bool(election.round_rows) and round_ is None and not election.is_closed
-        self.end.setVisible(is_between and not self._is_to_end)
+        is_between_rounds = bool(election.round_rows) and not is_round_open and not election.is_closed
+        self.end.setVisible(is_between_rounds and not self._is_to_end)
         self.end.setText(_("Leave vacant") if self._is_approved else _("End the election"))
-        is_enabled, tone, text, detail, verb = True, "neutral", "", "", ""
+
+    def _build_final_prompt(self, election: ElectionRow) -> _ElectionPrompt | None:
+        """Return the prompt of an election that is closed or only remains to be ended, else ``None``."""
         if election.is_closed:
-            text, tone, detail = elected_text(election), "ok", vacant_text(election) or mandates_text(election)
-            verb = _("Go to {number}", number=self._following) if self._following else _("Finish")
-        elif round_ is None and self._is_to_end:
-            text, detail = elected_text(election), vacant_text(election)
+            action = _("Go to {number}", number=self._following) if self._following else _("Finish")
+            detail = vacant_text(election) or mandates_text(election)
+            return _ElectionPrompt("ok", elected_text(election), detail, action)
+        if self._open_round is None and self._is_to_end:
             has_elected = any(map(keeps_seat, election.candidates))
-            tone, verb = ("ok", _("Proclaim those elected")) if has_elected else ("neutral", self.end.text())
-        elif is_lost:
-            is_enabled, tone, text = False, "bad", _("The quorum is lost")
-            detail, verb = words.missing_text(live.moment.quorum), _("Close the round")
+            tone, action = ("ok", _("Proclaim those elected")) if has_elected else ("neutral", self.end.text())
+            return _ElectionPrompt(tone, elected_text(election), vacant_text(election), action)
+        return None
+
+    def _build_blocked_prompt(self, live: LiveSitting) -> _ElectionPrompt | None:
+        """Return the prompt of a meeting that has lost its quorum or is suspended, else ``None``."""
+        # Voters who left while the tellers were counting do not block the round.
+        have_voters_left = self._open_round is not None and self.ballots.number > live.moment.votes
+        if not (live.moment.quorum.is_reached or have_voters_left):
+            tone, text, detail = "bad", _("The quorum is lost"), words.missing_text(live.moment.quorum)
         elif self._is_paused:
-            is_enabled, tone, text = False, "warn", _("The sitting is suspended")
-            detail, verb = _("Resume it to go on."), _("Close the round")
-        elif round_ is not None and whole is not None:
-            verb = _("On to round {number}", number=round_.number + 1) if self._may_leave_tie else _("Close the round")
-            is_enabled, tone, text, detail = judged(
-                0 if is_waited else whole.ballot_count,
-                expressed,
-                [whole.votes.get(id_, 0) + whole.against.get(id_, 0) for id_ in self.candidates.lines],
-                present=present,
-                marked=round_.voted_votes if round_.voted_votes > round_.online_ballots else 0,  # the room is listed
-                preview=self._preview,
-                is_approved=self._is_approved,
-                asks_age=bool(undated(election, self._preview)),
-            )
-            if self._is_approved and is_enabled:
-                is_full = not self.ballots.number or all(each.text() for each in self.candidates.boxes)
-                if tone == "info" and outcome is not None and is_full:
-                    tone, text, detail = seats_text(election, election.seats - outcome.vacant)
-                if self.ballots.number and not all(each.text() for each in self._fields.values() if each.isEnabled()):
-                    is_enabled, tone, text = False, "neutral", _("Round open")
-                    detail = _("Type the yes and the no of each candidate; R gives the rest.")
-                verb = verb if outcome is not None and outcome.vacant else _("Proclaim the election")
-        elif self._is_approved and election.round_rows:
-            tone, text, detail = seats_text(election, election.seats - election.vacant)
-            verb = _("New round")
+            tone, text, detail = "warn", _("The sitting is suspended"), _("Resume it to go on.")
         else:
-            number = len(election.round_rows) + 1
-            verb = _("Open round {number}", number=number)
-            text = elected_text(election) if number > 1 else _("The election is not open yet")
-            detail = ngettext("{count} seat to fill", "{count} seats to fill", election.vacant)
-            is_enabled = bool(self._fields)
-        self.strip.set_result(tone, text, detail)
-        self.main.setText(verb)
-        self.main.setEnabled(is_enabled)
-        for field in self.candidates.boxes:  # once the result stands sorted, there is nowhere to go but there
-            field.ends = is_enabled and self.candidates.is_sorted
+            return None
+        return _ElectionPrompt(tone, text, detail, _("Close the round"), is_enabled=False)
+
+    def _build_counting_prompt(
+        self, election: ElectionRow, round_: RoundRow, expressed: int, present: int, *, awaits_room: bool
+    ) -> _ElectionPrompt:
+        """Check the counts typed for the open round, and return the prompt to close that round."""
+        counts = self._command(round_)
+        action = _("On to round {number}", number=round_.number + 1) if self._may_leave_tie else _("Close the round")
+        is_enabled, tone, text, detail = judged(
+            0 if awaits_room else counts.ballot_count,
+            expressed,
+            [counts.votes.get(id_, 0) + counts.against.get(id_, 0) for id_ in self.candidates.lines],
+            present=present,
+            marked=round_.voted_votes if round_.voted_votes > round_.online_ballots else 0,  # the room is listed
+            preview=self._preview,
+            is_approved=self._is_approved,
+            asks_age=bool(undated(election, self._preview)),
+        )
+        return _ElectionPrompt(tone, text, detail, action, is_enabled=is_enabled)
+
+    def _adapt_prompt_to_approval(
+        self, prompt: _ElectionPrompt, election: ElectionRow, outcome: RoundOutcome | None
+    ) -> _ElectionPrompt:
+        """Adapt the prompt of an open round to a yes/no election: ask for missing counts, or show the seats filled."""
+        action = prompt.action if outcome is not None and outcome.vacant else _("Proclaim the election")
+        if self.ballots.number and not all(field.text() for field in self._fields.values() if field.isEnabled()):
+            detail = _("Type the yes and the no of each candidate; R gives the rest.")
+            return _ElectionPrompt("neutral", _("Round open"), detail, action, is_enabled=False)
+        is_complete = not self.ballots.number or all(field.text() for field in self.candidates.boxes)
+        if prompt.tone == "info" and outcome is not None and is_complete:
+            return _ElectionPrompt(*seats_text(election, election.seats - outcome.vacant), action)
+        return replace(prompt, action=action)
+
+    def _build_next_round_prompt(self, election: ElectionRow) -> _ElectionPrompt:
+        """Return the prompt to open the first round, or one more."""
+        if self._is_approved and election.round_rows:
+            return _ElectionPrompt(*seats_text(election, election.seats - election.vacant), _("New round"))
+        number = len(election.round_rows) + 1
+        action = _("Open round {number}", number=number)
+        text = elected_text(election) if number > 1 else _("The election is not open yet")
+        detail = ngettext("{count} seat to fill", "{count} seats to fill", election.vacant)
+        return _ElectionPrompt("neutral", text, detail, action, is_enabled=bool(self._fields))
+
+    def _show_prompt(self, prompt: _ElectionPrompt) -> None:
+        self.strip.set_result(prompt.tone, prompt.text, prompt.detail)
+        self.main.setText(prompt.action)
+        self.main.setEnabled(prompt.is_enabled)
+        for field in self.candidates.boxes:  # once the result is sorted, only the main button is left to go to
+            field.ends = prompt.is_enabled and self.candidates.is_sorted
