@@ -1,5 +1,5 @@
-# One folder with the program, its resources, its migrations and only the languages it speaks: the same file for
-# Windows, for Wine and for Linux. packaging/README.md tells how it is used.
+# Build one folder with the program, its resources, migrations and supported languages. This spec is used on
+# Windows, Wine and Linux. See packaging/README.md.
 import ast
 import os
 import re
@@ -16,11 +16,11 @@ from PyInstaller.config import CONF
 from PyInstaller.utils.hooks import collect_data_files, collect_submodules
 
 from secretariat import __version__
-from secretariat.base.catalogues import compile_beside
+from secretariat.core.catalogues import compile_beside
 
 root = Path(SPECPATH)
 is_windows = sys.platform == "win32"
-# The catalogues go without the places of their messages, which only translators read.
+# Strip comments and source locations from the catalogues; only translators need them.
 locale = Path(CONF["workpath"], "locale")
 locale.mkdir(parents=True, exist_ok=True)
 for po in (root / "resources" / "locale").glob("*.po"):
@@ -31,17 +31,17 @@ for po in (root / "resources" / "locale").glob("*.po"):
 datas = [
     (str(locale), "secretariat/resources/locale"),
     *(
-        (str(each), "secretariat/resources" + (f"/{each.name}" if each.is_dir() else ""))
-        for each in (root / "resources").iterdir()
-        if each.name != "locale"
+        (str(resource), "secretariat/resources" + (f"/{resource.name}" if resource.is_dir() else ""))
+        for resource in (root / "resources").iterdir()
+        if resource.name != "locale"
     ),
-    (str(root / "secretariat" / "store" / "migrations"), "secretariat/store/migrations"),
+    (str(root / "secretariat" / "db" / "migrations"), "secretariat/db/migrations"),
 ]
 datas += collect_data_files("odfdo", includes=["templates/*"])
 if is_windows:
     datas += collect_data_files("tzdata", excludes=["**/*.py"])
 
-# Libraries under the LGPL stand in files of their own, so that a user may replace them.
+# Keep LGPL libraries in separate files so that users can replace them.
 replaceable = ["PySide6", "shiboken6", "shibokensupport", "psycopg", "pycountry", "stdnum"]
 analysis = Analysis(
     [str(root / "secretariat" / "__main__.py")],
@@ -53,24 +53,60 @@ analysis = Analysis(
         *collect_submodules("schwifty.checksum"),
         # Each member state's VAT numbers, imported by name.
         *filter(find_spec, (f"stdnum.{country}{part}" for country in bundled.VAT_COUNTRIES for part in ("", ".vat"))),
-        "logging.config",  # of migrations, which are read as files
+        "logging.config",  # imported by migrations, which are bundled as data
         "psycopg",
         "psycopg_binary",
     ],
     excludes=[
-        "tkinter", "numpy", "pandas", "matplotlib", "IPython", "setuptools", "pkg_resources", "pip", "pytest", "hypothesis", "pygments",
-        "doctest", "lib2to3", "greenlet",
-        "PySide6.QtQml", "PySide6.QtQuick", "PySide6.QtOpenGL", "PySide6.QtOpenGLWidgets", "PySide6.QtDBus",
-        "PySide6.QtTest", "PySide6.QtUiTools",
-        "PIL.ImageTk", "PIL.ImageQt", "PIL._avif", "PIL._webp", "PIL._imagingcms", "PIL._imagingtk", "PIL._imagingft",
-        "sqlalchemy.dialects.mysql", "sqlalchemy.dialects.oracle", "sqlalchemy.dialects.mssql",
-        "alembic.testing", "sqlalchemy.testing",
-        "reportlab.graphics", "lxml.objectify", "lxml.html", "lxml.isoschematron", "lxml.sax",
-        "rapidfuzz.fuzz_cpp_avx2", "rapidfuzz.distance.metrics_cpp_avx2",  # the same for newer processors
-        "_hashlib",  # Python's own sums do
-        "charset_normalizer", "multiprocessing", "xmlrpc", "pdb", "unittest", "pydoc_data",
+        "tkinter",
+        "numpy",
+        "pandas",
+        "matplotlib",
+        "IPython",
+        "setuptools",
+        "pkg_resources",
+        "pip",
+        "pytest",
+        "hypothesis",
+        "pygments",
+        "doctest",
+        "lib2to3",
+        "greenlet",
+        "PySide6.QtQml",
+        "PySide6.QtQuick",
+        "PySide6.QtOpenGL",
+        "PySide6.QtOpenGLWidgets",
+        "PySide6.QtDBus",
+        "PySide6.QtTest",
+        "PySide6.QtUiTools",
+        "PIL.ImageTk",
+        "PIL.ImageQt",
+        "PIL._avif",
+        "PIL._webp",
+        "PIL._imagingcms",
+        "PIL._imagingtk",
+        "PIL._imagingft",
+        "sqlalchemy.dialects.mysql",
+        "sqlalchemy.dialects.oracle",
+        "sqlalchemy.dialects.mssql",
+        "alembic.testing",
+        "sqlalchemy.testing",
+        "reportlab.graphics",
+        "lxml.objectify",
+        "lxml.html",
+        "lxml.isoschematron",
+        "lxml.sax",
+        "rapidfuzz.fuzz_cpp_avx2",
+        "rapidfuzz.distance.metrics_cpp_avx2",  # optional AVX2 variants
+        "_hashlib",  # the built-in hash implementations are enough
+        "charset_normalizer",
+        "multiprocessing",
+        "xmlrpc",
+        "pdb",
+        "unittest",
+        "pydoc_data",
     ],
-    # schwifty lists the files of its checksums to find them.
+    # schwifty discovers its checksum modules by listing their files.
     module_collection_mode={**{name: "pyc" for name in replaceable}, "schwifty.checksum": "pyz+py"},
     noarchive=False,
 )
@@ -83,33 +119,49 @@ PLUGINS = re.compile(
 )
 UNUSED = re.compile(
     r"(opengl32sw|(lib)?Qt6?(Qml|Quick|OpenGL|Pdf|VirtualKeyboard|Wayland|WlShell|Egl|EGL|Labs|Designer|Test)\w*"
-    r"|lib(gtk|gdk)-3|libgdk_pixbuf-2|metrics_cpp)[\w.-]*",  # metrics: distances that are measured by nothing here
+    r"|lib(gtk|gdk)-3|libgdk_pixbuf-2|metrics_cpp)[\w.-]*",  # metrics_cpp: unused string distances
     re.IGNORECASE,
 )
-# Of libraries that carry the data of the whole world, what is read here.
+# Data files to keep from libraries that ship worldwide data.
 DATA_USED = {
     "dateutil": set(),
     "pycountry": {"iso3166-1.json"},
     "stdnum": set(),
 }
-# Lists of banks of the countries that are near; the German one alone is a megabyte, and their accounts are checked by
-# their own digits all the same.
+# Keep the bank registries of nearby countries only. The German one takes a megabyte, and IBANs are validated by
+# their check digits even without a registry.
 BANKS = re.compile(r"(generated|manual)_(fr|mc|be|lu|ch|es|it|ad|pt|nl)(\.v2)?\.json")
 
-# Modules that bring a lot which is never used here, and what takes their place.
+# Lightweight replacements for modules with many unused imports.
 REPLACED = {
     "holidays.countries": root / "packaging" / "replaced" / "holidays" / "countries" / "__init__.py",
 }
-# Packages with many docstrings, which nobody reads here.
+# Packages whose docstrings are stripped to save space.
 WORDY = {
-    "secretariat", "sqlalchemy", "alembic", "odfdo", "icalendar", "dns", "xlsxwriter", "jinja2", "babel", "more_itertools",
-    "PIL", "phonenumbers", "holidays", "dateutil", "asyncio", "email",
+    "secretariat",
+    "sqlalchemy",
+    "alembic",
+    "odfdo",
+    "icalendar",
+    "dns",
+    "xlsxwriter",
+    "jinja2",
+    "babel",
+    "more_itertools",
+    "PIL",
+    "phonenumbers",
+    "holidays",
+    "dateutil",
+    "asyncio",
+    "email",
 }
-LEFT_OUT = re.compile(r"holidays\.(countries\.(?!france$)|financial\.)\w+|PIL\.(?!(Bmp|Gif|Jpeg|Png|Ppm)I)\w+ImagePlugin")
+LEFT_OUT = re.compile(
+    r"holidays\.(countries\.(?!france$)|financial\.)\w+|PIL\.(?!(Bmp|Gif|Jpeg|Png|Ppm)I)\w+ImagePlugin"
+)
 
 
 def wanted(entry):
-    """Whether a collected file is of use: locales and plug-ins that are not ours weigh more than the program."""
+    """Return whether to bundle a collected file; unused locales, plug-ins and data are dropped."""
     path = PurePath(entry[0].replace("\\", "/"))
     parts, name = path.parts, path.name
     if "locale-data" in parts:
@@ -138,7 +190,7 @@ analysis.datas = [entry for entry in analysis.datas if wanted(entry)]
 
 
 def with_other_sources(entries, sources):
-    """``entries`` with the modules of ``sources`` read from other files; the rest is not compiled again."""
+    """Return ``entries`` with the modules in ``sources`` replaced, keeping the cached code of the others."""
     changed = [entry for entry in entries if entry[0] not in sources]
     changed += [(name, str(source), "PYMODULE") for name, source in sources.items()]
     compiled = CONF["code_cache"].get(id(entries), {})
@@ -147,13 +199,13 @@ def with_other_sources(entries, sources):
 
 
 def without_docstrings(name, source):
-    """The code of a module as ``python -OO`` makes it, which libraries expect; ours keeps its assertions."""
+    """Compile libraries as ``python -OO`` does; strip docstrings from our modules but keep their assertions."""
     if not name.startswith("secretariat"):
         return compile(Path(source).read_bytes(), source, "exec", dont_inherit=True, optimize=2)
     tree = ast.parse(Path(source).read_bytes())
     for node in ast.walk(tree):
         if isinstance(node, ast.ClassDef) and node.decorator_list:
-            continue  # a dataclass without one would write its own at each start
+            continue  # a dataclass without a docstring generates one at every start
         if isinstance(node, (ast.Module, ast.ClassDef, ast.FunctionDef)) and ast.get_docstring(node, clean=False):
             node.body = node.body[1:] or [ast.copy_location(ast.Pass(), node.body[0])]
     return compile(tree, source, "exec", dont_inherit=True)
@@ -166,13 +218,13 @@ CONF["code_cache"].setdefault(id(analysis.pure), {}).update(
     if name.partition(".")[0] in WORDY and str(source).endswith(".py")
 )
 modules = with_other_sources(analysis.pure, REPLACED)
-# What is shipped says under which licence, in « À propos » too: its metadata comes along.
+# Bundle package metadata so that « À propos » can show the licences.
 report = bundled.Report(analysis, root, __version__)
 analysis.datas += report.metadata()
 
 
 def programs(version, modules, name="secretariat"):
-    """The windowed program and, on Windows, where that prints nothing, one for the commands: they share ``name.pkg``."""
+    """Build the executable and, on Windows, a second one for the console; both share ``name.pkg``."""
     archive = PYZ(modules, name=str(Path(workpath, f"{name}.pyz")))
     shared = {"exclude_binaries": True, "upx": False}
     if not is_windows:
@@ -181,15 +233,21 @@ def programs(version, modules, name="secretariat"):
     shared["manifest"] = str(root / "packaging" / "secretariat.manifest")
     return [
         EXE(
-            archive, analysis.scripts, name=each, console=is_console, append_pkg=False, disable_windowed_traceback=True,
-            version=bundled.version_resource(each, version), **shared,
+            archive,
+            analysis.scripts,
+            name=exe_name,
+            console=is_console,
+            append_pkg=False,
+            disable_windowed_traceback=True,
+            version=bundled.version_resource(exe_name, version),
+            **shared,
         )
-        for each, is_console in ((name, False), (f"{name}-console", True))
+        for exe_name, is_console in ((name, False), (f"{name}-console", True))
     ]
 
 
 def join(folder, name):
-    """``name.com`` is what a console starts for ``name``, and reads the package of that name as ``name.exe`` does."""
+    """Rename the Windows console executable to ``name.com``, which shells prefer, and delete its duplicate package."""
     if is_windows:
         Path(folder, f"{name}-console.exe").replace(Path(folder, f"{name}.com"))
         Path(folder, f"{name}-console.pkg").unlink()
@@ -207,11 +265,13 @@ COLLECT(
 join(finished, "secretariat")
 report.write(finished)
 
-# A build of a lower version to upgrade from, asked for by packaging/try_windows.sh: only the programs differ.
+# Build an older version for the upgrade test in packaging/try_windows.sh; only the executables differ.
 older = os.environ.get("SECRETARIAT_OLDER")
 if older and is_windows:
     package = Path(workpath, "older", "__init__.py")
     package.parent.mkdir(parents=True, exist_ok=True)
-    package.write_text(f'"""A lower version, for the tests of upgrades."""\n\n__version__ = "{older}"\n', encoding="utf-8")
+    package.write_text(
+        f'"""A lower version, for the tests of upgrades."""\n\n__version__ = "{older}"\n', encoding="utf-8"
+    )
     COLLECT(*programs(older, with_other_sources(modules, {"secretariat": package}), "older"), name="older", upx=False)
     join(Path(DISTPATH, "older"), "older")

@@ -1,4 +1,4 @@
-"""Build hook: compiles the translation catalogues into one ``.mo`` file a language."""
+"""Compile the translation catalogues into one ``.mo`` file per language at build time."""
 
 from __future__ import annotations
 
@@ -10,10 +10,10 @@ from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
 
 class CompileCatalogues(BuildHookInterface[Any]):
-    """Runs before a wheel or an editable install is made."""
+    """Hatch hook that runs before a wheel or an editable install is built."""
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
-        source = Path(self.root, "secretariat", "base", "catalogues.py")
+        source = Path(self.root, "secretariat", "core", "catalogues.py")
         spec = importlib.util.spec_from_file_location("catalogues", source)
         assert spec is not None
         assert spec.loader is not None

@@ -1,9 +1,9 @@
-"""``python run.py`` opens the demonstration, ``python run.py test`` passes the tests; both prepare what they need.
+"""Open the demo (``python run.py``) or run the tests (``python run.py test``), installing dependencies first.
 
 ``python run.py test --all`` adds the slow tests, with PostgreSQL and Chromium; other arguments go to pytest.
 
-What is prepared stands in ``.run``, which may be deleted at any time. This file runs before anything is installed: it
-uses the standard library only, can be read by Pythons that are too old, and says its few French sentences by itself.
+The environment is in ``.run``, which may be deleted at any time. This file runs before anything is installed, so it
+uses only the standard library, must parse on unsupported Python versions, and hard-codes its French messages.
 """
 
 import contextlib
@@ -24,13 +24,13 @@ ROOT = Path(__file__).resolve().parent
 PROJECT, TRIED = ROOT / "pyproject.toml", ROOT / "constraints.txt"
 OLDEST = tuple(int(part) for part in re.findall(r'\nrequires-python = ">=(\d+)\.(\d+)"', PROJECT.read_text("utf-8"))[0])
 if sys.version_info < OLDEST:
-    wanted, found = (".".join(map(str, version[:2])) for version in (OLDEST, sys.version_info))
-    sys.exit(f"Secrétariat demande Python {wanted} ou plus récent ; celui-ci est Python {found}.")
+    wanted, installed = (".".join(map(str, version[:2])) for version in (OLDEST, sys.version_info))
+    sys.exit(f"Secrétariat demande Python {wanted} ou plus récent ; celui-ci est Python {installed}.")
 
 FOLDER = ROOT / ".run"
 VENV, READY = FOLDER / "venv", FOLDER / "ready"
 PYTHON = VENV / ("Scripts/python.exe" if os.name == "nt" else "bin/python")
-# Debian's names of what the wheels of Qt expect of the system.
+# Debian packages that the Qt wheels need.
 QT_LIBRARIES = (
     "libglib2.0-0 libgl1 libegl1 libxkbcommon0 libfontconfig1 libdbus-1-3 "
     "libxcb-cursor0 libxkbcommon-x11-0 libxcb-icccm4 libxcb-keysyms1 libxcb-shape0"
@@ -39,13 +39,13 @@ BROWSERS = ("chromium", "chromium-browser", "google-chrome")
 
 
 def main(words: list[str]) -> None:
-    """Prepare, then hand over to the program or to the tests."""
+    """Set up the environment, then run the program or the tests."""
     if words[:1] not in ([], ["test"]):
         sys.exit("« python run.py » ouvre la démonstration ; « python run.py test » passe les tests.")
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # what was started ends too
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # also stops child processes
     os.chdir(ROOT)
-    os.environ["PYTHONPATH"] = str(ROOT)  # this program, and nobody else's libraries
-    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # what is loaded is compiled once
+    os.environ["PYTHONPATH"] = str(ROOT)  # ignore any inherited path
+    os.environ.pop("PYTHONDONTWRITEBYTECODE", None)  # cache bytecode on first import
     if words:
         prepare("[dev]")
         need_qt("offscreen")
@@ -60,29 +60,29 @@ def main(words: list[str]) -> None:
 
 
 def prepare(extra: str) -> None:
-    """Make the environment unless it is there: whole, of this Python, with the libraries of today's lists."""
+    """Create the virtual environment unless a complete one matches this Python and the current requirements."""
     with alone():
-        made_from = (sys.version, sys.base_prefix, str(ROOT), PROJECT.read_text("utf-8"), TRIED.read_text("utf-8"))
-        stamp = hashlib.sha256("\0".join(made_from).encode()).hexdigest()
+        stamp_inputs = (sys.version, sys.base_prefix, str(ROOT), PROJECT.read_text("utf-8"), TRIED.read_text("utf-8"))
+        stamp = hashlib.sha256("\0".join(stamp_inputs).encode()).hexdigest()
         there = READY.read_text("utf-8") if READY.exists() else ""
         if there in (stamp + extra, stamp + "[dev]"):
             return
         say("Préparation, une seule fois ; quelques minutes selon la connexion.")
-        READY.unlink(missing_ok=True)  # an interrupted preparation is begun again from nothing
+        READY.unlink(missing_ok=True)  # an interrupted setup restarts from scratch
         if there != stamp:
             if importlib.util.find_spec("ensurepip") is None:
                 add_to_system(
                     "Python est installé sans ses environnements", "python{}.{}-venv".format(*sys.version_info)
                 )
             step(sys.executable, "-m", "venv", "--clear", str(VENV))
-        quickly = ("--disable-pip-version-check", "--no-compile")  # most of what the libraries hold is never loaded
+        quickly = ("--disable-pip-version-check", "--no-compile")  # most library modules are never imported
         step(str(PYTHON), "-m", "pip", "install", *quickly, "--editable", f".{extra}")
         READY.write_text(stamp + extra, "utf-8")
 
 
 @contextlib.contextmanager
 def alone() -> Iterator[None]:
-    """One start prepares at a time. SQLite's lock is the same on every system, and goes with its process."""
+    """Hold the setup lock. An SQLite lock is portable and is released when its process exits."""
     FOLDER.mkdir(exist_ok=True)
     with contextlib.closing(sqlite3.connect(str(FOLDER / "lock"), timeout=0.2, isolation_level=None)) as lock:
         is_waiting = False
@@ -99,8 +99,8 @@ def alone() -> Iterator[None]:
 
 
 def step(*command: str) -> None:
-    """One step of the preparation, with the versions that were tried, for building too."""
-    tried = dict.fromkeys(("PIP_CONSTRAINT", "PIP_BUILD_CONSTRAINT"), TRIED.name)  # pip cuts a path at its spaces
+    """Run a setup command with pinned install and build versions; exit on failure."""
+    tried = dict.fromkeys(("PIP_CONSTRAINT", "PIP_BUILD_CONSTRAINT"), TRIED.name)  # pip splits paths on spaces
     if subprocess.run(command, env={**os.environ, **tried}).returncode:
         sys.exit(
             "La préparation s’est arrêtée ; la raison est ci-dessus. "
@@ -109,7 +109,7 @@ def step(*command: str) -> None:
 
 
 def need_qt(platform: str) -> None:
-    """See to the system's libraries that Qt's plug-in of this name asks for; only Linux comes without them."""
+    """Install the system libraries for a Qt platform plug-in if it fails to load (Linux only)."""
     for plugin in VENV.glob(f"lib/python*/site-packages/PySide6/Qt/plugins/platforms/libq{platform}.so"):
         try:
             ctypes.CDLL(str(plugin))
@@ -118,34 +118,34 @@ def need_qt(platform: str) -> None:
 
 
 def need_server() -> None:
-    """See to Debian's PostgreSQL, which the tests of several seats start; where it cannot be had they are left out."""
+    """Install PostgreSQL for the multi-workstation tests if it is missing, or print how to."""
     is_there = shutil.which("initdb") or any(Path("/usr/lib/postgresql").glob("*/bin/initdb"))
     if not is_there:
         add_for_tests("PostgreSQL manque pour les essais à plusieurs postes", "postgresql")
 
 
 def need_browser() -> None:
-    """The same for Debian's Chromium, which stands for the telephones at the door."""
+    """Install Chromium for the mobile check-in tests if it is missing, or print how to."""
     if not any(map(shutil.which, BROWSERS)):
         add_for_tests("Chromium manque pour les essais de la porte sur téléphone", "chromium")
 
 
 def add_for_tests(reason: str, packages: str) -> None:
-    """Install packages that some tests need, or tell the line to type and go on without them."""
+    """Install optional test packages on Linux, or print the install command and continue."""
     line = line_to_add(reason, packages) if sys.platform == "linux" else ""
     if line:
         say(f"Ces essais sont laissés de côté. Sous Debian et Ubuntu, cette ligne l’installe :\n\n    {line}\n")
 
 
 def add_to_system(reason: str, packages: str) -> None:
-    """Install packages that nothing goes on without, or end with the line to type."""
+    """Install required packages, or exit with the install command."""
     line = line_to_add(reason, packages)
     if line:
         sys.exit(f"Sous Debian et Ubuntu, tapez cette ligne, puis recommencez :\n\n    {line}\n")
 
 
 def line_to_add(reason: str, packages: str) -> str:
-    """Install packages where this is a Debian and allowed; else the line that does it."""
+    """Try apt-get if running as root; return an empty string on success, else the command for the user to run."""
     say(f"{reason}.")
     install = f"apt-get install -y --no-install-recommends {packages}"
     if shutil.which("apt-get") and os.geteuid() == 0:
@@ -157,13 +157,13 @@ def line_to_add(reason: str, packages: str) -> str:
 
 
 def hand_over(*arguments: str) -> None:
-    """Become the program that was prepared; Windows cannot: there, wait for it."""
+    """Replace this process with the environment's Python; on Windows, run it as a child and wait."""
     command = [str(PYTHON), *arguments]
     if os.name == "posix":
         os.execv(command[0], command)
     program = subprocess.Popen(command)
     while True:
-        with contextlib.suppress(KeyboardInterrupt):  # the program hears it too, and ends as it wishes
+        with contextlib.suppress(KeyboardInterrupt):  # the child also receives Ctrl+C and handles it
             sys.exit(program.wait())
 
 

@@ -1,7 +1,7 @@
-"""Try the program with every library at the newest version that it allows, and name the one that breaks it.
+"""Test the program with the newest allowed version of every library, and name those that break it.
 
-``pip install .`` gives its users those, not the set in ``constraints.txt``. Run by the Python of ``.run/venv``, which
-holds that set: what is newer is laid over it, all at once, and in parts only when something fails.
+``pip install .`` gives users those versions, not the ones in ``constraints.txt``. Run with the Python of ``.run/venv``,
+which has the pinned versions: newer ones are overlaid all at once, then bisected on failure.
 """
 
 from __future__ import annotations
@@ -16,11 +16,11 @@ from importlib.metadata import PackageNotFoundError, version
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[1]
-# Short, and each library has something to say in them.
+# A short selection that exercises every library.
 TESTS = (
-    "tests/base",
-    "tests/interchange",
-    "tests/documents",
+    "tests/core",
+    "tests/formats",
+    "tests/pdf",
     "tests/rules/test_identifiers.py",
     "tests/services/test_undo.py",
     "tests/services/test_files.py",
@@ -30,41 +30,41 @@ TESTS = (
 
 
 def main() -> int:
-    """0 when everything passes with the newest libraries, else 1, and their names."""
+    """Return 0 if the tests pass with the newest libraries; otherwise print the culprits and return 1."""
     with tempfile.TemporaryDirectory() as folder:
         newer = newer_libraries(Path(folder))
         print("newer than what was tried:", ", ".join(newer) or "nothing", flush=True)
         broken = culprits(newer, lambda some: passes(some, Path(folder)))
-    for each in broken:
-        name = each.partition("==")[0]
-        print(f"BROKEN BY {each} (tried: {version_here(name)}): mend it, or bound {name} in pyproject.toml.")
+    for library in broken:
+        name = library.partition("==")[0]
+        print(f"BROKEN BY {library} (tried: {version_here(name)}): mend it, or bound {name} in pyproject.toml.")
     return int(bool(broken))
 
 
 def newer_libraries(folder: Path) -> list[str]:
-    """What ``pip install .`` would bring today and is not here, as ``name==version``."""
+    """Return ``name==version`` for each library that ``pip install .`` would get in another version."""
     report = folder / "report.json"
     pip("install", "--dry-run", "--ignore-installed", "--report", str(report), ".[postgresql]")
-    found = [each["metadata"] for each in json.loads(report.read_text("utf-8"))["install"]]
+    packages = [entry["metadata"] for entry in json.loads(report.read_text("utf-8"))["install"]]
     return in_pairs(
         [
-            f"{each['name']}=={each['version']}"
-            for each in found
-            if each["name"] != "secretariat" and each["version"] != version_here(each["name"])
+            f"{package['name']}=={package['version']}"
+            for package in packages
+            if package["name"] != "secretariat" and package["version"] != version_here(package["name"])
         ]
     )
 
 
 def in_pairs(libraries: Iterable[str]) -> list[str]:
-    """A library and its compiled half only work in the same version: « psycopg-binary==3.3 psycopg==3.3 »."""
+    """Group each library with its binary package, since their versions must match."""
     pairs: dict[str, list[str]] = {}
-    for each in sorted(libraries, key=str.lower):
-        pairs.setdefault(each.partition("==")[0].removesuffix("-binary").lower(), []).append(each)
+    for library in sorted(libraries, key=str.lower):
+        pairs.setdefault(library.partition("==")[0].removesuffix("-binary").lower(), []).append(library)
     return [" ".join(pair) for pair in pairs.values()]
 
 
 def version_here(name: str) -> str:
-    """The version that is installed, empty for none."""
+    """Return the installed version, or an empty string."""
     try:
         return version(name)
     except PackageNotFoundError:
@@ -72,35 +72,35 @@ def version_here(name: str) -> str:
 
 
 def culprits(libraries: Sequence[str], passes: Callable[[Sequence[str]], bool]) -> list[str]:
-    """The libraries without which the others pass; halves are tried, so that few runs find one among many.
+    """Find by bisection the libraries that make the tests fail.
 
-    None where the tests fail without any of them: it is not their fault, and the tests say so by themselves.
+    Returns an empty list if the tests also fail without any upgrade.
     """
-    found: list[str] = []
-    while (left := [each for each in libraries if each not in found]) and not passes(left):
-        if not found and not passes(()):
+    broken: list[str] = []
+    while (left := [library for library in libraries if library not in broken]) and not passes(left):
+        if not broken and not passes(()):
             break
         good, bad = 0, len(left)
         while bad - good > 1:
             middle = (good + bad) // 2
             good, bad = (middle, bad) if passes(left[:middle]) else (good, middle)
-        found.append(left[good])
-    return found
+        broken.append(left[good])
+    return broken
 
 
 def passes(libraries: Iterable[str], folder: Path) -> bool:
-    """Whether the tests pass with these laid over what is here."""
-    over = tempfile.mkdtemp(dir=folder)
+    """Return whether the tests pass with ``libraries`` overlaid on the environment."""
+    overlay = tempfile.mkdtemp(dir=folder)
     wanted = " ".join(libraries).split()
     if wanted:
-        pip("install", "--no-deps", "--no-compile", "--target", over, *wanted)
-    environment = {**os.environ, "PYTHONPATH": os.pathsep.join((over, str(ROOT)))}
+        pip("install", "--no-deps", "--no-compile", "--target", overlay, *wanted)
+    environment = {**os.environ, "PYTHONPATH": os.pathsep.join((overlay, str(ROOT)))}
     ran = subprocess.run([sys.executable, "-m", "pytest", "-x", "-n0", "--all", *TESTS], cwd=ROOT, env=environment)
     return ran.returncode == 0
 
 
 def pip(*arguments: str) -> None:
-    """Run pip without the set that was tried."""
+    """Run pip without the pinned constraints."""
     environment = {name: value for name, value in os.environ.items() if not name.endswith("_CONSTRAINT")}
     subprocess.run([sys.executable, "-m", "pip", "--quiet", *arguments], cwd=ROOT, env=environment, check=True)
 

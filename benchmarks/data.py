@@ -9,8 +9,8 @@ from random import Random
 from stdnum import iban, luhn
 
 from benchmarks.runner import Runner
-from secretariat.base.text import fold
-from secretariat.demo.words import FIRST_NAMES, HEADS, LAST_NAMES, PLACES, STREETS, TAILS
+from secretariat.core.text_normalization import normalize
+from secretariat.demo.sample_names import COMMUNES, COMPANY_PREFIXES, COMPANY_SUFFIXES, FIRST_NAMES, LAST_NAMES, STREETS
 
 DEFAULT_MEMBERS = 184
 
@@ -46,13 +46,16 @@ def make_members_csv(runner: Runner, count: int) -> Path:
 def _make_row(number: int) -> dict[str, str]:
     random = Random(number)
     is_odd = number % 50 == 25
-    postcode, city, _weight = random.choice(PLACES)
+    postcode, city, _weight = random.choice(COMMUNES)
     phone = f"0{random.choice((549, 546, 545, 612, 664))}{random.randint(100_000, 999_999)}"
-    mailbox = "".join(filter(str.isalpha, fold(random.choice(FIRST_NAMES)[1] + random.choice(LAST_NAMES))))
+    mailbox = "".join(filter(str.isalpha, normalize(random.choice(FIRST_NAMES)[1] + random.choice(LAST_NAMES))))
     domain = "exämple.fr" if is_odd else random.choice(("example.fr", "arvenne.example.com"))
     siren = _add_luhn_digit(str(40_000_000 + number))
     return {
-        "Raison sociale": f"{random.choice(HEADS)} {random.choice(TAILS)} {random.choice(HEADS)} {number}",
+        "Raison sociale": (
+            f"{random.choice(COMPANY_PREFIXES)} {random.choice(COMPANY_SUFFIXES)} "
+            f"{random.choice(COMPANY_PREFIXES)} {number}"
+        ),
         "SIRET": _add_luhn_digit(f"{siren}0001"),
         "Adresse": f"{random.randint(1, 180)} {random.choice(STREETS)}",
         "Code postal": postcode,

@@ -1,4 +1,4 @@
-"""Tells what PyInstaller really collected: the licences that go with it, its metadata, an SBOM, a version resource."""
+"""Build the licence folder, metadata, SBOM and version resource for the PyInstaller bundle."""
 
 from __future__ import annotations
 
@@ -17,15 +17,15 @@ from typing import Any
 
 NAME = "Secrétariat"
 LICENCE_FILE = re.compile(r"(.*licen[cs]e.*|copying.*|notice.*|authors.*)", re.IGNORECASE)
-# Under the LGPL and without its text in their own files; what to say of them stands in packaging/licences.
+# These LGPL packages ship no licence text; their notice is in packaging/licences.
 QT = {"pyside6-essentials", "shiboken6"}
-# Data of ours under licences of their own, with the file that says so.
+# Bundled data under separate licences: (name, licence, licence file).
 DATA = (
     ("Inter", "OFL-1.1", "fonts/inter/OFL.txt"),
     ("DejaVu", "Bitstream-Vera", "fonts/dejavu/LICENSE.txt"),
     ("Communes", "etalab-2.0", "geography/LICENCE.md"),
 )
-# Where the European Union's numbers are checked, as python-stdnum names the countries.
+# Countries whose VAT numbers are validated, by python-stdnum package name.
 VAT_COUNTRIES = (
     "at", "be", "bg", "cy", "cz", "de", "dk", "ee", "es", "fi", "fr", "gb", "gr", "hr", "hu", "ie", "it", "lt", "lu",
     "lv", "mt", "nl", "pl", "pt", "ro", "se", "si", "sk",
@@ -33,15 +33,15 @@ VAT_COUNTRIES = (
 
 
 class Report:
-    """``analysis`` is PyInstaller's, after what is not wanted was taken out."""
+    """Describe the bundled distributions, given PyInstaller's ``analysis`` after filtering."""
 
     def __init__(self, analysis: Any, root: Path, version: str) -> None:
         self._root = root
         self._version = version
-        self._dists = _distributions(analysis, root)
+        self._dists = _find_bundled_distributions(analysis, root)
 
     def metadata(self) -> list[tuple[str, str, str]]:
-        """Entries for the collected data: « À propos » and the keyring read the metadata of what is installed."""
+        """Return PyInstaller data entries for the package metadata, which « À propos » and keyring read."""
         entries = []
         for dist in self._dists:
             for file in dist.files or ():
@@ -50,7 +50,7 @@ class Report:
         return entries
 
     def write(self, folder: Path) -> None:
-        """Write ``licences/`` and ``sbom.json`` into the finished ``folder``; a licence that is missing is an error."""
+        """Write ``licences/`` and ``sbom.json`` into the built ``folder``; exit if a licence is missing."""
         target = folder / "licences"
         shutil.rmtree(target, ignore_errors=True)
         target.mkdir(parents=True)
@@ -60,29 +60,32 @@ class Report:
             shutil.copy(texts / name, target)
         missing = []
         for dist in self._dists:
-            found = [Path(str(dist.locate_file(file))) for file in dist.files or () if _is_licence(file)]
-            is_told = dist.name.lower().replace("_", "-") in QT
-            if not is_told and not _copy(found, target / f"{dist.name}-{dist.version}"):
+            licence_files = [Path(str(dist.locate_file(file))) for file in dist.files or () if _is_licence(file)]
+            has_notice = dist.name.lower().replace("_", "-") in QT
+            if not has_notice and not _copy(licence_files, target / f"{dist.name}-{dist.version}"):
                 missing.append(dist.name)
         for name, _licence, file in DATA:
             _copy([self._root / "resources" / file], target / name)
-        own = [
+        python_licences = [
             Path(folder, name)
             for folder in (sys.base_prefix, sysconfig.get_path("stdlib"))
             for name in ("LICENSE.txt", "LICENSE")
         ]
-        if not _copy([file for file in own if file.is_file()][:1], target / "Python") and sys.platform == "win32":
+        if (
+            not _copy([file for file in python_licences if file.is_file()][:1], target / "Python")
+            and sys.platform == "win32"
+        ):
             missing.append("Python")
         _copy([texts / "python-libraries.txt"], target / "Python")
         if missing:
             raise SystemExit(f"No licence was found for {', '.join(missing)}: what is shipped needs one.")
-        (folder / "sbom.json").write_text(json.dumps(self._sbom(), indent=1, ensure_ascii=False) + "\n", "utf-8")
+        (folder / "sbom.json").write_text(json.dumps(self._build_sbom(), indent=1, ensure_ascii=False) + "\n", "utf-8")
 
-    def _sbom(self) -> dict[str, Any]:
-        """CycloneDX 1.6: the distributions, and the libraries that the main ones carry inside."""
+    def _build_sbom(self) -> dict[str, Any]:
+        """Build the CycloneDX 1.6 SBOM of the distributions and the main libraries embedded in them."""
         from PySide6.QtCore import qVersion
 
-        components = [_component(dist) for dist in self._dists]
+        components = [_build_component(dist) for dist in self._dists]
         python = sys.version.split()[0]
         for name, version, licence in (
             ("CPython", python, "PSF-2.0"),
@@ -121,7 +124,7 @@ class Report:
 
 
 def version_resource(name: str, version: str) -> Any:
-    """What Windows shows under « Properties » of the program, in French."""
+    """Build the French version resource that Windows shows in the executable's properties."""
     from PyInstaller.utils.win32 import versioninfo as info
 
     numbers = (*[int(part) for part in version.split(".")[:3]], 0)
@@ -142,25 +145,25 @@ def version_resource(name: str, version: str) -> Any:
     )
 
 
-def _distributions(analysis: Any, root: Path) -> list[metadata.Distribution]:
-    """Those of which at least one module, library or data file was collected, by name."""
+def _find_bundled_distributions(analysis: Any, root: Path) -> list[metadata.Distribution]:
+    """Return the distributions with at least one bundled file, sorted by name."""
     owners: dict[str, metadata.Distribution] = {}
     by_module: dict[str, metadata.Distribution] = {}
     for dist in metadata.distributions():
         for file in dist.files or ():
-            owners[_key(dist.locate_file(file))] = dist
+            owners[_normalize_path(dist.locate_file(file))] = dist
             if file.suffix in {".py", ".pyd", ".so"} and file.parts[0] != "..":
                 by_module.setdefault(file.parts[0].split(".")[0], dist)
-    found = {}
+    bundled = {}
     for name, source, _kind in [*analysis.pure, *analysis.binaries, *analysis.datas]:
-        # Compiled modules come from a cache: their place tells whose they are.
-        dist = owners.get(_key(source)) or by_module.get(re.split(r"[./\\]", name)[0])
+        # Compiled modules come from a cache, so their owner is found by top-level name.
+        dist = owners.get(_normalize_path(source)) or by_module.get(re.split(r"[./\\]", name)[0])
         if dist is not None and dist.name != "secretariat":
-            found[dist.name.lower()] = dist
-    return [found[name] for name in sorted(found)]
+            bundled[dist.name.lower()] = dist
+    return [bundled[name] for name in sorted(bundled)]
 
 
-def _key(path: Any) -> str:
+def _normalize_path(path: Any) -> str:
     return os.path.normcase(os.path.realpath(str(path)))
 
 
@@ -179,7 +182,7 @@ def _copy(files: list[Path], folder: Path) -> bool:
     return bool(files)
 
 
-def _component(dist: metadata.Distribution) -> dict[str, Any]:
+def _build_component(dist: metadata.Distribution) -> dict[str, Any]:
     component: dict[str, Any] = {
         "type": "library",
         "bom-ref": f"pkg:pypi/{dist.name.lower()}@{dist.version}",
@@ -187,12 +190,14 @@ def _component(dist: metadata.Distribution) -> dict[str, Any]:
         "version": dist.version,
         "purl": f"pkg:pypi/{dist.name.lower()}@{dist.version}",
     }
-    known = dist.metadata
-    stated = known.get("License-Expression") or (known.get("License") or "").strip()
+    fields = dist.metadata
+    stated = fields.get("License-Expression") or (fields.get("License") or "").strip()
     if not stated or "\n" in stated or len(stated) > 80:
-        classifiers = [each for each in known.get_all("Classifier") or () if each.startswith("License ::")]
-        stated = ", ".join(each.rsplit("::", 1)[-1].strip() for each in classifiers)
+        classifiers = [
+            classifier for classifier in fields.get_all("Classifier") or () if classifier.startswith("License ::")
+        ]
+        stated = ", ".join(classifier.rsplit("::", 1)[-1].strip() for classifier in classifiers)
     if stated:
-        key = "expression" if known.get("License-Expression") else "license"
+        key = "expression" if fields.get("License-Expression") else "license"
         component["licenses"] = [{key: stated if key == "expression" else {"name": stated}}]
     return component

@@ -1,15 +1,15 @@
-"""Draws the program's icon in the sizes that Windows asks for, from the one drawing under resources."""
+"""Render the program's SVG icon at the sizes that Windows needs."""
 
 from __future__ import annotations
 
 import io
 from pathlib import Path
 
-SIZES = (16, 20, 24, 32, 40, 48, 64, 256)  # those of 100 to 200 % scaling, and the large tile
+SIZES = (16, 20, 24, 32, 40, 48, 64, 256)  # for 100 to 200 % display scaling, plus the large tile
 
 
 def write_icon(drawing: Path, target: Path) -> Path:
-    """Write ``target`` (ICO), each size drawn for itself."""
+    """Write the ICO file ``target``, rendering each size separately."""
     from PIL import Image
     from PySide6.QtCore import QBuffer, QIODevice, Qt
     from PySide6.QtGui import QImage, QPainter

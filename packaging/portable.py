@@ -1,4 +1,4 @@
-"""Writes the portable zip: the built folder as it is, and a way to keep settings and backups beside it."""
+"""Write the portable ZIP: the built folder and a launcher that keeps settings and backups next to it."""
 
 from __future__ import annotations
 

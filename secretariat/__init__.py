@@ -1,3 +1,3 @@
-"""Secrétariat, the secretariat of an association on one computer."""
+"""Secrétariat, a desktop program for the administration of French associations."""
 
 __version__ = "0.1.0"

@@ -1,4 +1,4 @@
-"""``python -m secretariat`` and the ``secretariat`` command: the window, or one command."""
+"""Start the program: open the main window, or run one command-line command."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from typing import Any
 
 
 def has_screen() -> bool:
-    """Whether a window can be shown here."""
+    """Return whether a display is available and Qt can be loaded."""
     import importlib.util
 
     if os.environ.get("QT_QPA_PLATFORM") in {"offscreen", "minimal"}:
@@ -29,35 +29,35 @@ def has_screen() -> bool:
 
 
 def main(argv: Sequence[str] | None = None) -> int:
-    """Run the program; its exit code."""
+    """Open the window or run a command, depending on the arguments, and return the exit code."""
     if (sys.argv[1:2] if argv is None else argv[:1]) == ["--apart"]:
-        from secretariat.base import apart
+        from secretariat.core import sandbox
 
-        return apart.serve()
-    from secretariat.base.servers import hide_from_processes, without_passwords
+        return sandbox.serve()
+    from secretariat.core.credentials import extract_passwords, hide_command_line_passwords
 
     if argv is None:
-        hide_from_processes()
-    arguments = [without_passwords(word) for word in (sys.argv[1:] if argv is None else argv)]
+        hide_command_line_passwords()
+    arguments = [extract_passwords(argument) for argument in (sys.argv[1:] if argv is None else argv)]
     if arguments[:1] == ["--self-test"]:
         from secretariat import selftest
 
         selftest.main(arguments[1] if len(arguments) > 1 else "")
-    from secretariat.base.i18n import set_language
-    from secretariat.base.leftovers import remove_leftovers
-    from secretariat.base.logs import start_logging
-    from secretariat.base.settings import load_settings
+    from secretariat.core.i18n import set_language
+    from secretariat.core.logging_setup import start_logging
+    from secretariat.core.settings import load_settings
+    from secretariat.core.tempfiles import remove_stale_temp_files
 
     settings = load_settings()
     set_language(os.environ.get("SECRETARIAT_LANGUAGE") or settings.language)
     start_logging()
-    remove_leftovers()
+    remove_stale_temp_files()
     if arguments[:1] == ["--quit"]:
-        return _quit()
+        return _quit_running_instance()
     if not arguments or arguments[0] == "open":
-        return _window(arguments[1] if len(arguments) > 1 else None)
+        return _open_window(arguments[1] if len(arguments) > 1 else None)
 
-    # A fifth of a short command went into looking for cycles among modules, which have none to free.
+    # Collect garbage rarely: scanning imported modules for cycles took a fifth of the time of a short command.
     gc.set_threshold(300_000)
     atexit.register(gc.freeze)
     from secretariat.cli.main import run
@@ -65,38 +65,41 @@ def main(argv: Sequence[str] | None = None) -> int:
     outcome = run(
         arguments,
         settings,
-        open_association=_later("open_association"),
-        new_association=_later("new_association"),
+        open_association=_lazy_bootstrap_function("open_association"),
+        new_association=_lazy_bootstrap_function("new_association"),
         has_screen=has_screen,
     )
     if outcome.open_target:
-        return _window(outcome.open_target)
+        return _open_window(outcome.open_target)
     return outcome.code
 
 
-def _window(target: str | None) -> int:
-    from secretariat.base.i18n import N_, _
+def _open_window(target: str | None) -> int:
+    from secretariat.core.i18n import N_, _
 
     if not has_screen() and os.environ.get("QT_QPA_PLATFORM") != "offscreen":
         sys.stderr.write(_(N_("There is no screen here: use the commands (secretariat --help).")) + "\n")
         return 1
-    from secretariat.base.settings import load_settings
+    from secretariat.core.settings import load_settings
     from secretariat.ui.app import run_window
 
     return run_window(
         load_settings(),
         target,
-        open_association=_later("open_association"),
-        new_association=_later("new_association"),
+        open_association=_lazy_bootstrap_function("open_association"),
+        new_association=_lazy_bootstrap_function("new_association"),
     )
 
 
-def _quit() -> int:
-    """Have this person's window close, for an installer: 0 once it has gone or if there is none, 1 if it stays."""
-    from secretariat.base.i18n import N_, _
+def _quit_running_instance() -> int:
+    """Ask the user's running instance to quit, on behalf of an installer.
+
+    Returns exit code 0 if the instance quit or none was running, 1 if it is still open.
+    """
+    from secretariat.core.i18n import N_, _
 
     try:
-        from secretariat.ui.instance import ask_to_quit
+        from secretariat.ui.single_instance import ask_to_quit
     except ImportError:  # no Qt, hence no window
         return 0
     if ask_to_quit():
@@ -106,12 +109,12 @@ def _quit() -> int:
     return 1
 
 
-def _later(name: str) -> Callable[..., Any]:
-    """A function of the bootstrap, with which the database layer is loaded when it is first called.
+def _lazy_bootstrap_function(name: str) -> Callable[..., Any]:
+    """Return a wrapper that imports ``secretariat.bootstrap`` when called and runs its function ``name``.
 
-    A window calls it off its own thread, and has been painted before.
+    This lets the window be painted first and load the database layer in a worker thread.
     """
-    return lambda *given, **named: getattr(import_module("secretariat.bootstrap"), name)(*given, **named)
+    return lambda *args, **kwargs: getattr(import_module("secretariat.bootstrap"), name)(*args, **kwargs)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""The composition root: settings, language, database, application."""
+"""Wire the settings, language, database and application together (the composition root)."""
 
 from __future__ import annotations
 
@@ -8,19 +8,19 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from secretariat.application import Application
-from secretariat.base.clock import Clock
-from secretariat.base.settings import Settings
-from secretariat.meetings.register.reads.seen import remember
-from secretariat.members.changes.states import begin_day
-from secretariat.store.backup import former_files, is_backup
-from secretariat.store.store import Store
+from secretariat.core.clock import Clock
+from secretariat.core.settings import Settings
+from secretariat.db.backup import find_other_database_files, is_backup
+from secretariat.db.store import Store
+from secretariat.meetings.minute_book.queries.local_fingerprints import record_latest_fingerprint
+from secretariat.members.mutations.membership_states import apply_scheduled_states
 
 if TYPE_CHECKING:
-    from secretariat.mailing.accounts import Account
+    from secretariat.mailing.accounts import MailAccount
 
 
-def actor_of(settings: Settings) -> str:
-    """Who acts on this seat: the name asked at first start, or the computer's account until then."""
+def get_actor_name(settings: Settings) -> str:
+    """Return the user name entered at first start, falling back to the operating system's login."""
     if settings.actor:
         return settings.actor
     try:
@@ -32,34 +32,40 @@ def actor_of(settings: Settings) -> str:
 def open_association(
     target: str | Path, settings: Settings, *, clock: Clock | None = None, read_only: bool = False
 ) -> Application:
-    """Open an association's file or server; refusals and faults are sentences. A backup is only read."""
+    """Open an association's database file or server. A backup is always opened read-only.
+
+    Errors carry a message meant for the user.
+    """
     read_only = read_only or is_backup(Path(target))
-    store = Store.open(target, clock=clock, actor=actor_of(settings), seat=settings.seat, read_only=read_only)
-    application = _seated(store, settings)
+    store = Store.open(
+        target, clock=clock, actor=get_actor_name(settings), workstation=settings.seat, read_only=read_only
+    )
+    application = _build_application(store, settings)
     if not read_only:
-        others = former_files(store.file) if store.file is not None else None
-        if store.was_copy or others is not None:  # one that was only moved, or is new, goes on with this seat's own
-            application.outbox.doubt_waiting(but_own=not (store.was_copy or others))
-        begin_day(store)
-        remember(store)
+        other_files = find_other_database_files(store.file) if store.file is not None else None
+        # a moved or new file keeps sending this workstation's mail
+        if store.was_copy or other_files is not None:
+            application.outbox.mark_queued_uncertain(except_own=not (store.was_copy or other_files))
+        apply_scheduled_states(store)
+        record_latest_fingerprint(store)
     return application
 
 
 def new_association(target: str | Path, settings: Settings, *, clock: Clock | None = None) -> Application:
     """Create an empty association database; the caller then names the association."""
-    store = Store.create(target, clock=clock, actor=actor_of(settings), seat=settings.seat)
-    return _seated(store, settings)
+    store = Store.create(target, clock=clock, actor=get_actor_name(settings), workstation=settings.seat)
+    return _build_application(store, settings)
 
 
-def _seated(store: Store, settings: Settings) -> Application:
-    """The association as it is worked on from this seat."""
+def _build_application(store: Store, settings: Settings) -> Application:
+    """Build the application with this workstation's user name and mail accounts."""
 
-    def accounts() -> Sequence[Account]:
-        from secretariat.mailing.accounts import kept_accounts
+    def load_accounts() -> Sequence[MailAccount]:
+        from secretariat.mailing.accounts import load_mail_accounts
 
-        return kept_accounts(settings)
+        return load_mail_accounts(settings)
 
     store.person = settings.actor
     application = Application(store)
-    application.accounts = accounts
+    application.accounts = load_accounts
     return application

@@ -1,4 +1,4 @@
-"""What the installed or frozen program checks about itself: always ends, with a report and an exit code."""
+"""Run the self-test of an installed or frozen build; it always ends with a report and an exit code."""
 
 from __future__ import annotations
 
@@ -18,18 +18,18 @@ from secretariat import __version__
 
 PASSED, FAILED, UNWRITABLE = 0, 1, 2
 LIMIT_S = 300.0
-_NO_BOXES = 0x8007  # Windows: no box for a missing disk, a missing library, a crash or a file that is not found
+_NO_ERROR_DIALOGS = 0x8007  # Windows error mode: no dialog for a missing disk, library or file, or for a crash
 
 Check = Callable[[dict[str, Any]], str]
 
 
 def main(report: str) -> NoReturn:
-    """Run the self-test and end the process with its code, whatever is still running in it."""
+    """Run the self-test and terminate the process with its exit code, even if threads are running."""
     code = run_self_test(report)
     for stream in (sys.stdout, sys.stderr):
         with suppress(Exception):
             stream.flush()
-    if sys.platform == "win32":  # _exit still unloads every library there, under threads that use them
+    if sys.platform == "win32":  # on Windows, _exit unloads libraries that threads are still using
         import ctypes
 
         kernel = ctypes.windll.kernel32
@@ -38,21 +38,21 @@ def main(report: str) -> NoReturn:
 
 
 def run_self_test(report: str, checks: tuple[tuple[str, Check], ...] | None = None, limit: float = LIMIT_S) -> int:
-    """Run every check in a temporary folder, one line of the report for each; it goes to a file or to the terminal.
+    """Run all checks in a temporary folder and write one line each to the ``report`` file or stdout.
 
-    0: all passed; 1: something failed, or the process was ended after ``limit`` seconds, with the places where its
-    threads stood in the report; 2: the report cannot be written. Nothing is ever shown or asked in a window.
+    Returns 0 if all passed, 1 on failure, 2 if the report cannot be written. After ``limit`` seconds the process exits
+    with 1 and reports its threads' stacks. No dialog is ever shown.
     """
-    _show_no_boxes()
+    _disable_error_dialogs()
     try:
-        file = _opened(report)
+        file = _open_report(report)
     except (OSError, ValueError) as error:
-        with suppress(Exception):  # a windowed program has nothing to write to
+        with suppress(Exception):  # a windowed build has no stderr
             sys.stderr.write(f"{report}: {error}\n")
         return UNWRITABLE
     try:
-        with _watched(file, limit), _noticing() as unforeseen:
-            return _run(file, CHECKS if checks is None else checks, unforeseen)
+        with _watchdog(file, limit), _collect_uncaught_errors() as uncaught:
+            return _run(file, CHECKS if checks is None else checks, uncaught)
     except BaseException:
         with suppress(Exception):
             file.write(traceback.format_exc())
@@ -64,51 +64,51 @@ def run_self_test(report: str, checks: tuple[tuple[str, Check], ...] | None = No
                 file.close()
 
 
-def _run(file: TextIO, checks: tuple[tuple[str, Check], ...], unforeseen: list[str]) -> int:
-    def say(line: str) -> None:
+def _run(file: TextIO, checks: tuple[tuple[str, Check], ...], uncaught: list[str]) -> int:
+    def echo(line: str) -> None:
         file.write(line + "\n")
         file.flush()
 
     failures = 0
-    say(f"Secrétariat {__version__}, Python {sys.version.split()[0]}, {sys.platform}")
+    echo(f"Secrétariat {__version__}, Python {sys.version.split()[0]}, {sys.platform}")
     home = os.environ.get("SECRETARIAT_HOME")
     with tempfile.TemporaryDirectory(prefix="secretariat-", ignore_cleanup_errors=True) as folder:
         os.environ["SECRETARIAT_HOME"] = str(Path(folder, "home"))
         state: dict[str, Any] = {"folder": Path(folder)}
         try:
-            for name, check in (*checks, ("closing", _closing)):
+            for name, check in (*checks, ("closing", _check_closing)):
                 try:
-                    told = f"ok      {name}: {check(state)}"
+                    result = f"ok      {name}: {check(state)}"
                 except BaseException as error:
-                    told = f"FAILED  {name}: {error}"
-                    unforeseen.append(traceback.format_exc())
-                if unforeseen:
+                    result = f"FAILED  {name}: {error}"
+                    uncaught.append(traceback.format_exc())
+                if uncaught:
                     failures += 1
-                    told = told.replace("ok      ", "FAILED  ", 1)
-                say(told)
-                for line in "".join(unforeseen).splitlines():
-                    say("        " + line)
-                unforeseen.clear()
+                    result = result.replace("ok      ", "FAILED  ", 1)
+                echo(result)
+                for line in "".join(uncaught).splitlines():
+                    echo("        " + line)
+                uncaught.clear()
         finally:
             os.environ.pop("SECRETARIAT_HOME")
             if home is not None:
                 os.environ["SECRETARIAT_HOME"] = home
-    say("passed" if not failures else f"{failures} failed")
+    echo("passed" if not failures else f"{failures} failed")
     return FAILED if failures else PASSED
 
 
-def _opened(report: str) -> TextIO:
+def _open_report(report: str) -> TextIO:
     if report:
         return open(report, "w", encoding="utf-8")
     return sys.stdout if sys.stdout is not None else io.StringIO()
 
 
 @contextmanager
-def _watched(file: TextIO, limit: float) -> Iterator[None]:
-    """End the process when it takes too long; the watch needs no Python code to run, so that nothing can block it."""
+def _watchdog(file: TextIO, limit: float) -> Iterator[None]:
+    """Terminate the process after a timeout; faulthandler runs no Python code, so it cannot be blocked."""
     try:
         faulthandler.dump_traceback_later(limit, exit=True, file=file)
-    except (AttributeError, ValueError, OSError):  # a stream that is no file
+    except (AttributeError, ValueError, OSError):  # the stream has no file descriptor
         faulthandler.dump_traceback_later(limit, exit=True, file=2)
     try:
         yield
@@ -117,102 +117,102 @@ def _watched(file: TextIO, limit: float) -> Iterator[None]:
 
 
 @contextmanager
-def _noticing() -> Iterator[list[str]]:
-    """Gather the errors that nobody catches: those of signals' receivers and of threads."""
-    found: list[str] = []
+def _collect_uncaught_errors() -> Iterator[list[str]]:
+    """Collect the tracebacks of uncaught exceptions in slots and threads."""
+    tracebacks: list[str] = []
     hooks = sys.excepthook, threading.excepthook
-    sys.excepthook = lambda kind, error, trace: found.extend(traceback.format_exception(kind, error, trace))
-    threading.excepthook = lambda given: found.extend(
-        traceback.format_exception(given.exc_type, given.exc_value, given.exc_traceback)
+    sys.excepthook = lambda kind, error, trace: tracebacks.extend(traceback.format_exception(kind, error, trace))
+    threading.excepthook = lambda args: tracebacks.extend(
+        traceback.format_exception(args.exc_type, args.exc_value, args.exc_traceback)
     )
     try:
-        yield found
+        yield tracebacks
     finally:
         sys.excepthook, threading.excepthook = hooks
 
 
-def _show_no_boxes() -> None:
+def _disable_error_dialogs() -> None:
     if sys.platform == "win32":
         import ctypes
 
-        ctypes.windll.kernel32.SetErrorMode(_NO_BOXES)
+        ctypes.windll.kernel32.SetErrorMode(_NO_ERROR_DIALOGS)
 
 
-def _resources(_state: dict[str, Any]) -> str:
-    from secretariat.base.geography import communes
-    from secretariat.base.i18n import _, set_language
-    from secretariat.base.resources import resource
-    from secretariat.store.migrate import known_revisions
+def _check_resources(_state: dict[str, Any]) -> str:
+    from secretariat.core.geography import find_communes
+    from secretariat.core.i18n import _, set_language
+    from secretariat.core.resources import resource_path
+    from secretariat.db.migrate import list_revisions
 
     set_language("fr")
     assert _("Undo") == "Annuler", "the French catalogue is missing"
-    assert resource("fonts").is_dir(), "the fonts are missing"
-    assert "Niort" in communes("79000"), "the communes are missing"
-    return f"schema {known_revisions()[-1]}, French, fonts, communes"
+    assert resource_path("fonts").is_dir(), "the fonts are missing"
+    assert "Niort" in find_communes("79000"), "the communes are missing"
+    return f"schema {list_revisions()[-1]}, French, fonts, communes"
 
 
-def _libraries(_state: dict[str, Any]) -> str:
-    """What is loaded late, and would be missed only when it is needed."""
+def _check_libraries(_state: dict[str, Any]) -> str:
+    """Exercise the lazily imported libraries, whose absence would otherwise show only on first use."""
     import ssl
     from datetime import date
     from zoneinfo import ZoneInfo
 
     import psycopg
 
-    from secretariat.base.dates import holidays_of
-    from secretariat.base.identifiers import (
-        WrongIdentifier,
+    from secretariat.core.dates import compute_public_holidays
+    from secretariat.core.identifier_validation import (
+        InvalidIdentifierError,
+        check_email_fully,
+        check_iban_fully,
+        check_phone_fully,
+        check_siret_fully,
         check_vat,
-        checked_email,
-        checked_iban,
-        checked_phone,
-        checked_siret,
     )
 
-    assert checked_siret("73282932000074")
+    assert check_siret_fully("73282932000074")
     assert check_vat("FR83404833048")
     assert check_vat("DE136695976")
-    assert checked_iban("FR7630006000011234567890189")
-    assert checked_iban("DE89370400440532013000")
-    with suppress(WrongIdentifier):
-        raise AssertionError("no national key is checked: " + checked_iban("FR4930006000011234567890190"))
-    assert checked_email("hélène@exämple.fr")
-    assert checked_phone("+49 30 901820")
-    assert date(2027, 7, 14) in holidays_of("metropole", 2027)
+    assert check_iban_fully("FR7630006000011234567890189")
+    assert check_iban_fully("DE89370400440532013000")
+    with suppress(InvalidIdentifierError):
+        raise AssertionError("no national key is checked: " + check_iban_fully("FR4930006000011234567890190"))
+    assert check_email_fully("hélène@exämple.fr")
+    assert check_phone_fully("+49 30 901820")
+    assert date(2027, 7, 14) in compute_public_holidays("metropole", 2027)
     assert ZoneInfo("Pacific/Noumea").key
     assert ssl.create_default_context().verify_mode is ssl.CERT_REQUIRED
     return f"accounts, addresses, holidays, zones, {ssl.OPENSSL_VERSION}, libpq {psycopg.pq.version()}"
 
 
-def _migration(state: dict[str, Any]) -> str:
-    """A file of the first version is upgraded when it is opened."""
+def _check_migration(state: dict[str, Any]) -> str:
+    """Check that a file with the first schema is upgraded on opening."""
     import shutil
 
-    from secretariat.store import migrate
-    from secretariat.store.store import Store
+    from secretariat.db import migrate
+    from secretariat.db.store import Store
 
     folder, file = state["folder"] / "migrations", state["folder"] / "ancien.secretariat"
-    scripts, revisions = migrate.scripts, migrate.known_revisions()
+    scripts, revisions = migrate.get_migrations_folder, migrate.list_revisions()
     (folder / "versions").mkdir(parents=True)
     for source in scripts().rglob("*.py"):
         if source.parent.name != "versions" or source.name.startswith(revisions[0]):
             shutil.copyfile(source, folder / source.relative_to(scripts()))
-    migrate.scripts = lambda: folder
+    migrate.get_migrations_folder = lambda: folder
     try:
         Store.create(file).close()
     finally:
-        migrate.scripts = scripts
+        migrate.get_migrations_folder = scripts
     store = Store.open(file)
     try:
-        assert migrate.current(store.engine) == revisions[-1]
+        assert migrate.read_current_revision(store.engine) == revisions[-1]
     finally:
         store.close()
     return f"{revisions[0]} to {revisions[-1]}"
 
 
-def _demonstration(state: dict[str, Any]) -> str:
-    from secretariat.base.settings import load_settings
+def _check_demo(state: dict[str, Any]) -> str:
     from secretariat.bootstrap import new_association, open_association
+    from secretariat.core.settings import load_settings
 
     file = state["folder"] / "é è.secretariat"
     app = state["app"] = new_association(file, load_settings())
@@ -224,7 +224,7 @@ def _demonstration(state: dict[str, Any]) -> str:
     return f"{report['members']} members, {report['jobs_represented']} jobs"
 
 
-def _import_and_undo(state: dict[str, Any]) -> str:
+def _check_import_and_undo(state: dict[str, Any]) -> str:
     source = state["folder"] / "liste.csv"
     source.write_bytes(
         "Raison sociale;CP;Commune;Courriel\r\nÉpicerie d’essai;79000;Niort;e@essai.example\r\n".encode("cp1252")
@@ -237,46 +237,46 @@ def _import_and_undo(state: dict[str, Any]) -> str:
     return "1 member imported and undone"
 
 
-def _lists(state: dict[str, Any]) -> str:
-    """Every format is written, and each that can be read finds the same members again."""
-    from secretariat.base import apart
+def _check_member_exports(state: dict[str, Any]) -> str:
+    """Export the members in every format and read each file back."""
+    from secretariat.core import sandbox
 
-    app, told = state["app"], []
-    with apart.kept():  # one process reads them all
+    app, results = state["app"], []
+    with sandbox.reuse_sandbox_processes():  # one process reads them all
         for suffix in (".csv", ".xlsx", ".ods", ".vcf"):
             file = state["folder"] / f"adhérents{suffix}"
-            count = app.directory.export_members(file).count
+            count = app.overview.export_members(file).count
             assert count >= 184, (suffix, count)
             report = app.imports.import_file(file, {}, True, None)
-            told.append(f"{suffix} {count} written, {report.new} new")
-    return ", ".join(told)
+            results.append(f"{suffix} {count} written, {report.new} new")
+    return ", ".join(results)
 
 
-def _papers(state: dict[str, Any]) -> str:
+def _check_documents(state: dict[str, Any]) -> str:
     import pypdfium2
 
     app, folder = state["app"], state["folder"]
     cards = app.print_cards(folder / "cartes.pdf")
     letters = app.print_convocations(app.next_assembly_reference(), folder / "convocations.pdf")
     for name in ("cartes.pdf", "convocations.pdf"):
-        with pypdfium2.PdfDocument(folder / name) as paper:
-            assert paper[0].render(scale=0.5).width > 100, name
+        with pypdfium2.PdfDocument(folder / name) as document:
+            assert document[0].render(scale=0.5).width > 100, name
     return f"{cards.cards} cards, {letters.count} convocations"
 
 
-def _window(state: dict[str, Any]) -> str:
+def _check_window(state: dict[str, Any]) -> str:
     if not os.environ.get("DISPLAY") and sys.platform.startswith("linux"):
         os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
-    from secretariat.base.settings import load_settings
     from secretariat.bootstrap import new_association, open_association
+    from secretariat.core.settings import load_settings
     from secretariat.ui.app import make_application, make_window
-    from secretariat.ui.pages import TABS
+    from secretariat.ui.page_registry import TABS
 
     qt = make_application()
     window = make_window(load_settings(), open_association=open_association, new_association=new_association)
     window.resize(1366, 768)
     window.show()
-    window.opening.show_again(state["app"], "members")
+    window.opening.rebuild_pages(state["app"], "members")
     window.context.runner.wait_idle()
     for tab in TABS:
         window.show_tab(tab.key)
@@ -291,7 +291,7 @@ def _window(state: dict[str, Any]) -> str:
     return f"{title}, on “{qt.platformName()}”"
 
 
-def _closing(state: dict[str, Any]) -> str:
+def _check_closing(state: dict[str, Any]) -> str:
     app = state.pop("app", None)
     if app is not None:
         app.close()
@@ -299,12 +299,12 @@ def _closing(state: dict[str, Any]) -> str:
 
 
 CHECKS: tuple[tuple[str, Check], ...] = (
-    ("resources", _resources),
-    ("libraries", _libraries),
-    ("migration", _migration),
-    ("demonstration", _demonstration),
-    ("import and undo", _import_and_undo),
-    ("lists", _lists),
-    ("papers", _papers),
-    ("window", _window),
+    ("resources", _check_resources),
+    ("libraries", _check_libraries),
+    ("migration", _check_migration),
+    ("demonstration", _check_demo),
+    ("import and undo", _check_import_and_undo),
+    ("lists", _check_member_exports),
+    ("papers", _check_documents),
+    ("window", _check_window),
 )

@@ -1,4 +1,4 @@
-"""What every test may ask for."""
+"""Configure pytest and provide the fixtures shared by all tests."""
 
 from __future__ import annotations
 
@@ -14,27 +14,28 @@ from pathlib import Path
 import pytest
 from hypothesis import settings
 
-from secretariat.base import apart, leftovers
-from secretariat.base.catalogues import compile_beside, compiled_name
-from secretariat.base.resources import resource
+from secretariat.core import sandbox, tempfiles
+from secretariat.core.catalogues import compile_beside, compiled_name
+from secretariat.core.resources import resource_path
 from tests.helpers import postgresql
-from tests.helpers.memory import memory_folder
-from tests.helpers.remembered import made_once, remember_new_files
-from tests.helpers.statements import share_compiled_statements
+from tests.helpers.ram_disk import find_ram_disk
+from tests.helpers.setup_cache import build_file_once, cache_migrated_schema
+from tests.helpers.sql_cache import share_compiled_statements
 
+pytest.register_assert_rewrite("tests.helpers.services", "tests.helpers.ui")
 os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
-# No test leaves a password in the keyring of whoever runs it, nor finds one there.
+# Tests must neither read nor write the developer's keyring.
 os.environ["PYTHON_KEYRING_BACKEND"] = "keyring.backends.fail.Keyring"
 
-# A loaded computer is slow at times; how long an example takes says nothing about what it proves.
+# No deadline: examples can be slow on a busy machine.
 settings.register_profile("patient", deadline=None)
 settings.load_profile("patient")
 share_compiled_statements()
-remember_new_files()
-if memory := memory_folder():  # no test cuts the power: none need wait for a disk
+cache_migrated_schema()
+if memory := find_ram_disk():  # tests need no durability, so keep their files in RAM
     os.environ.setdefault("PYTEST_DEBUG_TEMPROOT", str(memory))
 gc.set_threshold(50_000)
-_seats = itertools.count()
+_workstation_numbers = itertools.count()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -64,70 +65,71 @@ def _is_slow(item: pytest.Item) -> bool:
 
 
 def pytest_sessionstart() -> None:
-    """A catalogue that was changed is compiled here, and not by each of the programs that the tests start."""
-    for po in resource("locale").glob("*.po"):
+    """Compile changed translation catalogues once, so that subprocesses do not have to."""
+    for po in resource_path("locale").glob("*.po"):
         if not po.with_name(compiled_name(po.stem, po.read_bytes())).exists():
             compile_beside(po)
 
 
 def pytest_collection_finish() -> None:
-    """Modules and tests stay until the end: Python's collector need not walk them again and again."""
+    """Freeze the collected modules and tests so that the garbage collector skips them."""
     gc.freeze()
 
 
 @pytest.fixture(scope="session", autouse=True)
-def _seats_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Nothing is written among the settings and backups of whoever runs the tests, nor read there."""
+def _workstations_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Redirect the developer's settings and backups to a temporary folder."""
     folder = tmp_path_factory.mktemp("seats")
     os.environ["SECRETARIAT_HOME"] = str(folder / "shared")
     return folder
 
 
 @pytest.fixture(autouse=True)
-def _own_seat(_seats_folder: Path) -> Iterator[None]:
-    """No test meets the settings or backups of another."""
-    home = _seats_folder / str(next(_seats))
+def _isolated_workstation(_workstations_folder: Path) -> Iterator[None]:
+    """Give each test its own settings and backup folder."""
+    home = _workstations_folder / str(next(_workstation_numbers))
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("SECRETARIAT_HOME", str(home))
-        patch.setattr(faulthandler, "enable", lambda file: file.close())  # a crash is told here, not in a seat's log
+        # report crashes here, not in a log file
+        patch.setattr(faulthandler, "enable", lambda file: file.close())
         yield
-    for log in tuple(logging.getLogger("secretariat").handlers):  # of a command that ran in this process
+    for log in tuple(logging.getLogger("secretariat").handlers):  # left by in-process commands
         logging.getLogger("secretariat").removeHandler(log)
         log.close()
-    while leftovers._notes:  # one open file for each seat, and a process may have a thousand
-        os.close(leftovers._notes.popitem()[1])
+    while tempfiles._registry_descriptors:  # one descriptor per workstation would reach the limit
+        os.close(tempfiles._registry_descriptors.popitem()[1])
     shutil.rmtree(home, ignore_errors=True)
 
 
 @pytest.fixture(scope="session", autouse=True)
-def _readers() -> Iterator[None]:
-    """Foreign files are read in a process apart, as in the program; one of them serves all tests in turn."""
-    with apart.kept():
+def _shared_sandbox() -> Iterator[None]:
+    """Share one sandbox process for reading external files among all tests."""
+    with sandbox.reuse_sandbox_processes():
         yield
 
 
 @pytest.fixture(scope="session")
 def demonstration(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """The demonstration association, built once."""
+    """Return the demo association's file, built once per run."""
     from secretariat.__main__ import main
 
     def build(file: Path) -> None:
         assert main(["demo", str(file), "--no-window"]) == 0
 
-    return made_once(tmp_path_factory, "demonstration", build)
+    return build_file_once(tmp_path_factory, "demonstration", build)
 
 
 @pytest.fixture(scope="session")
 def server() -> Iterator[str]:
-    """A PostgreSQL server of our own, with a migrated template database; its address with a place for the name."""
+    """Start PostgreSQL with a migrated template database; yield its URL with a ``{name}`` placeholder."""
     import psycopg
 
-    from secretariat.store.store import Store
+    from secretariat.db.store import Store
 
-    found = postgresql.programs()
-    if found is None:
+    bin_folder = postgresql.find_bin_folder()
+    if bin_folder is None:
         pytest.skip("PostgreSQL is not installed here: its server is Debian's package postgresql")
-    with postgresql.running(found) as pattern:
+    with postgresql.run_server(bin_folder) as pattern:
         with psycopg.connect(pattern.format(name="postgres"), autocommit=True) as connection:
             connection.execute("CREATE DATABASE empty")
         Store.create(pattern.format(name="empty")).close()

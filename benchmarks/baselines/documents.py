@@ -16,7 +16,7 @@ _TO_GREYSCALE = bytes.maketrans(b"\x00\x01", b"\xff\x00")
 
 
 def write_pdf(content: Path) -> None:
-    tokens = [paper["token"] for paper in json.loads(content.read_text(encoding="utf-8"))["papers"]]
+    tokens = [document["token"] for document in json.loads(content.read_text(encoding="utf-8"))["papers"]]
     content.with_suffix(".codes").write_bytes(_draw_codes(tokens))
     template = shutil.copy(_TEMPLATES / f"{content.stem}.typ", content.parent)
     typst.compile(template, output=content.with_suffix(".pdf"), font_paths=[_FONTS], ignore_system_fonts=True)

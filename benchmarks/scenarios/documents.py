@@ -9,10 +9,10 @@ from dataclasses import asdict
 from pathlib import Path
 from typing import Any
 
-from secretariat.base.settings import Settings
 from secretariat.bootstrap import open_association
-from secretariat.meetings.printing import LetterOptions, Letters
-from secretariat.members.printing import card_document, card_issuer
+from secretariat.core.settings import Settings
+from secretariat.meetings.documents import ConvocationBuilder, ConvocationOptions
+from secretariat.members.documents import build_card_issuer, build_membership_card
 
 
 def export_convocations(file: str, target: str) -> list[str]:
@@ -20,9 +20,9 @@ def export_convocations(file: str, target: str) -> list[str]:
     with closing(open_association(file, Settings())) as app:
         assembly = app.next_assembly_reference()
         draft = app.meetings.convocation_draft(app.meetings.find(assembly))
-    series = Letters(draft, LetterOptions())
-    letters = [series.letter(recipient) for recipient in draft.recipients if recipient.address_problem is None]
-    _write_json(target, series.shared, [asdict(letter) | {"token": letter.proxy_token} for letter in letters])
+    series = ConvocationBuilder(draft, ConvocationOptions())
+    letters = [series.build_letter(recipient) for recipient in draft.recipients if recipient.address_problem is None]
+    _write_json(target, series.shared_content, [asdict(letter) | {"token": letter.proxy_token} for letter in letters])
     return ["convocations", assembly]
 
 
@@ -30,12 +30,12 @@ def export_cards(file: str, target: str) -> list[str]:
     """Export the membership cards, and return our command that prints them."""
     with closing(open_association(file, Settings())) as app:
         draft = app.cards.draft()
-    _write_json(target, card_issuer(draft), [asdict(card_document(draft, card)) for card in draft.cards])
+    _write_json(target, build_card_issuer(draft), [asdict(build_membership_card(draft, card)) for card in draft.cards])
     return ["cards"]
 
 
-def _write_json(target: str, shared: Any, papers: list[dict[str, Any]]) -> None:
-    content = _split_bold({"shared": asdict(shared), "papers": papers})
+def _write_json(target: str, shared: Any, documents: list[dict[str, Any]]) -> None:
+    content = _split_bold({"shared": asdict(shared), "papers": documents})
     Path(target).write_text(json.dumps(content, ensure_ascii=False, default=str), encoding="utf-8")
 
 

@@ -10,11 +10,11 @@ from contextlib import closing
 from pathlib import Path
 
 from secretariat.association.commands import CreateAssociation
-from secretariat.base.settings import Settings
 from secretariat.bootstrap import new_association, open_association
+from secretariat.core.settings import Settings
+from secretariat.db.backup import list_backups
 from secretariat.dues.commands import CallDues
 from secretariat.members.commands import SaveCollege
-from secretariat.store.backup import list_backups
 
 
 def _time_call(function: Callable[..., object], *arguments: object) -> float:
@@ -45,10 +45,10 @@ def time_import(source: str, target: str) -> tuple[float, int]:
     """Import into a new association; return the time taken and the number of members created."""
     app = new_association(target, Settings())
     app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
-    app.load()  # the baseline also loads its modules before its clock starts
+    app.load_services()  # the baseline also loads its modules before its clock starts
     seconds = _time_call(app.imports.import_file, Path(source))
-    members = len(app.directory.rows())
-    app.let_go()
+    members = len(app.overview.rows())
+    app.close_without_backup()
     return seconds, members
 
 
@@ -70,9 +70,9 @@ def time_bulk_jobs(file: str, source: str) -> dict[str, float]:
     )
     times = {
         "import": import_seconds,
-        "roll": _time_call(app.meetings.sheet_and_roll, app.meetings.find(assembly)),
+        "roll": _time_call(app.meetings.detail_and_roll, app.meetings.find(assembly)),
         "letters": _time_call(app.print_convocations, assembly, Path(file).with_suffix(".pdf")),
         "dues": _time_call(app.dues.call_dues, campaign),
     }
-    app.let_go()
+    app.close_without_backup()
     return times

@@ -15,9 +15,9 @@ from PySide6.QtWidgets import QLabel, QLineEdit
 
 from benchmarks.baselines.table import PlainDues
 from benchmarks.scenarios.driver import flush_painting, run_program, type_letter, wait_until, wait_until_idle
-from secretariat.directory.places import Dues, Sitting
+from secretariat.overview.routes import DuesRoute, LiveMeetingRoute
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.pages import FRAMED, TABS
+from secretariat.ui.page_registry import PAGES_WITHOUT_TAB, TABS
 
 _QUERIES = ("atel", "martin", "niort", "data", "xyz")
 _SECONDS_BETWEEN_KEYS = 0.15
@@ -28,7 +28,7 @@ def time_first_visits(file: str) -> dict[str, float]:
 
     def scenario(window: MainWindow) -> dict[str, float]:
         freezes = {"home": wait_until_idle(window)}
-        for tab in (*TABS, *FRAMED):
+        for tab in (*TABS, *PAGES_WITHOUT_TAB):
             if tab.key == "sitting":
                 QTimer.singleShot(0, partial(window.go_to, _find_sitting(window)))
             elif tab.key != "home":
@@ -41,9 +41,9 @@ def time_first_visits(file: str) -> dict[str, float]:
     return run_program(["open", file], scenario)
 
 
-def _find_sitting(window: MainWindow) -> Sitting:
+def _find_sitting(window: MainWindow) -> LiveMeetingRoute:
     app = window.context.app
-    return Sitting(app.meetings.find(app.next_assembly_reference()))
+    return LiveMeetingRoute(app.meetings.find(app.next_assembly_reference()))
 
 
 def time_keystrokes(file: str, query_count: int) -> dict[str, float]:
@@ -57,16 +57,16 @@ def time_keystrokes(file: str, query_count: int) -> dict[str, float]:
         times = {"list": time_typing(page.toolbar.search, page.model.rowCount)}
 
         window.find_everywhere()
-        search = window.search_sheet
-        wait_until(lambda: not search.finder.is_reading)
-        times["Ctrl+K"] = time_typing(search.field, lambda: tuple(search.lines.hits))
+        search = window.search_palette
+        wait_until(lambda: not search.controller.is_indexing)
+        times["Ctrl+K"] = time_typing(search.field, lambda: tuple(search.results_view.hits))
         search.hide()
 
         window.go_to(_find_sitting(window))
         wait_until_idle(window)
-        door = window.current_page().presence.door
+        door = window.current_page().presence.check_in
         door.begin_arrival()
-        times["door"] = time_typing(door.arrival.field, door.arrival.answers.isVisible)
+        times["door"] = time_typing(door.arrival.field, door.arrival.results.isVisible)
         return times
 
     return run_program(["open", file], scenario)
@@ -109,11 +109,11 @@ def time_payments(file: str, members: int, rounds: int) -> list[tuple[float, flo
 
 def _record_payment(window: MainWindow) -> float:
     """Pay the first unpaid due; return the time from Ctrl+Enter until its row and both totals are painted."""
-    window.go_to(Dues())
+    window.go_to(DuesRoute())
     wait_until_idle(window)
     view = window.current_page().campaign
     due = next(row for row in view.list.model.rows if row.balance > 0)
-    view.type_payment(due.party_id)
+    view.enter_payment(due.party_id)
     wait_until_idle(window)
 
     def read_amounts() -> list[object]:

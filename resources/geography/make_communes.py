@@ -24,7 +24,8 @@ def main(source: Path) -> None:
                 name = commune["nom"].replace("'", "’")
                 by_postcode[postcode].append((-commune.get("population", 0), name))
     lines = [
-        "\t".join([postcode, *(name for _, name in sorted(found))]) for postcode, found in sorted(by_postcode.items())
+        "\t".join([postcode, *(name for _, name in sorted(communes_here))])
+        for postcode, communes_here in sorted(by_postcode.items())
     ]
     target = Path(__file__).with_name("communes.txt.gz")
     target.write_bytes(gzip.compress("\n".join(lines).encode("utf-8"), compresslevel=9, mtime=0))

@@ -1,3 +1,3 @@
-"""The one object that the window, the commands and the tests receive: services, change feed, undo, backups, papers."""
+"""Provide the ``Application`` facade used by the UI, CLI and tests: services, change feed, undo, backups, documents."""
 
-from secretariat.application.core import Application
+from secretariat.application.facade import Application

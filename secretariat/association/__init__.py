@@ -1,1 +1,1 @@
-"""The association itself: identity, signatories, statutes, wordings of its letters."""
+"""Manage the association's own data: identity, signatories, statutes and letter templates."""

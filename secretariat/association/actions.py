@@ -1,4 +1,4 @@
-"""What the services of all features share: the association that is open, its day, and answers that are only read."""
+"""Provide the base class of all feature services and a wrapper for their read-only methods."""
 
 from __future__ import annotations
 
@@ -9,30 +9,30 @@ from typing import Any, Concatenate, ParamSpec, TypeVar
 
 from sqlalchemy.orm import Session
 
-from secretariat.association import reads
-from secretariat.store.store import Store
-from secretariat.store.units import ReadUnit
+from secretariat.association import queries
+from secretariat.db.store import Store
+from secretariat.db.unit_of_work import ReadUnit
 
 P = ParamSpec("P")
 R = TypeVar("R")
 
 
-def reading(read: Callable[Concatenate[Session, P], R]) -> Callable[Concatenate[Any, P], R]:
-    """The method of a service that gives what ``read`` finds."""
+def query_method(read: Callable[Concatenate[Session, P], R]) -> Callable[Concatenate[Any, P], R]:
+    """Turn a query function into a service method that runs it in a read-only unit of work."""
 
     @wraps(read)
-    def found(actions: Actions, *args: P.args, **named: P.kwargs) -> R:
-        with actions._store.read() as unit:
-            return read(unit.session, *args, **named)
+    def method(service: BaseService, *args: P.args, **kwargs: P.kwargs) -> R:
+        with service._store.read() as unit:
+            return read(unit.session, *args, **kwargs)
 
-    return found
+    return method
 
 
-class Actions:
-    """Actions on one open association, and which day it is there."""
+class BaseService:
+    """Give a service access to the store and to today's date in the association's time zone."""
 
     def __init__(self, store: Store) -> None:
         self._store = store
 
     def _today(self, unit: ReadUnit) -> date:
-        return self._store.clock.today(reads.time_zone(unit.session))
+        return self._store.clock.today(queries.load_time_zone(unit.session))

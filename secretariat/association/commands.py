@@ -1,4 +1,4 @@
-"""What may be asked of the association's settings; each request checks and spells its own fields."""
+"""Define the commands that change the association's settings; each validates and normalises its fields."""
 
 from __future__ import annotations
 
@@ -8,12 +8,19 @@ from fractions import Fraction
 from typing import TYPE_CHECKING, Any
 from zoneinfo import ZoneInfo
 
-from secretariat.association.rules import PARAMETER_OF, MeetingKind, Parameter, ParameterType, Territory, YearKind
-from secretariat.base.errors import Refusal
-from secretariat.base.fields import KEPT, FieldCheck, Kept, changing
-from secretariat.base.geography import check_postcode
-from secretariat.base.i18n import N_
-from secretariat.base.identifiers import (
+from secretariat.association.rules import (
+    PARAMETERS_BY_NAME,
+    MeetingKind,
+    ParameterType,
+    StatuteParameterSpec,
+    Territory,
+    YearKind,
+)
+from secretariat.core.dataclass_fields import UNCHANGED, FieldValidator, Unchanged, with_optional_fields
+from secretariat.core.errors import UserError
+from secretariat.core.geography import check_postcode
+from secretariat.core.i18n import N_
+from secretariat.core.identifier_validation import (
     check_bic,
     check_email,
     check_iban,
@@ -22,12 +29,12 @@ from secretariat.base.identifiers import (
     check_rna,
     check_siret,
 )
-from secretariat.base.money import currency
+from secretariat.core.money import get_currency
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CreateAssociation:
-    """Found the file's one association. Raises ``Invalid``."""
+    """Create the file's single association. Raises ``ValidationError`` for invalid fields."""
 
     name: str
     territory: Territory = Territory.METROPOLE
@@ -56,45 +63,46 @@ class CreateAssociation:
     is_demonstration: bool = False
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.word("territory", Territory)
+        check = FieldValidator(self)
+        check.parse_choice("territory", Territory)
         _check_identity(check, self.territory)
         check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-@changing(CreateAssociation, but=("is_demonstration",))
+@with_optional_fields(CreateAssociation, exclude=("is_demonstration",))
 class UpdateAssociation:
-    """Change the fields that are given; ``territory`` is the one that phones and identifiers are read in."""
+    """Change the given fields; ``territory`` determines how phone numbers and identifiers are parsed."""
 
     version: int
     territory: Territory
-    letters_on_recto: bool | Kept = KEPT
-    window_side: str | Kept = KEPT
-    reminder_after_days: int | Kept = KEPT
-    reminder_every_days: int | Kept = KEPT
-    reminder_count: int | Kept = KEPT
+    letters_on_recto: bool | Unchanged = UNCHANGED
+    window_side: str | Unchanged = UNCHANGED
+    reminder_after_days: int | Unchanged = UNCHANGED
+    reminder_every_days: int | Unchanged = UNCHANGED
+    reminder_count: int | Unchanged = UNCHANGED
 
     if TYPE_CHECKING:
 
-        def __init__(self, **given: Any) -> None: ...
+        def __init__(self, **values: Any) -> None: ...
         def __getattr__(self, name: str) -> Any: ...
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.word("territory", Territory)
+        check = FieldValidator(self)
+        check.parse_choice("territory", Territory)
         _check_identity(check, self.territory)
-        if self.window_side not in {KEPT, "left", "right"}:
-            check.refuse("window_side", N_("The window of an envelope is on the left or on the right."))
-        check.between("reminder_after_days", 1, 365, is_required=True)
-        check.between("reminder_every_days", 15, 365, is_required=True)  # nobody is written to again sooner
-        check.between("reminder_count", 1, 3, is_required=True)
+        if self.window_side not in {UNCHANGED, "left", "right"}:
+            check.add_error("window_side", N_("The window of an envelope is on the left or on the right."))
+        check.check_range("reminder_after_days", 1, 365, is_required=True)
+        # minimum interval between reminders
+        check.check_range("reminder_every_days", 15, 365, is_required=True)
+        check.check_range("reminder_count", 1, 3, is_required=True)
         check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveSignatory:
-    """Add a signatory, or change the one of ``id``."""
+    """Add a signatory, or update the one identified by ``id``."""
 
     id: int | None = None
     version: int | None = None
@@ -104,8 +112,8 @@ class SaveSignatory:
     is_default: bool = True
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.squeeze("name", "title")
+        check = FieldValidator(self)
+        check.collapse_spaces("name", "title")
         check.require("name")
         check.require("title")
         check.finish()
@@ -113,10 +121,10 @@ class SaveSignatory:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SetStatute:
-    """Record a rule of the statutes from a day on, with its article.
+    """Record a rule of the statutes with its effective date and article.
 
-    ``value`` is what the parameter holds: an int, a bool, a word, ``"1/4"`` or a ``Fraction``, None where it may be.
-    ``is_silent`` records instead that the statutes do not speak of it.
+    Depending on the parameter, ``value`` is an int, a bool, a choice, ``"1/4"`` or a ``Fraction``, or None.
+    ``is_silent`` records instead that the statutes do not cover the rule.
     """
 
     meeting_kind: MeetingKind
@@ -127,76 +135,76 @@ class SetStatute:
     is_silent: bool = False
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.squeeze("article")
-        check.word("meeting_kind", MeetingKind)
-        parameter = PARAMETER_OF.get(self.name)
+        check = FieldValidator(self)
+        check.collapse_spaces("article")
+        check.parse_choice("meeting_kind", MeetingKind)
+        parameter = PARAMETERS_BY_NAME.get(self.name)
         if parameter is None or self.meeting_kind not in parameter.kinds:
-            check.refuse("name", N_("The statutes have no such rule for this kind of meeting."))
+            check.add_error("name", N_("The statutes have no such rule for this kind of meeting."))
         elif not self.is_silent:
             try:
-                object.__setattr__(self, "value", plain_value(parameter, self.value))
-            except Refusal as refusal:
-                check.refuse("value", refusal.message, **refusal.values)
+                object.__setattr__(self, "value", normalize_statute_value(parameter, self.value))
+            except UserError as error:
+                check.add_error("value", error.message, **error.values)
         check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class SetWording:
-    """Change the text of a letter and its subject; what is empty is as it was delivered.
+class SetTemplate:
+    """Change the body and subject of a letter template; an empty value restores the default.
 
-    ``over`` are the subject and the text that were in force when the typing began: no others are replaced.
+    ``replaces`` is the ``(subject, body)`` at the start of editing, so that a concurrent change is not overwritten.
     """
 
     name: str
     body: str
     subject: str = ""
-    over: tuple[str, str] | None = None
+    replaces: tuple[str, str] | None = None
 
 
-def _check_identity(check: FieldCheck, territory: Territory) -> None:
+def _check_identity(check: FieldValidator, territory: Territory) -> None:
     request = check.request
-    check.squeeze_all("purpose")
+    check.collapse_all_spaces("purpose")
     check.require("name", N_("An association needs a name."))
-    check.read("currency", lambda code: currency(code).code)
+    check.parse("currency", lambda code: get_currency(code).code)
     check.require("currency")
-    check.read("time_zone", _zone)
+    check.parse("time_zone", _parse_time_zone)
     check.require("time_zone")
-    check.word("year_kind", YearKind)
-    check.between("year_start_month", 1, 12)
-    check.read("postcode", lambda text: check_postcode(text, territory.value))
-    check.read("rna", lambda text: check_rna(text)[0])
-    check.read("siret", check_siret)
-    check.read("ridet", check_ridet)
-    check.read("email", check_email)
+    check.parse_choice("year_kind", YearKind)
+    check.check_range("year_start_month", 1, 12)
+    check.parse("postcode", lambda text: check_postcode(text, territory.value))
+    check.parse("rna", lambda text: check_rna(text)[0])
+    check.parse("siret", check_siret)
+    check.parse("ridet", check_ridet)
+    check.parse("email", check_email)
     postcode = getattr(request, "postcode", "")
-    check.read("phone", lambda text: check_phone(text, territory.value, postcode if isinstance(postcode, str) else ""))
-    check.read("iban", check_iban)
-    check.read("bic", check_bic)
+    check.parse("phone", lambda text: check_phone(text, territory.value, postcode if isinstance(postcode, str) else ""))
+    check.parse("iban", check_iban)
+    check.parse("bic", check_bic)
 
 
-def _zone(name: str) -> str:
+def _parse_time_zone(name: str) -> str:
     try:
         return ZoneInfo(name).key
     except (KeyError, ValueError, OSError):
-        raise Refusal(N_("The time zone “{name}” does not exist: choose one of the list."), name=name) from None
+        raise UserError(N_("The time zone “{name}” does not exist: choose one of the list."), name=name) from None
 
 
-def plain_value(parameter: Parameter, value: Any) -> Any:
-    """The value of a rule as it is stored. Raises ``Refusal``."""
+def normalize_statute_value(parameter: StatuteParameterSpec, value: Any) -> Any:
+    """Convert the value of a statute rule to its stored form. Raises ``UserError`` if it is invalid."""
     kind = parameter.type
     if kind is ParameterType.YES_NO:
         if not isinstance(value, bool):
-            raise Refusal(N_("Answer with yes or no."))
+            raise UserError(N_("Answer with yes or no."))
         return value
     if kind in (ParameterType.COUNT, ParameterType.LIMIT):
         if value is None and kind is ParameterType.LIMIT:
             return None
         if not isinstance(value, int) or isinstance(value, bool) or not 0 <= value <= parameter.most:
-            raise Refusal(N_("Type a number between {low} and {high}."), low=0, high=parameter.most)
+            raise UserError(N_("Type a number between {low} and {high}."), low=0, high=parameter.most)
         return value
     if kind is ParameterType.WORD and value not in list(parameter.words):
-        raise Refusal(N_("Choose one of the listed values."))
+        raise UserError(N_("Choose one of the listed values."))
     if kind in (ParameterType.WORD, ParameterType.TEXT):
         return " ".join(str(value).split())
     if value is None or value == "":
@@ -206,5 +214,5 @@ def plain_value(parameter: Parameter, value: Any) -> Any:
     except (ValueError, ZeroDivisionError):
         fraction = None
     if fraction is None or not 0 < fraction <= 1:
-        raise Refusal(N_("Type a fraction, for example 1/4."))
+        raise UserError(N_("Type a fraction, for example 1/4."))
     return f"{fraction.numerator}/{fraction.denominator}"

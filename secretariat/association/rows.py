@@ -1,4 +1,4 @@
-"""What screens, papers and other features read of the association."""
+"""Define the read-only association data used by screens, documents and other features."""
 
 from __future__ import annotations
 
@@ -7,15 +7,16 @@ from datetime import date
 from typing import Any
 
 from secretariat.association.rules import MeetingKind, Territory, YearKind
-from secretariat.base.addresses import PostalAddress
-from secretariat.base.fields import made_from
+from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.postal_addresses import PostalAddress
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class AssociationSheet:
-    """The identity and settings of the association; ``card_key`` signs its cards (CARD-2) and is never shown.
+class AssociationDetail:
+    """Hold the association's identity and settings.
 
-    ``account_holder`` is the name that the bank knows the account by, empty where it is that of the association.
+    ``card_key`` signs membership cards (CARD-2) and is never displayed. ``account_holder`` is the name on the bank
+    account, empty if it is the association's name.
     """
 
     version: int
@@ -54,12 +55,12 @@ class AssociationSheet:
 
     @property
     def address(self) -> PostalAddress:
-        return made_from(PostalAddress, self)
+        return copy_fields(PostalAddress, self)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SignatoryRow:
-    """Who signs, in the order of signing; ``signature`` is the image or nothing."""
+    """Describe a signatory; ``position`` is the signing order and ``signature`` an optional image."""
 
     id: int
     version: int
@@ -72,9 +73,9 @@ class SignatoryRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Stationery:
-    """Who writes a letter, and when; ``actor`` is the person who handles the matter."""
+    """Hold the sender and date of a letter; ``actor`` is the person who handles the matter."""
 
-    association: AssociationSheet
+    association: AssociationDetail
     logo: bytes | None
     signatories: tuple[SignatoryRow, ...]
     on: date
@@ -83,7 +84,7 @@ class Stationery:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StatuteRow:
-    """One dated rule as it was recorded; ``value`` is plain (``"1/4"`` for a fraction)."""
+    """Describe one dated statute rule; ``value`` is in stored form (``"1/4"`` for a fraction)."""
 
     id: int
     version: int

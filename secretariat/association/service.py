@@ -1,4 +1,4 @@
-"""The settings of the association: one method per action."""
+"""Read and change the association's settings, with one method per action."""
 
 from __future__ import annotations
 
@@ -12,47 +12,53 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.association import reads
-from secretariat.association.actions import Actions, reading
-from secretariat.association.changes import record_rules
-from secretariat.association.commands import CreateAssociation, SaveSignatory, SetStatute, SetWording, UpdateAssociation
-from secretariat.association.phrases import delivered_subject, delivered_wording
-from secretariat.association.records import Association, Signatory, StatuteParameter, Wording
-from secretariat.association.rules import PARAMETER_OF, Period, membership_period
-from secretariat.base.apart import Perished
-from secretariat.base.errors import NotFound, Refusal
-from secretariat.base.fields import KEPT, made_from
-from secretariat.base.i18n import N_, _
-from secretariat.documents.pictures import clean_picture
-from secretariat.store.attachments import keep
-from secretariat.store.store import Store
-from secretariat.store.units import WriteUnit
+from secretariat.association import queries
+from secretariat.association.actions import BaseService, query_method
+from secretariat.association.commands import (
+    CreateAssociation,
+    SaveSignatory,
+    SetStatute,
+    SetTemplate,
+    UpdateAssociation,
+)
+from secretariat.association.models import Association, AssociationSignatory, CustomisedTemplate, StatuteParameter
+from secretariat.association.mutations import save_statute_rules
+from secretariat.association.rules import PARAMETERS_BY_NAME, MembershipPeriod, compute_membership_period
+from secretariat.association.text import load_default_subject, load_default_template
+from secretariat.core.dataclass_fields import UNCHANGED, copy_fields
+from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.sandbox import WorkerDiedError
+from secretariat.db.attachments import store_attachment
+from secretariat.db.store import Store
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.pdf.image_sanitizing import clean_picture
 
 
-class AssociationExists(Refusal):
-    """The file has its association already."""
+class AssociationExistsError(UserError):
+    """Raised when the file already contains an association."""
 
 
-class CurrencyInUse(Refusal):
-    """Amounts are kept in the present currency."""
+class CurrencyInUseError(UserError):
+    """Raised when changing the currency after amounts were recorded."""
 
 
-class AssociationService(Actions):
-    """Reads and changes the association's identity, statutes, signatories and wordings.
+class AssociationService(BaseService):
+    """Read and change the association's identity, statutes, signatories and letter templates.
 
-    ``has_amounts`` tells whether the file holds any amount; ``followed`` stands around a change of the statutes, so
-    that the resolutions that wait follow it: the features that know stand above this one.
+    Two callbacks come from higher-level features: ``has_amounts`` returns whether any amount is recorded, and
+    ``followed`` is a context manager that updates pending resolutions when the statutes change.
     """
 
-    sheet = reading(reads.association_sheet)
-    logo = reading(reads.logo)
-    statutes = reading(reads.statutes_on)
-    statute_rows = reading(reads.statute_rows)
-    signatories = reading(reads.signatories)
-    wording = reading(reads.wording)
-    subject = reading(reads.subject)
-    wording_changed = reading(reads.wording_changed)
-    changed_wordings = reading(reads.changed_wordings)
+    detail = query_method(queries.load_association_detail)
+    logo = query_method(queries.load_logo)
+    statutes = query_method(queries.load_statutes_on)
+    statute_rows = query_method(queries.load_statute_rows)
+    signatories = query_method(queries.load_signatories)
+    template = query_method(queries.load_template_body)
+    subject = query_method(queries.load_template_subject)
+    template_last_change = query_method(queries.load_template_last_change)
+    customised_template_names = query_method(queries.load_customised_template_names)
 
     def __init__(
         self,
@@ -62,118 +68,130 @@ class AssociationService(Actions):
         followed: Callable[[WriteUnit], AbstractContextManager[object]] = nullcontext,
     ) -> None:
         super().__init__(store)
-        self._has_amounts, self._followed = has_amounts, followed
+        self._has_amounts, self._sync_resolutions = has_amounts, followed
 
     def exists(self) -> bool:
-        """Whether the file holds its association yet."""
+        """Return whether the file contains an association yet."""
         with self._store.read() as unit:
             return unit.session.get(Association, 1) is not None
 
     def create_association(self, command: CreateAssociation) -> None:
-        """Found the association of a new file, with the key of its cards. Raises ``AssociationExists``."""
+        """Create the association of a new file, with its card signing key. This cannot be undone.
+
+        Raises ``AssociationExistsError`` if there is one already.
+        """
         with self._store.write(N_("{name} created"), name=command.name) as unit:
             unit.is_undoable = False
             if unit.session.get(Association, 1) is not None:
-                raise AssociationExists(N_("This file holds an association already. Create another file."))
+                raise AssociationExistsError(N_("This file holds an association already. Create another file."))
             key, departements = secrets.token_hex(32), list(command.departements)
-            unit.add(made_from(Association, command, id=1, card_key=key, departements=departements))
+            unit.add(copy_fields(Association, command, id=1, card_key=key, departements=departements))
 
     def update_association(self, command: UpdateAssociation) -> None:
-        """Change identity or settings. Raises ``CurrencyInUse``, ``StaleRecord``."""
+        """Change the association's identity or settings.
+
+        Raises ``CurrencyInUseError``, or ``UserError`` if the record was changed concurrently.
+        """
         with self._store.write(N_("Association settings changed")) as unit:
-            row = unit.edit(Association, reads.association_row(unit.session).id, command.version)
-            if command.currency not in (KEPT, row.currency) and self._has_amounts(unit.session):
-                raise CurrencyInUse(
+            row = unit.edit(Association, queries.load_association(unit.session).id, command.version)
+            if command.currency not in (UNCHANGED, row.currency) and self._has_amounts(unit.session):
+                raise CurrencyInUseError(
                     N_("The currency can no longer change: amounts are recorded in {currency}. Create another file."),
                     currency=row.currency,
                 )
-            for each in fields(command):
-                value = getattr(command, each.name)
-                if each.name == "version" or value is KEPT:
+            for field in fields(command):
+                value = getattr(command, field.name)
+                if field.name == "version" or value is UNCHANGED:
                     continue
-                setattr(row, each.name, list(value) if isinstance(value, tuple) else value)
+                setattr(row, field.name, list(value) if isinstance(value, tuple) else value)
 
     def set_logo(self, image: bytes | None) -> None:
-        """Keep the image of the logo inside the file, or take it away."""
+        """Store the logo image, or remove it if ``image`` is None."""
         message = N_("Logo removed") if image is None else N_("Logo changed")
-        made = _image("logo", image)
+        attachment = _build_image_attachment("logo", image)
         with self._store.write(message) as unit:
-            row = reads.association_row(unit.session)
-            row.logo_digest = None if made is None else keep(unit.session, **made)
+            row = queries.load_association(unit.session)
+            row.logo_digest = None if attachment is None else store_attachment(unit.session, **attachment)
 
-    def period(self, on: date | None = None) -> Period:
-        """The membership year of the association that holds a day (today)."""
+    def period(self, on: date | None = None) -> MembershipPeriod:
+        """Return the association's membership year that contains a date (default: today)."""
         with self._store.read() as unit:
-            sheet = reads.association_sheet(unit.session)
-        day = on or self._store.clock.today(sheet.time_zone)
-        return membership_period(sheet.year_kind, sheet.year_start_month, day)
+            detail = queries.load_association_detail(unit.session)
+        day = on or self._store.clock.today(detail.time_zone)
+        return compute_membership_period(detail.year_kind, detail.year_start_month, day)
 
     def set_statute(self, command: SetStatute, *others: SetStatute) -> None:
-        """Record a rule from a day on, or several at once; the same rule of the same day is corrected."""
-        rule = _(PARAMETER_OF[command.name].label)
-        with self._store.write(N_("Statutes changed: {rule}"), rule=rule) as unit, self._followed(unit):
-            record_rules(unit, (command, *others))
+        """Save one or more statute rules, overwriting the same rule with the same effective date."""
+        rule = _(PARAMETERS_BY_NAME[command.name].label)
+        with self._store.write(N_("Statutes changed: {rule}"), rule=rule) as unit, self._sync_resolutions(unit):
+            save_statute_rules(unit, (command, *others))
 
     def remove_statute(self, statute_id: int) -> None:
-        """Take a recorded rule away; the one before it, or the law, holds again."""
-        with self._store.write(N_("Rule of the statutes removed")) as unit, self._followed(unit):
+        """Delete a statute rule, so that its previous version or the legal default applies again."""
+        with self._store.write(N_("Rule of the statutes removed")) as unit, self._sync_resolutions(unit):
             unit.delete(unit.load(StatuteParameter, statute_id))
 
     def save_signatory(self, command: SaveSignatory) -> int:
-        """Add or change a signatory; its id."""
+        """Add or update a signatory and return its id."""
         with self._store.write(N_("Signatory {name} recorded"), name=command.name) as unit:
-            return unit.save(Signatory, command.id, command).id
+            return unit.save(AssociationSignatory, command.id, command).id
 
     def set_signature(self, signatory_id: int, image: bytes | None) -> None:
-        """Keep the image of a signature, or take it away."""
-        made = _image("signature", image)
+        """Store a signatory's signature image, or remove it if ``image`` is None."""
+        attachment = _build_image_attachment("signature", image)
         with self._store.write(N_("Signature changed")) as unit:
-            row = unit.load(Signatory, signatory_id)
-            row.signature_digest = None if made is None else keep(unit.session, **made)
+            row = unit.load(AssociationSignatory, signatory_id)
+            row.signature_digest = None if attachment is None else store_attachment(unit.session, **attachment)
 
     def remove_signatory(self, signatory_id: int) -> None:
         with self._store.write(N_("Signatory removed")) as unit:
-            unit.delete(unit.load(Signatory, signatory_id))
+            unit.delete(unit.load(AssociationSignatory, signatory_id))
 
-    def set_wording(self, command: SetWording) -> None:
-        """Change the text of a letter and its subject; what is empty is as it was delivered."""
+    def set_template(self, command: SetTemplate) -> None:
+        """Save the body and subject of a letter template; an empty value restores the default.
+
+        Raises ``TemplateConflictError`` if the template changed since editing began.
+        """
         body, subject = (text if text.strip() else "" for text in (command.body, command.subject))
-        with suppress(NotFound):  # a model of the association's own was never delivered
-            if body == delivered_wording(command.name) and subject in ("", delivered_subject(command.name)):
+        with suppress(NotFoundError):  # a custom template has no default
+            if body == load_default_template(command.name) and subject in ("", load_default_subject(command.name)):
                 body = subject = ""
         with self._store.write(N_("Wording of the letters changed")) as unit:
-            row = unit.session.scalar(select(Wording).where(Wording.name == command.name))
-            if command.over is not None and row is not None:
-                now = reads.subject(unit.session, row.name), reads.wording(unit.session, row.name)
-                if now not in (command.over, (command.subject, command.body)):
-                    raise WordingChanged(N_("This model was changed since you began"))
-            if title := command.name.partition(":")[2]:  # a model of the association's own
-                said = N_("Model “{title}” kept") if body else N_("Model “{title}” deleted")
-                unit.label(said, title=title)
+            row = unit.session.scalar(select(CustomisedTemplate).where(CustomisedTemplate.name == command.name))
+            if command.replaces is not None and row is not None:
+                current = (
+                    queries.load_template_subject(unit.session, row.name),
+                    queries.load_template_body(unit.session, row.name),
+                )
+                if current not in (command.replaces, (command.subject, command.body)):
+                    raise TemplateConflictError(N_("This model was changed since you began"))
+            if title := command.name.partition(":")[2]:  # a custom template
+                message = N_("Model “{title}” kept") if body else N_("Model “{title}” deleted")
+                unit.label(message, title=title)
             if not body and not subject:
                 if row is not None:
                     unit.delete(row)
             elif row is None:
-                unit.add(Wording(name=command.name, body=body, subject=subject))
+                unit.add(CustomisedTemplate(name=command.name, body=body, subject=subject))
             else:
                 row.body, row.subject = body, subject
 
 
-class WordingChanged(Refusal):
-    """A text would take the place of another than the one that it was typed over."""
+class TemplateConflictError(UserError):
+    """Raised when a template was changed by someone else while it was being edited."""
 
 
-class NotAnImage(Refusal):
-    """Only whole PNG and JPEG images are printed."""
+class InvalidImageError(UserError):
+    """Raised when a logo or signature is not a valid PNG or JPEG image."""
 
 
-def _image(name: str, content: bytes | None) -> dict[str, Any] | None:
-    """What is kept of a picture."""
+def _build_image_attachment(name: str, content: bytes | None) -> dict[str, Any] | None:
+    """Sanitise an image and return its content, file name and media type; None without content."""
     if content is None:
         return None
     try:
         content = clean_picture(content)
-    except Perished:
-        raise NotAnImage(N_("The logo or the signature cannot be read. Choose a PNG or JPEG picture.")) from None
+    except WorkerDiedError:
+        raise InvalidImageError(N_("The logo or the signature cannot be read. Choose a PNG or JPEG picture.")) from None
     extension, kind = ("png", "image/png") if content.startswith(b"\x89PNG") else ("jpg", "image/jpeg")
     return {"content": content, "file_name": f"{name}.{extension}", "media_type": kind}

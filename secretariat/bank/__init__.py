@@ -1,1 +1,1 @@
-"""What the banks say: the accounts of the association, their statements, and each line once."""
+"""Import bank statements without duplicate lines and reconcile them with the association's records."""

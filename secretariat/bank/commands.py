@@ -1,37 +1,40 @@
-"""What may be asked about the lines of the bank."""
+"""Define the command that matches a bank line."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 
-from secretariat.bank.rules.kinds import MatchKind
-from secretariat.bank.rules.proposals import Share
-from secretariat.base.fields import FieldCheck
-from secretariat.base.i18n import N_
+from secretariat.bank.rules.enums import MatchKind
+from secretariat.bank.rules.match_proposals import BankLineShare
+from secretariat.core.dataclass_fields import FieldValidator
+from secretariat.core.i18n import N_
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MatchLine:
-    """Say what a line is: ``shares`` that add up to it, sign included. Raises ``Invalid``."""
+    """Match a bank line with ``shares`` that add up to its signed amount.
+
+    Raises ``ValidationError`` for incomplete shares.
+    """
 
     line_id: int
-    shares: tuple[Share, ...]
+    shares: tuple[BankLineShare, ...]
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        if not self.shares or not all(map(_is_whole, self.shares)):
-            check.refuse("shares", N_("Say for each amount whose it is, or what it is."))
+        check = FieldValidator(self)
+        if not self.shares or not all(map(_is_share_complete, self.shares)):
+            check.add_error("shares", N_("Say for each amount whose it is, or what it is."))
         elif any(share.kind is MatchKind.PAYMENT and share.amount <= 0 for share in self.shares):
-            check.refuse("shares", N_("Only money that came in pays dues."))
+            check.add_error("shares", N_("Only money that came in pays dues."))
         check.finish()
 
 
-def _is_whole(share: Share) -> bool:
-    named = {
+def _is_share_complete(share: BankLineShare) -> bool:
+    target_by_kind = {
         MatchKind.PAYMENT: share.payment_id or share.party_id,
         MatchKind.SLIP: share.slip_id,
         MatchKind.CLASSED: share.heading,
         MatchKind.IGNORED: True,
         MatchKind.CREDIT: share.amount < 0 and (share.payment_id or share.refund_id),
     }
-    return bool(named.get(share.kind, share.payment_id))
+    return bool(target_by_kind.get(share.kind, share.payment_id))

@@ -1,4 +1,4 @@
-"""What is shown of the accounts, their statements and their lines."""
+"""Define the read-only data of bank accounts, statements, lines and import results."""
 
 from __future__ import annotations
 
@@ -6,14 +6,14 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from secretariat.bank.rules import Finding
-from secretariat.bank.rules.known import Movement
-from secretariat.bank.rules.proposals import Proposal, Share
+from secretariat.bank.rules import StatementFinding
+from secretariat.bank.rules.match_proposals import BankLineShare, BankMatchProposal
+from secretariat.bank.rules.matching_context import BankMovement
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AccountRow:
-    """An account with its lines counted, and its last balance that a file told."""
+    """Describe a bank account with its line count and last known balance."""
 
     id: int
     name: str
@@ -28,7 +28,7 @@ class AccountRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StatementRow:
-    """What one file told of one account."""
+    """Describe the statement of one account from one imported file."""
 
     id: int
     account_id: int
@@ -44,8 +44,8 @@ class StatementRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class LineRow:
-    """One movement; money that came in is above zero."""
+class BankLineRow:
+    """Describe one bank transaction; incoming amounts are positive."""
 
     id: int
     account: str
@@ -61,19 +61,19 @@ class LineRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AccountFinding:
-    """What is missing, and in which account; of ``files`` that disagree, a ``line`` that only one of them has."""
+    """Attach a statement issue to its account. For contradicting ``files``, ``line`` is only in the first."""
 
     account: AccountRow
-    finding: Finding
+    finding: StatementFinding
     files: tuple[str, ...] = ()
-    line: Movement | None = None
+    line: BankMovement | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class TakenStatement:
-    """What became of one account of a file: of ``line_count`` movements, those that were new.
+class StatementImportResult:
+    """Hold the import result for one account of a file: ``added_count`` of ``line_count`` lines were new.
 
-    ``unread`` names the first of the lines that could not be read, each with its place in the file.
+    ``unread`` lists the first unreadable lines as ``(position in the file, text)``.
     """
 
     account: str
@@ -92,38 +92,39 @@ class TakenStatement:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class TakenFile:
-    """What a file brought; nothing was written when the user only wanted to know."""
+class BankImportResult:
+    """Hold the result of importing a bank file; ``is_written`` is false for a dry run."""
 
     file_name: str
-    statements: tuple[TakenStatement, ...]
+    statements: tuple[StatementImportResult, ...]
     is_doubled: bool
     is_written: bool
     findings: tuple[AccountFinding, ...] = ()
-    stale_on: date | None = None  # its last day, when that is so long ago that the file may be the wrong one
+    stale_on: date | None = None  # last date in the file, if so old that the file may be the wrong one
 
     @property
     def added_count(self) -> int:
-        return sum(each.added_count for each in self.statements)
+        return sum(statement.added_count for statement in self.statements)
 
     @property
     def line_count(self) -> int:
-        return sum(each.line_count for each in self.statements)
+        return sum(statement.line_count for statement in self.statements)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MatchRow:
-    """A line that waits, with its ``proposals``, the best first; or one that its ``shares`` explain.
+    """Describe an unmatched bank line with its ``proposals``, best first, or a matched one with its ``shares``.
 
-    Where its day is or was locked, what it is ``counts_on`` a later one; it ``is_locked`` once that no longer changes.
+    ``counts_on`` is the later accounting date of a line dated in a locked period. ``is_locked`` is true once the match
+    can no longer change.
     """
 
     id: int
     account_id: int
     currency: str
-    line: Movement
-    proposals: tuple[Proposal, ...] = ()
-    shares: tuple[Share, ...] = ()
+    line: BankMovement
+    proposals: tuple[BankMatchProposal, ...] = ()
+    shares: tuple[BankLineShare, ...] = ()
     matched_by: str = ""
     matched_on: date | None = None
     is_remembered: bool = True
@@ -136,10 +137,10 @@ class MatchRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class AccountSheet:
-    """An account with its latest statement, the oldest of the lines that wait, and the last that were explained.
+class BankAccountDetail:
+    """Hold an account with its statements, oldest unmatched lines and latest matched lines.
 
-    ``paid_out_on`` is the day on which a bank received what HelloAsso's latest file tells, less the ``fees`` in it.
+    For HelloAsso, ``paid_out_on`` is the date on which the bank received the latest file's total, less its ``fees``.
     """
 
     account: AccountRow
@@ -147,26 +148,26 @@ class AccountSheet:
     statement: StatementRow | None
     statements: tuple[StatementRow, ...]
     waiting_count: int
-    waiting: tuple[MatchRow, ...]
-    explained: tuple[MatchRow, ...]
+    unmatched: tuple[MatchRow, ...]
+    matched: tuple[MatchRow, ...]
     findings: tuple[AccountFinding, ...]
-    has_two_balances: bool  # one alone proves nothing
+    has_two_balances: bool  # completeness can only be checked between two balances
     paid_out_on: date | None
     fees: tuple[Decimal, ...]
 
     @property
-    def strangers(self) -> list[MatchRow]:
-        """The orders of HelloAsso whose payer is nobody that the file knows."""
-        return [each for each in self.waiting if each.line.is_online and each.line.amount > 0 and not each.proposals]
+    def unknown_payer_lines(self) -> list[MatchRow]:
+        """Return the unmatched HelloAsso orders whose payer is not recognised."""
+        return [row for row in self.unmatched if row.line.is_online and row.line.amount > 0 and not row.proposals]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class BankSheet:
-    """« Banque »."""
+class BankDetail:
+    """Hold the data of the bank page."""
 
-    accounts: tuple[AccountSheet, ...]
+    accounts: tuple[BankAccountDetail, ...]
     is_demonstration: bool = False
 
     @property
     def waiting_count(self) -> int:
-        return sum(each.waiting_count for each in self.accounts)
+        return sum(account.waiting_count for account in self.accounts)

@@ -1,1 +1,1 @@
-"""The command line: the same services, for scripts and for machines without a screen."""
+"""Expose the services on the command line, for scripts and headless machines."""

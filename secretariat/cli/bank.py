@@ -1,60 +1,75 @@
-"""Commands on the accounts of the association: bank import, list, check, and what explains their lines."""
+"""Define the bank statement commands: bank import, list, check."""
 
 from __future__ import annotations
 
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from secretariat.bank.phrases import QUESTIONS, amount_text, finding_text, left_out_texts, taken_text
-from secretariat.base.errors import NotFound, SecretariatError
-from secretariat.base.formats import short_date
-from secretariat.base.i18n import N_, _, pgettext
-from secretariat.base.text import fold
-from secretariat.cli.bank_matches import add_matching
-from secretariat.cli.console import ConsoleProgress, complain, say, say_json, say_rows, say_table
-from secretariat.cli.context import CommandContext, CommandRefused, calendar_year, command, group
+from secretariat.bank.text import (
+    QUESTIONS,
+    format_bank_amount,
+    format_bank_import_result,
+    format_skipped_line_notices,
+    format_statement_issue,
+)
+from secretariat.cli.bank_matches import add_matching_commands
+from secretariat.cli.command_context import (
+    CommandContext,
+    CommandFailedError,
+    add_command,
+    add_command_group,
+    parse_year_argument,
+)
+from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
+from secretariat.core.errors import NotFoundError, SecretariatError
+from secretariat.core.formatting import format_short_date
+from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.text_normalization import normalize
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.bank.rows import TakenFile, TakenStatement
+    from secretariat.bank.rows import BankImportResult, StatementImportResult
 
 
 def add_commands(commands: Any) -> None:
-    """Declare the commands of this module."""
-    bank = group(commands, "bank", _("what the bank says: statements and their lines"))
-    reading = _("read statements: CSV, OFX, CFONB, CAMT, HelloAsso")
-    importing = command(bank, "import", import_files, reading, has_json=True)
-    importing.add_argument("sources", metavar="SOURCE", nargs="+")
-    importing.add_argument("--dry-run", action="store_true", help=_("only say what is new"))
-    importing.add_argument("--new-account", action="store_true", help=_("the statement is of an account to add"))
-    importing.add_argument("--column", metavar="N", help=_("the column of the amounts, where it is not clear"))
-    importing.add_argument("--sign", choices=("in", "out"), help=_("amounts without a sign: received, or spent"))
-    importing.add_argument("--days", choices=("dmy", "mdy"), help=_("whether the day or the month comes first"))
-    twins = _("lines with the day and amount of known ones, but other names")
-    importing.add_argument("--twins", choices=("other", "same"), help=twins)
+    """Register the ``bank`` subcommands, including those that match lines."""
+    bank = add_command_group(commands, "bank", _("what the bank says: statements and their lines"))
+    import_help = _("read statements: CSV, OFX, CFONB, CAMT, HelloAsso")
+    import_parser = add_command(bank, "import", import_statements, import_help, has_json=True)
+    import_parser.add_argument("sources", metavar="SOURCE", nargs="+")
+    import_parser.add_argument("--dry-run", action="store_true", help=_("only say what is new"))
+    import_parser.add_argument("--new-account", action="store_true", help=_("the statement is of an account to add"))
+    import_parser.add_argument("--column", metavar="N", help=_("the column of the amounts, where it is not clear"))
+    import_parser.add_argument("--sign", choices=("in", "out"), help=_("amounts without a sign: received, or spent"))
+    import_parser.add_argument("--days", choices=("dmy", "mdy"), help=_("whether the day or the month comes first"))
+    duplicates_help = _("lines with the day and amount of known ones, but other names")
+    import_parser.add_argument("--twins", choices=("other", "same"), help=duplicates_help)
     for name, choices in (("fees", ("apart", "within")), ("bare", ("balance", "movement")), ("end", ("cut", "whole"))):
-        importing.add_argument(f"--{name}", choices=choices, help=_(QUESTIONS[name]))
-    counts = _("whether the lines that have this state count: yes or no")
-    importing.add_argument("--state", nargs=2, action="append", metavar=(_("NAME"), "yes|no"), help=counts)
-    listing = command(bank, "list", list_lines, _("the lines of the statements"), has_json=True)
-    listing.add_argument("--year", type=calendar_year, metavar="Y")
-    for each in (importing, listing):
-        each.add_argument("--account", metavar=_("NAME"), help=_("the account, by its name or number"))
-    command(bank, "check", check, _("whether a statement or a line is missing"), has_json=True)
-    add_matching(bank)
+        import_parser.add_argument(f"--{name}", choices=choices, help=_(QUESTIONS[name]))
+    state_help = _("whether the lines that have this state count: yes or no")
+    import_parser.add_argument("--state", nargs=2, action="append", metavar=(_("NAME"), "yes|no"), help=state_help)
+    list_parser = add_command(bank, "list", list_bank_lines, _("the lines of the statements"), has_json=True)
+    list_parser.add_argument("--year", type=parse_year_argument, metavar="Y")
+    for parser in (import_parser, list_parser):
+        parser.add_argument("--account", metavar=_("NAME"), help=_("the account, by its name or number"))
+    add_command(bank, "check", check_statements, _("whether a statement or a line is missing"), has_json=True)
+    add_matching_commands(bank)
 
 
-def import_files(context: CommandContext, arguments: Any) -> None:
-    """``bank import``: each file is one action; what is wrong with one does not keep the others out."""
-    from secretariat.bank.transfer import Unanswered, WhichAccount
+def import_statements(context: CommandContext, arguments: Any) -> None:
+    """Import bank statement files, each as one undoable action.
 
-    bank, account_id = context.app.bank, _account(context.app, arguments.account)
+    A file that fails does not stop the others, but the exit code is then 1.
+    """
+    from secretariat.bank.importing import AmbiguousAccountError, UnansweredImportQuestionError
+
+    bank, account_id = context.app.bank, _find_account_id(context.app, arguments.account)
     answers = {name: value for name in QUESTIONS if name != "state" and (value := getattr(arguments, name))}
     answers |= {f"state {state}": answer for state, answer in arguments.state or ()}
-    taken, is_refused = [], False
+    results, has_failed = [], False
     for source in arguments.sources:
         try:
-            taken.append(
+            results.append(
                 bank.import_file(
                     Path(source),
                     answers=answers,
@@ -64,110 +79,119 @@ def import_files(context: CommandContext, arguments: Any) -> None:
                     progress=ConsoleProgress(),
                 )
             )
-        except Unanswered as asked:
-            is_refused = True
-            complain(f"{Path(source).name} : {asked}")
-            for shown in asked.question.shown.splitlines():
-                complain(f"  {shown}")
-            for answer, meaning in asked.question.choices:
-                complain(f"  --{asked.question.about} {answer}   {meaning}")
-        except SecretariatError as refusal:
-            is_refused = True
-            name, said = Path(source).name, str(refusal)
-            complain(said if name in said else f"{name} : {said}")
-            if isinstance(refusal, WhichAccount):
-                complain(_("  To add it: --new-account; to choose one: --account NAME."))
+        except UnansweredImportQuestionError as unanswered:
+            has_failed = True
+            echo_error(f"{Path(source).name} : {unanswered}")
+            for line in unanswered.question.sample.splitlines():
+                echo_error(f"  {line}")
+            for answer, meaning in unanswered.question.choices:
+                echo_error(f"  --{unanswered.question.about} {answer}   {meaning}")
+        except SecretariatError as error:
+            has_failed = True
+            name, message = Path(source).name, str(error)
+            echo_error(message if name in message else f"{name} : {message}")
+            if isinstance(error, AmbiguousAccountError):
+                echo_error(_("  To add it: --new-account; to choose one: --account NAME."))
         else:
             if not arguments.json:
-                _say_taken(taken[-1])
+                _echo_import_result(results[-1])
     if arguments.json:
-        say_json(taken)
-    if is_refused:
-        raise CommandRefused
+        echo_json(results)
+    if has_failed:
+        raise CommandFailedError
 
 
-def _say_taken(taken: TakenFile) -> None:
-    say(f"{taken.file_name} : {taken_text(taken)}")
-    if taken.is_doubled:
-        say(_("The file holds the same statement twice: it was read once."))
-    for each in taken.statements:
-        _say_statement(each)
-    for found in taken.findings:
-        complain(f"{found.account.name} : {finding_text(found)}")
+def _echo_import_result(result: BankImportResult) -> None:
+    echo(f"{result.file_name} : {format_bank_import_result(result)}")
+    if result.is_doubled:
+        echo(_("The file holds the same statement twice: it was read once."))
+    for statement in result.statements:
+        _echo_statement(statement)
+    for finding in result.findings:
+        echo_error(f"{finding.account.name} : {format_statement_issue(finding)}")
 
 
-def _say_statement(taken: TakenStatement) -> None:
-    shown = amount_text(taken.total, taken.currency)
-    if taken.first_on and taken.last_on:
-        first, last = short_date(taken.first_on), short_date(taken.last_on)
-        say(f"  {taken.account}, {first} – {last} : {shown}")
-    for said in left_out_texts([taken]):
-        say(f"  {said}")
-    for line, cell in taken.unread:
-        complain(_("  Line {line} could not be read: “{cell}”.", line=line, cell=cell))
+def _echo_statement(statement: StatementImportResult) -> None:
+    total_text = format_bank_amount(statement.total, statement.currency)
+    if statement.first_on and statement.last_on:
+        first, last = format_short_date(statement.first_on), format_short_date(statement.last_on)
+        echo(f"  {statement.account}, {first} – {last} : {total_text}")
+    for message in format_skipped_line_notices([statement]):
+        echo(f"  {message}")
+    for line, cell in statement.unread:
+        echo_error(_("  Line {line} could not be read: “{cell}”.", line=line, cell=cell))
 
 
-def list_lines(context: CommandContext, arguments: Any) -> None:
-    """``bank list``."""
-    rows = context.app.bank.lines(_account(context.app, arguments.account), arguments.year)
+def list_bank_lines(context: CommandContext, arguments: Any) -> None:
+    """Print the bank statement lines, optionally of one account or year."""
+    rows = context.app.bank.lines(_find_account_id(context.app, arguments.account), arguments.year)
     if arguments.json:
-        say_rows(rows, "id account booked_on amount currency text payer iban email reference")
+        echo_json_rows(rows, "id account booked_on amount currency text payer iban email reference")
         return
-    say_table(
+    echo_table(
         (_("Date"), _("Account"), _("Text"), _("Payer"), _("Amount")),
         [
-            (short_date(row.booked_on), row.account, row.text, row.payer, amount_text(row.amount, row.currency))
+            (
+                format_short_date(row.booked_on),
+                row.account,
+                row.text,
+                row.payer,
+                format_bank_amount(row.amount, row.currency),
+            )
             for row in rows
         ],
     )
 
 
-def check(context: CommandContext, arguments: Any) -> None:
-    """``bank check``: the accounts, and what is missing in their statements; then the exit code is 1."""
+def check_statements(context: CommandContext, arguments: Any) -> None:
+    """Print the bank accounts and the gaps in their statements; exit with code 1 if there is a gap."""
     bank = context.app.bank
-    accounts, missing = bank.accounts(), bank.missing()
+    accounts, missing = bank.accounts(), bank.statement_issues()
     if arguments.json:
-        say_json(
+        echo_json(
             {
                 "accounts": accounts,
                 "missing": [
                     {
-                        "account": each.account.name,
-                        "kind": each.finding.kind,
-                        "first_on": each.finding.first_on,
-                        "last_on": each.finding.last_on,
-                        "amount": each.finding.amount,
+                        "account": gap.account.name,
+                        "kind": gap.finding.kind,
+                        "first_on": gap.finding.first_on,
+                        "last_on": gap.finding.last_on,
+                        "amount": gap.finding.amount,
                     }
-                    for each in missing
+                    for gap in missing
                 ],
             }
         )
     else:
-        say_table(
+        echo_table(
             (_("Account"), _("Lines"), _("Until"), pgettext("account", "Balance")),
             [
                 (
                     row.name,
                     row.line_count,
-                    short_date(row.last_on) if row.last_on else "",
-                    amount_text(row.balance, row.currency) if row.balance is not None else "",
+                    format_short_date(row.last_on) if row.last_on else "",
+                    format_bank_amount(row.balance, row.currency) if row.balance is not None else "",
                 )
                 for row in accounts
             ],
         )
-        for each in missing:
-            complain(f"{each.account.name} : {finding_text(each)}")
+        for gap in missing:
+            echo_error(f"{gap.account.name} : {format_statement_issue(gap)}")
         if accounts and not missing:
-            say(_("Nothing is missing."))
+            echo(_("Nothing is missing."))
     if missing:
-        raise CommandRefused
+        raise CommandFailedError
 
 
-def _account(app: Application, asked: str | None) -> int | None:
-    """The account of that name or number. Raises ``NotFound``."""
-    if not asked:
+def _find_account_id(app: Application, name_or_number: str | None) -> int | None:
+    """Return the id of the bank account with this name or number, or None if none is given.
+
+    Raises a not-found error for an unknown account.
+    """
+    if not name_or_number:
         return None
     for row in app.bank.accounts():
-        if fold(asked) in (fold(row.name), fold(row.number)):
+        if normalize(name_or_number) in (normalize(row.name), normalize(row.number)):
             return row.id
-    raise NotFound(N_("There is no account “{name}”: look at “bank check”."), name=asked)
+    raise NotFoundError(N_("There is no account “{name}”: look at “bank check”."), name=name_or_number)

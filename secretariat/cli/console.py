@@ -1,4 +1,4 @@
-"""Writing to the terminal: sentences, tables, JSON and a progress line."""
+"""Write messages, tables, JSON and progress to the terminal."""
 
 from __future__ import annotations
 
@@ -13,17 +13,17 @@ from operator import attrgetter
 from pathlib import Path
 from typing import Any
 
-from secretariat.base.i18n import _
-from secretariat.base.progress import Progress
+from secretariat.core.i18n import _
+from secretariat.core.progress import Progress
 
 
-def say(text: str) -> None:
-    """One line on standard output; characters that the terminal lacks are replaced, never fatal."""
+def echo(text: str) -> None:
+    """Write a line to standard output, replacing characters that the terminal cannot encode."""
     _write(sys.stdout, text)
 
 
-def complain(text: str) -> None:
-    """One line on standard error."""
+def echo_error(text: str) -> None:
+    """Write a line to standard error."""
     _write(sys.stderr, text)
 
 
@@ -37,26 +37,30 @@ def _write(stream: Any, text: str) -> None:
         stream.write(text.encode(encoding, "replace").decode(encoding) + "\n")
 
 
-def say_json(content: Any) -> None:
-    """A structure with stable English keys."""
-    say(json.dumps(content, ensure_ascii=False, indent=2, default=_plain))
+def echo_json(content: Any) -> None:
+    """Print a value as indented JSON. Keys must be stable and in English."""
+    echo(json.dumps(content, ensure_ascii=False, indent=2, default=_to_json_value))
 
 
-def say_saved(target: Path, *, as_json: bool) -> None:
-    """That a file was written."""
+def echo_saved(target: Path, *, as_json: bool) -> None:
+    """Report that a file was written, as a message or as JSON."""
     if as_json:
-        say_json({"file": target})
+        echo_json({"file": target})
     else:
-        say(_("“{name}” saved", name=target))
+        echo(_("“{name}” saved", name=target))
 
 
-def say_rows(rows: Iterable[object], keys: str) -> None:
-    """A list of them with these keys, ``late=is_late`` where the field of a row is called otherwise."""
-    fields = [(key, attrgetter(field or key)) for key, _sign, field in (each.partition("=") for each in keys.split())]
-    say_json([{key: field(row) for key, field in fields} for row in rows])
+def echo_json_rows(rows: Iterable[object], keys: str) -> None:
+    """Print rows as a JSON list of objects.
+
+    Args:
+        keys: Space-separated attribute names. ``late=is_late`` prints attribute ``is_late`` under the key ``late``.
+    """
+    fields = [(key, attrgetter(field or key)) for key, _sign, field in (spec.partition("=") for spec in keys.split())]
+    echo_json([{key: field(row) for key, field in fields} for row in rows])
 
 
-def _plain(value: Any) -> Any:
+def _to_json_value(value: Any) -> Any:
     if dataclasses.is_dataclass(value) and not isinstance(value, type):
         return {field.name: getattr(value, field.name) for field in dataclasses.fields(value)}
     if isinstance(value, (Decimal, Fraction, Path)):
@@ -68,9 +72,9 @@ def _plain(value: Any) -> Any:
     return str(value)
 
 
-def say_table(headers: Sequence[str], rows: Iterable[Sequence[object]]) -> None:
-    """Columns aligned with spaces, numbers to the right."""
-    body = [[_cell(value) for value in row] for row in rows]
+def echo_table(headers: Sequence[str], rows: Iterable[Sequence[object]]) -> None:
+    """Print a space-aligned table, with numeric columns aligned right."""
+    body = [[_format_cell(value) for value in row] for row in rows]
     numeric = [bool(body) and all(_is_number(row[index]) for row in body) for index in range(len(headers))]
     widths = [max(len(row[index]) for row in [list(headers), *body]) for index in range(len(headers))]
     for line in [list(headers), *body]:
@@ -78,10 +82,10 @@ def say_table(headers: Sequence[str], rows: Iterable[Sequence[object]]) -> None:
             cell.rjust(width) if right else cell.ljust(width)
             for cell, width, right in zip(line, widths, numeric, strict=True)
         )
-        say("  ".join(cells).rstrip())
+        echo("  ".join(cells).rstrip())
 
 
-def _cell(value: object) -> str:
+def _format_cell(value: object) -> str:
     return "" if value is None else str(value)
 
 
@@ -90,7 +94,7 @@ def _is_number(text: str) -> bool:
 
 
 class ConsoleProgress(Progress):
-    """A count rewritten in place, only on a real terminal."""
+    """Show a progress counter on standard error, only if that stream is a terminal."""
 
     def __init__(self) -> None:
         super().__init__(self._show if sys.stderr is not None and sys.stderr.isatty() else None)

@@ -1,4 +1,4 @@
-"""Reading the arguments, running the command, and turning refusals into exit codes: 0 done, 1 refused, 2 usage."""
+"""Parse the arguments and run the command. Exit codes: 0 success, 1 error, 2 wrong usage."""
 
 from __future__ import annotations
 
@@ -12,35 +12,57 @@ from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
 from secretariat import __version__
-from secretariat.base.errors import Cancelled, SecretariatError
-from secretariat.base.i18n import N_, _
-from secretariat.base.settings import Settings
-from secretariat.cli.console import complain
-from secretariat.cli.context import CommandContext, CommandRefused, NoAssociation
+from secretariat.cli.command_context import CommandContext, CommandFailedError, NoDatabaseGivenError
+from secretariat.cli.console import echo_error
+from secretariat.core.errors import OperationCancelledError, SecretariatError
+from secretariat.core.i18n import N_, _
+from secretariat.core.settings import Settings
 
 if TYPE_CHECKING:
     from secretariat.application import Application
 
 logger = logging.getLogger("secretariat")
 
-# The modules that add commands, in the order of the help. Each loads the rules of its room.
-_PARTS = (
-    "files", "search", "members", "meetings", "assemblies", "votes", "ways", "events", "badges",
-    "dues", "scales", "payments", "slips", "bank", "invoices", "subsidies", "accounts",
-    "mail", "letters", "tasks", "merging", "privacy", "report", "projects", "pledges",
-)  # fmt: skip
+# Modules that register commands, in help order. Imported on demand, as each loads its feature's rules.
+_COMMAND_MODULES = (
+    "database",
+    "search",
+    "members",
+    "meetings",
+    "assemblies",
+    "votes",
+    "voting_methods",
+    "events",
+    "badges",
+    "dues",
+    "scales",
+    "payments",
+    "deposit_slips",
+    "bank",
+    "invoices",
+    "grants",
+    "accounts",
+    "mail",
+    "dues_letters",
+    "tasks",
+    "merge",
+    "privacy",
+    "report",
+    "projects",
+    "charters",
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Outcome:
-    """How a command ended: its exit code, and the association that the window shall open, if any."""
+class CommandResult:
+    """Hold a command's exit code and the association that the window should open, if any."""
 
     code: int
     open_target: str = ""
 
 
-# What argparse says by itself, looked up in our catalogue: users of the commands read one language.
-_USAGE = (
+# argparse's own messages, listed for our catalogue so that all output is in one language.
+_ARGPARSE_MESSAGES = (
     N_("usage: "),
     N_("positional arguments"),
     N_("options"),
@@ -60,8 +82,11 @@ _USAGE = (
 )
 
 
-def build_parser(wanted: str = "") -> argparse.ArgumentParser:
-    """The tree of commands, as far as the ``wanted`` one; the whole tree when no command bears that name."""
+def build_parser(command_name: str = "") -> argparse.ArgumentParser:
+    """Build the argument parser, importing command modules only until ``command_name`` is registered.
+
+    All commands are registered if none has that name.
+    """
     vars(argparse)["_"] = _
     parser = argparse.ArgumentParser(prog="secretariat", description=_("The secretariat of an association."))
     version = _("show program's version number and exit")
@@ -77,9 +102,9 @@ def build_parser(wanted: str = "") -> argparse.ArgumentParser:
     )
     parser.add_argument("--quit", action="store_true", help=_("close the window that is open, keeping what is typed"))
     commands = parser.add_subparsers(dest="command", metavar=_("COMMAND"))
-    for part in sorted(_PARTS, key=lambda name: name != wanted):
-        import_module(f"secretariat.cli.{part}").add_commands(commands)
-        if wanted in commands.choices:
+    for module_name in sorted(_COMMAND_MODULES, key=lambda name: name != command_name):
+        import_module(f"secretariat.cli.{module_name}").add_commands(commands)
+        if command_name in commands.choices:
             break
     return parser
 
@@ -91,14 +116,14 @@ def run(
     open_association: Callable[..., Application],
     new_association: Callable[..., Application],
     has_screen: Callable[[], bool],
-) -> Outcome:
+) -> CommandResult:
     """Run one command line (without the program's name)."""
-    words = argv[2:] if argv and argv[0] == "--db" else argv
-    parser = build_parser(words[0] if words else "")
+    command_args = argv[2:] if argv and argv[0] == "--db" else argv
+    parser = build_parser(command_args[0] if command_args else "")
     try:
         arguments: Any = parser.parse_args(argv)
     except SystemExit as stop:
-        return Outcome(code=int(stop.code or 0))
+        return CommandResult(code=int(stop.code or 0))
     context = CommandContext(
         settings=settings,
         target=arguments.db,
@@ -108,37 +133,39 @@ def run(
     )
     if not hasattr(arguments, "run"):
         parser.print_usage(sys.stderr)
-        return Outcome(code=2)
+        return CommandResult(code=2)
     try:
         arguments.run(context, arguments)
-    except NoAssociation as error:
-        complain(str(error))
-        return Outcome(code=2)
+    except NoDatabaseGivenError as error:
+        echo_error(str(error))
+        return CommandResult(code=2)
     except SecretariatError as error:
-        complain(str(error))
-        return Outcome(code=1)
-    except CommandRefused:
-        return Outcome(code=1)
-    except (Cancelled, KeyboardInterrupt):
-        complain(_("Stopped: nothing was changed."))
-        return Outcome(code=1)
+        echo_error(str(error))
+        return CommandResult(code=1)
+    except CommandFailedError:
+        return CommandResult(code=1)
+    except (OperationCancelledError, KeyboardInterrupt):
+        echo_error(_("Stopped: nothing was changed."))
+        return CommandResult(code=1)
     except BrokenPipeError:
-        return Outcome(code=0)
+        return CommandResult(code=0)
     except Exception:
         logger.exception("command failed")
-        complain(_(UNEXPECTED))
-        return Outcome(code=1)
+        echo_error(_(UNEXPECTED_ERROR_MESSAGE))
+        return CommandResult(code=1)
     finally:
         _close(context)
-    return Outcome(code=0, open_target=context.open_target)
+    return CommandResult(code=0, open_target=context.open_target)
 
 
 def _close(context: CommandContext) -> None:
-    """Make the backup and let go of the file; what was done stays done even when the backup fails."""
+    """Back up and close the database. A failed backup is reported but does not undo the command."""
     try:
         context.close()
     except SecretariatError as error:
-        complain(_("No backup could be made on closing. {reason}", reason=error))
+        echo_error(_("No backup could be made on closing. {reason}", reason=error))
 
 
-UNEXPECTED = N_("Something unexpected happened and nothing was changed. The details are in the program’s log file.")
+UNEXPECTED_ERROR_MESSAGE = N_(
+    "Something unexpected happened and nothing was changed. The details are in the program’s log file."
+)

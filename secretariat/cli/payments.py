@@ -1,129 +1,150 @@
-"""Commands on payments: payments list, share, assign, bank, cancel, refund."""
+"""Define the payment commands: payments list, share, assign, bank, cancel, refund."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from secretariat.base.dates import Tense, parse_date
-from secretariat.base.errors import NotFound
-from secretariat.base.formats import money, short_date
-from secretariat.base.i18n import N_, _
-from secretariat.base.money import currency, parse_amount
-from secretariat.cli.console import say, say_rows, say_table
-from secretariat.cli.context import CommandContext, command, group
-from secretariat.cli.dues import due_called, member_numbered
-from secretariat.dues.commands import AssignPayment, BankCheque, CancelPayment, RefundCredit, SharePayment
+from secretariat.cli.command_context import CommandContext, add_command, add_command_group
+from secretariat.cli.console import echo, echo_json_rows, echo_table
+from secretariat.cli.dues import find_due_by_reference, find_member_id
+from secretariat.core.dates import DateTense, parse_date
+from secretariat.core.errors import NotFoundError
+from secretariat.core.formatting import format_money, format_short_date
+from secretariat.core.i18n import N_, _
+from secretariat.core.money import get_currency, parse_amount
+from secretariat.dues.commands import AllocatePaymentCredit, AssignPayment, BankCheque, CancelPayment, RefundCredit
 from secretariat.dues.rows import PaymentRow
-from secretariat.dues.rules import Ending, allocate
+from secretariat.dues.rules import PaymentReversal, split_payment
 
 if TYPE_CHECKING:
     from secretariat.application import Application
 
-_KEYS = (
+_JSON_KEYS = (
     "number paid_on member=member_number name amount method cheque_number bank reference dues=allocated_to credit "
-    "kept_until slip cancelled_on cancel_reason ending received"
+    "kept_until slip=deposit_slip cancelled_on cancel_reason ending received"
 )
 
 
 def add_commands(commands: Any) -> None:
-    """Declare the commands of this module."""
-    payments = group(commands, "payments", _("money received, and where it went"))
-    command(payments, "list", list_payments, _("the payments, the latest first"), has_json=True)
-    sharing = command(payments, "share", share, _("give what a payment has left to dues, of any member"))
-    assigning = command(payments, "assign", assign, _("put a payment under the member whose it is"))
-    banking = command(payments, "bank", bank, _("note that a cheque went to the bank without a slip of ours"))
-    cancelling = command(payments, "cancel", cancel, _("cancel a payment: its dues are owed again"))
-    refunding = command(payments, "refund", refund, _("note that credit of a payment was paid back by transfer"))
-    for each in (sharing, assigning, banking, cancelling, refunding):
-        each.add_argument("number", metavar="PAI-…")
-        each.add_argument("--json", action="store_true")
-    sharing.add_argument("references", nargs="+", metavar="COT-…")
-    assigning.add_argument("member", metavar=_("MEMBER"))
-    cancelling.add_argument("--reason", required=True, metavar="TEXT")
-    cancelling.add_argument("--ending", choices=[each.value for each in Ending], help=_("unless it was a mistake"))
-    refunding.add_argument("amount", metavar=_("AMOUNT"))
-    for each in (banking, cancelling, refunding):
-        each.add_argument("--on", metavar=_("DATE"), default="")
+    """Register the ``payments`` subcommands."""
+    payments = add_command_group(commands, "payments", _("money received, and where it went"))
+    add_command(payments, "list", list_payments, _("the payments, the latest first"), has_json=True)
+    share_parser = add_command(
+        payments, "share", allocate_payment, _("give what a payment has left to dues, of any member")
+    )
+    assign_parser = add_command(payments, "assign", assign_payment, _("put a payment under the member whose it is"))
+    bank_parser = add_command(
+        payments, "bank", record_cheque_deposit, _("note that a cheque went to the bank without a slip of ours")
+    )
+    cancel_parser = add_command(payments, "cancel", cancel_payment, _("cancel a payment: its dues are owed again"))
+    refund_parser = add_command(
+        payments, "refund", refund_credit, _("note that credit of a payment was paid back by transfer")
+    )
+    for parser in (share_parser, assign_parser, bank_parser, cancel_parser, refund_parser):
+        parser.add_argument("number", metavar="PAI-…")
+        parser.add_argument("--json", action="store_true")
+    share_parser.add_argument("references", nargs="+", metavar="COT-…")
+    assign_parser.add_argument("member", metavar=_("MEMBER"))
+    cancel_parser.add_argument("--reason", required=True, metavar="TEXT")
+    cancel_parser.add_argument(
+        "--ending", choices=[ending.value for ending in PaymentReversal], help=_("unless it was a mistake")
+    )
+    refund_parser.add_argument("amount", metavar=_("AMOUNT"))
+    for parser in (bank_parser, cancel_parser, refund_parser):
+        parser.add_argument("--on", metavar=_("DATE"), default="")
 
 
 def list_payments(context: CommandContext, arguments: Any) -> None:
-    """``payments list``."""
-    rows, code = context.app.dues.payments(), context.app.association.sheet().currency
+    """Print the payments, newest first, with the dues that they settle."""
+    rows, currency_code = context.app.dues.payments(), context.app.association.detail().currency
     if arguments.json:
-        say_rows(rows, _KEYS)
+        echo_json_rows(rows, _JSON_KEYS)
         return
-    fates = (_("Cancelled") if row.cancelled_on else row.allocated_to for row in rows)
-    say_table(
+    allocation_texts = (_("Cancelled") if row.cancelled_on else row.allocated_to for row in rows)
+    echo_table(
         (_("Receipt n°"), _("Date"), _("Member"), _("Amount"), _("Allocated to")),
-        [(row.number, short_date(row.paid_on), row.name, money(row.amount, code), next(fates)) for row in rows],
+        [
+            (
+                row.number,
+                format_short_date(row.paid_on),
+                row.name,
+                format_money(row.amount, currency_code),
+                next(allocation_texts),
+            )
+            for row in rows
+        ],
     )
 
 
-def share(context: CommandContext, arguments: Any) -> None:
-    """``payments share``: the oldest of these dues are paid first."""
-    app, row = context.app, payment_numbered(context.app, arguments.number)
-    owing = {due_called(app, reference).party_id for reference in arguments.references}
-    dues = [due for party_id in owing for due in app.dues.payment_draft(party_id).dues]
+def allocate_payment(context: CommandContext, arguments: Any) -> None:
+    """Allocate a payment's remaining credit to the given dues, oldest first."""
+    app, row = context.app, find_payment_by_number(context.app, arguments.number)
+    debtor_ids = {find_due_by_reference(app, reference).party_id for reference in arguments.references}
+    dues = [due for party_id in debtor_ids for due in app.dues.payment_draft(party_id).dues]
     charges = [due.charge for due in dues if due.reference in arguments.references]
-    parts = allocate(row.credit, charges).parts
-    app.dues.share_payment(SharePayment(id=row.id, version=row.version, allocation=parts))
-    _say(app, arguments)
+    parts = split_payment(row.credit, charges).parts
+    app.dues.allocate_payment_credit(AllocatePaymentCredit(id=row.id, version=row.version, allocation=parts))
+    _echo_payment(app, arguments)
 
 
-def assign(context: CommandContext, arguments: Any) -> None:
-    """``payments assign``."""
-    app, row = context.app, payment_numbered(context.app, arguments.number)
-    party_id = member_numbered(app, arguments.member)
+def assign_payment(context: CommandContext, arguments: Any) -> None:
+    """Attribute a payment to the given member."""
+    app, row = context.app, find_payment_by_number(context.app, arguments.number)
+    party_id = find_member_id(app, arguments.member)
     app.dues.assign_payment(AssignPayment(id=row.id, version=row.version, party_id=party_id))
-    _say(app, arguments)
+    _echo_payment(app, arguments)
 
 
-def bank(context: CommandContext, arguments: Any) -> None:
-    """``payments bank``."""
-    app, row = context.app, payment_numbered(context.app, arguments.number)
-    on = parse_date(arguments.on, Tense.PAST, app.today) if arguments.on else app.today
-    app.dues.bank_cheque(BankCheque(id=row.id, version=row.version, banked_on=on))
-    _say(app, arguments)
+def record_cheque_deposit(context: CommandContext, arguments: Any) -> None:
+    """Record that a cheque was deposited without a deposit slip from this program."""
+    app, row = context.app, find_payment_by_number(context.app, arguments.number)
+    banked_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today
+    app.dues.mark_cheque_deposited(BankCheque(id=row.id, version=row.version, banked_on=banked_on))
+    _echo_payment(app, arguments)
 
 
-def cancel(context: CommandContext, arguments: Any) -> None:
-    """``payments cancel``."""
-    app, row = context.app, payment_numbered(context.app, arguments.number)
-    on = parse_date(arguments.on, Tense.PAST, app.today) if arguments.on else None
-    told = {"reason": arguments.reason, "ended_on": on, "ending": arguments.ending and Ending(arguments.ending)}
-    app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, **told))
-    _say(app, arguments, _("Payment {number} cancelled", number=row.number))
+def cancel_payment(context: CommandContext, arguments: Any) -> None:
+    """Cancel a payment, so that its dues are owed again."""
+    app, row = context.app, find_payment_by_number(context.app, arguments.number)
+    ended_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
+    fields = {
+        "reason": arguments.reason,
+        "ended_on": ended_on,
+        "ending": arguments.ending and PaymentReversal(arguments.ending),
+    }
+    app.dues.cancel_payment(CancelPayment(id=row.id, version=row.version, **fields))
+    _echo_payment(app, arguments, _("Payment {number} cancelled", number=row.number))
 
 
-def refund(context: CommandContext, arguments: Any) -> None:
-    """``payments refund``."""
-    app, row = context.app, payment_numbered(context.app, arguments.number)
-    on = parse_date(arguments.on, Tense.PAST, app.today) if arguments.on else app.today
-    amount = parse_amount(arguments.amount, currency(app.association.sheet().currency))
-    app.dues.refund_credit(RefundCredit(id=row.id, version=row.version, amount=amount, refunded_on=on))
-    _say(app, arguments)
+def refund_credit(context: CommandContext, arguments: Any) -> None:
+    """Record that part or all of a payment's credit was refunded."""
+    app, row = context.app, find_payment_by_number(context.app, arguments.number)
+    refunded_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today
+    amount = parse_amount(arguments.amount, get_currency(app.association.detail().currency))
+    app.dues.refund_credit(RefundCredit(id=row.id, version=row.version, amount=amount, refunded_on=refunded_on))
+    _echo_payment(app, arguments)
 
 
-def payment_numbered(app: Application, number: str) -> PaymentRow:
-    """The payment of a number. Raises ``NotFound``."""
-    found = next((row for row in app.dues.payments() if row.number == number), None)
-    if found is None:
-        raise NotFound(N_("No payment has the number “{number}”: look at “payments list”."), number=number)
-    return found
+def find_payment_by_number(app: Application, number: str) -> PaymentRow:
+    """Return the payment with this number, or raise a not-found error."""
+    payment = next((row for row in app.dues.payments() if row.number == number), None)
+    if payment is None:
+        raise NotFoundError(N_("No payment has the number “{number}”: look at “payments list”."), number=number)
+    return payment
 
 
-def _say(app: Application, arguments: Any, done: str = "") -> None:
-    """The payment as it now is: where it went, unless something else was ``done``."""
-    row, code = payment_numbered(app, arguments.number), app.association.sheet().currency
+def _echo_payment(app: Application, arguments: Any, message: str = "") -> None:
+    """Print the payment's current allocation, or ``message`` if given."""
+    row, currency_code = find_payment_by_number(app, arguments.number), app.association.detail().currency
     if arguments.json:
-        say_rows([row], _KEYS)
+        echo_json_rows([row], _JSON_KEYS)
         return
-    say(
-        done
+    echo(
+        message
         or _(
             "{number} went to {references}; {credit} kept as credit.",
             number=row.number,
             references=row.allocated_to or "—",
-            credit=money(row.credit, code),
+            credit=format_money(row.credit, currency_code),
         )
     )

@@ -1,143 +1,155 @@
-"""Commands on personal data: privacy people, show, export, due, keep, anonymise, years, requests, request, answered."""
+"""Define the ``privacy`` commands: access to personal data, retention, erasure and rights requests."""
 
 from __future__ import annotations
 
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
-from secretariat.base.dates import Tense, parse_date
-from secretariat.base.errors import NotFound, Refusal
-from secretariat.base.fields import made_from
-from secretariat.base.formats import enumeration, short_date
-from secretariat.base.i18n import N_, _
-from secretariat.base.text import is_found, is_same_name, search_key
-from secretariat.cli.console import ConsoleProgress, complain, say, say_json, say_rows, say_saved, say_table
-from secretariat.cli.context import (
+from secretariat.cli.command_context import (
     CommandContext,
-    CommandRefused,
-    calendar_year,
-    command,
-    document,
-    group,
-    whole_number,
+    CommandFailedError,
+    add_command,
+    add_command_group,
+    check_document_path,
+    parse_positive_int,
+    parse_year_argument,
 )
-from secretariat.privacy.rules import Right, Tie
+from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_saved, echo_table
+from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.dates import DateTense, parse_date
+from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.formatting import format_list, format_short_date
+from secretariat.core.i18n import N_, _
+from secretariat.core.text_normalization import is_same_name, matches_search_key, search_key
+from secretariat.privacy.rules import DataSubjectRight, RetentionCategory
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from secretariat.application import Application
-    from secretariat.privacy.rows import PersonRow
+    from secretariat.privacy.rows import DataSubjectRow
 
-_PERSON = "id name email number organisation tie since until"
-_REQUEST = "id name email kind received_on due_on identity extended=is_extended answered_on answer"
+_PERSON_JSON_KEYS = "id name email number organisation tie since until"
+_REQUEST_JSON_KEYS = "id name email kind received_on due_on identity extended=is_extended answered_on answer"
 _NOT_WIPED = N_("The free room of the database could not be cleaned: close the other windows, then “privacy wipe”.")
 
 
 def add_commands(commands: Any) -> None:
-    """Declare the commands of this module."""
-    privacy, who = group(commands, "privacy", _("personal data")), _("PERSON")
-    named = _("a name, an e-mail address, a member number, or # and the id that “privacy people” gives")
+    """Register the ``privacy`` subcommands."""
+    privacy, person_metavar = add_command_group(commands, "privacy", _("personal data")), _("PERSON")
+    person_help = _("a name, an e-mail address, a member number, or # and the id that “privacy people” gives")
 
-    def add(name: str, run: Any, said: str) -> Any:
-        return command(privacy, name, run, said, has_json=True)
+    def add(name: str, run: Any, help_text: str) -> Any:
+        return add_command(privacy, name, run, help_text, has_json=True)
 
-    add("people", people, _("every person whom the file knows, and until when")).add_argument("words", nargs="*")
-    add("show", show, _("everything that is held on a person")).add_argument("person", metavar=who, help=named)
-    writing = add("export", export, _("write it as a PDF, or as data"))
-    writing.add_argument("person", metavar=who, help=named)
-    writing.add_argument("target", metavar="TARGET.pdf|.json")
-    listing = add("due", due, _("those whose time of keeping is over"))
-    listing.add_argument("--year", type=calendar_year, help=_("or will be by the end of this year"))
-    keeping = add("keep", keep, _("keep people for one more year"))
-    keeping.add_argument("people", nargs="+", metavar=who, help=named)
-    keeping.add_argument("--reason", default="")
-    erasing = add("anonymise", anonymise, _("tell what would be erased; with --yes, erase it for good"))
-    erasing.add_argument("people", nargs="*", metavar=who, help=named)
-    erasing.add_argument("--due", action="store_true", help=_("those whose time of keeping is over"))
-    erasing.add_argument("--documents", action="store_true", help=_("also remove the documents that name them"))
-    erasing.add_argument("--yes", action="store_true")
-    add("wipe", wipe, _("clean the free room of the database once more"))
-    choosing = add("years", years, _("for how many years people are kept"))
-    for tie in Tie:
-        choosing.add_argument(f"--{tie}", type=whole_number, metavar="N", help=_(tie.label))
-    add("requests", requests, _("the register of requests"))
-    noting = add("request", request, _("enter a request in the register"))
-    noting.add_argument("person", metavar=who, help=named)
-    noting.add_argument("kind", choices=[str(each) for each in Right])
-    noting.add_argument("--identity", default="", help=_("how the person was recognised"))
-    answering = add("answered", answered, _("say that a request was answered"))
-    answering.add_argument("number", type=whole_number, metavar="N")
-    answering.add_argument("--answer", default="")
-    for each in (noting, answering):
-        each.add_argument("--on", default="", metavar=_("DATE"), help=_("today, unless given"))
-
-
-def people(context: CommandContext, arguments: Any) -> None:
-    """``privacy people``."""
-    typed = " ".join(arguments.words)
-    _say_people([each for each in context.app.privacy.people() if is_found(typed, each.search_key)], arguments)
+    add("people", list_people, _("every person whom the file knows, and until when")).add_argument("words", nargs="*")
+    add("show", show_personal_data, _("everything that is held on a person")).add_argument(
+        "person", metavar=person_metavar, help=person_help
+    )
+    export_parser = add("export", export_personal_data, _("write it as a PDF, or as data"))
+    export_parser.add_argument("person", metavar=person_metavar, help=person_help)
+    export_parser.add_argument("target", metavar="TARGET.pdf|.json")
+    due_parser = add("due", list_expired_people, _("those whose time of keeping is over"))
+    due_parser.add_argument("--year", type=parse_year_argument, help=_("or will be by the end of this year"))
+    keep_parser = add("keep", extend_retention, _("keep people for one more year"))
+    keep_parser.add_argument("people", nargs="+", metavar=person_metavar, help=person_help)
+    keep_parser.add_argument("--reason", default="")
+    anonymise_parser = add("anonymise", anonymise_people, _("tell what would be erased; with --yes, erase it for good"))
+    anonymise_parser.add_argument("people", nargs="*", metavar=person_metavar, help=person_help)
+    anonymise_parser.add_argument("--due", action="store_true", help=_("those whose time of keeping is over"))
+    anonymise_parser.add_argument(
+        "--documents", action="store_true", help=_("also remove the documents that name them")
+    )
+    anonymise_parser.add_argument("--yes", action="store_true")
+    add("wipe", wipe_free_space, _("clean the free room of the database once more"))
+    years_parser = add("years", set_retention_years, _("for how many years people are kept"))
+    for relation in RetentionCategory:
+        years_parser.add_argument(f"--{relation}", type=parse_positive_int, metavar="N", help=_(relation.label))
+    add("requests", list_requests, _("the register of requests"))
+    request_parser = add("request", record_request, _("enter a request in the register"))
+    request_parser.add_argument("person", metavar=person_metavar, help=person_help)
+    request_parser.add_argument("kind", choices=[str(right) for right in DataSubjectRight])
+    request_parser.add_argument("--identity", default="", help=_("how the person was recognised"))
+    answered_parser = add("answered", mark_request_answered, _("say that a request was answered"))
+    answered_parser.add_argument("number", type=parse_positive_int, metavar="N")
+    answered_parser.add_argument("--answer", default="")
+    for parser in (request_parser, answered_parser):
+        parser.add_argument("--on", default="", metavar=_("DATE"), help=_("today, unless given"))
 
 
-def due(context: CommandContext, arguments: Any) -> None:
-    """``privacy due``."""
-    _say_people(context.app.privacy.lapsed(date(arguments.year + 1, 1, 1) if arguments.year else None), arguments)
+def list_people(context: CommandContext, arguments: Any) -> None:
+    """Print the people that match the search words, with the end of their retention period."""
+    query = " ".join(arguments.words)
+    _echo_people(
+        [person for person in context.app.privacy.people() if matches_search_key(query, person.search_key)], arguments
+    )
 
 
-def show(context: CommandContext, arguments: Any) -> None:
-    """``privacy show``."""
-    from secretariat.privacy.phrases import keeping_text
+def list_expired_people(context: CommandContext, arguments: Any) -> None:
+    """Print the people whose retention period is over, or will be by the end of ``--year``."""
+    _echo_people(
+        context.app.privacy.expired_people(date(arguments.year + 1, 1, 1) if arguments.year else None), arguments
+    )
 
-    held = context.app.privacy.dossier(_person(context.app, arguments.person))
+
+def show_personal_data(context: CommandContext, arguments: Any) -> None:
+    """Print all the data held on a person."""
+    from secretariat.privacy.text import format_retention
+
+    dossier = context.app.privacy.dossier(_require_person_id(context.app, arguments.person))
     if arguments.json:
-        say_json({"person": held.person.name, "data": {part.key: part.data for part in held.parts}})
+        echo_json({"person": dossier.person.name, "data": {part.key: part.data for part in dossier.parts}})
         return
-    say(f"{held.person.name} · {keeping_text(held.person, held.on)}")
-    for part in held.parts:
-        say(f"\n{part.title}")
-        say_table(part.titles, [[" ".join(cell.split()) for cell in row] for row in part.rows])
+    echo(f"{dossier.person.name} · {format_retention(dossier.person, dossier.on)}")
+    for part in dossier.parts:
+        echo(f"\n{part.title}")
+        echo_table(part.titles, [[" ".join(cell.split()) for cell in row] for row in part.rows])
 
 
-def export(context: CommandContext, arguments: Any) -> None:
-    """``privacy export``."""
-    target = document(arguments.target, ending=".json" if arguments.target.lower().endswith(".json") else ".pdf")
-    context.app.privacy.write_dossier(_person(context.app, arguments.person), target)
-    say_saved(target, as_json=arguments.json)
+def export_personal_data(context: CommandContext, arguments: Any) -> None:
+    """Write all the data held on a person to a PDF or JSON file."""
+    target = check_document_path(
+        arguments.target, ending=".json" if arguments.target.lower().endswith(".json") else ".pdf"
+    )
+    context.app.privacy.write_dossier(_require_person_id(context.app, arguments.person), target)
+    echo_saved(target, as_json=arguments.json)
 
 
-def keep(context: CommandContext, arguments: Any) -> None:
-    """``privacy keep``."""
+def extend_retention(context: CommandContext, arguments: Any) -> None:
+    """Extend the retention of the given people's data by one year."""
     app = context.app
-    ids = [_person(app, each) for each in arguments.people]
-    app.privacy.keep_longer(ids, arguments.reason)
-    _say_people([each for each in app.privacy.people() if each.id in ids], arguments)
+    ids = [_require_person_id(app, identifier) for identifier in arguments.people]
+    app.privacy.extend_retention(ids, arguments.reason)
+    _echo_people([person for person in app.privacy.people() if person.id in ids], arguments)
 
 
-def anonymise(context: CommandContext, arguments: Any) -> None:
-    """``privacy anonymise``: without ``--yes`` nothing is changed."""
-    from secretariat.privacy.phrases import plan_parts
+def anonymise_people(context: CommandContext, arguments: Any) -> None:
+    """Preview the erasure of people's personal data; with ``--yes``, erase it permanently."""
+    from secretariat.privacy.text import describe_erasure_plan
 
     app = context.app
-    ids = [_person(app, each) for each in arguments.people]
-    ids += [each.id for each in app.privacy.lapsed()] if arguments.due else []
+    ids = [_require_person_id(app, identifier) for identifier in arguments.people]
+    ids += [person.id for person in app.privacy.expired_people()] if arguments.due else []
     if arguments.due and not ids:
-        _say(arguments, {"people": [], "erased": []}, _("Nobody’s time of keeping is over."))
+        _echo_result(arguments, {"people": [], "erased": []}, _("Nobody’s time of keeping is over."))
         return
     plan = app.privacy.plan_erasure(ids, ConsoleProgress())
     if plan.obstacles:
-        complain("\n".join(plan.obstacles))
-        raise CommandRefused
-    parts = plan_parts(plan, app.copies.days())
+        echo_error("\n".join(plan.obstacles))
+        raise CommandFailedError
+    parts = describe_erasure_plan(plan, app.backup_manager.backup_dates())
     if plan.documents:
         title = _("Documents that go too") if arguments.documents else _("Documents that stay, and bear the name")
         parts.append((title, list(plan.documents)))
-    done = app.anonymise(ids, with_documents=arguments.documents, progress=ConsoleProgress()) if arguments.yes else None
+    result = (
+        app.anonymise(ids, with_documents=arguments.documents, progress=ConsoleProgress()) if arguments.yes else None
+    )
     if arguments.json:
-        say_json(
+        echo_json(
             {
-                "people": [each.name for each in plan.people],
-                "erased": done.names if done else [],
-                "wiped": done and done.is_wiped,
+                "people": [person.name for person in plan.people],
+                "erased": result.names if result else [],
+                "wiped": result and result.is_wiped,
                 "by_law": plan.by_law,
                 "shared": plan.shared,
                 "documents": plan.documents,
@@ -145,120 +157,131 @@ def anonymise(context: CommandContext, arguments: Any) -> None:
             }
         )
         return
-    say(enumeration([each.name for each in plan.people]))
+    echo(format_list([person.name for person in plan.people]))
     for title, sentences in parts:
-        say("\n".join((f"\n{title}", *(f"  {each}" for each in sentences))))
-    say("\n" + (enumeration(done.names) if done else _("Nothing was changed: add --yes to erase for good.")))
-    if done and not done.is_wiped:
-        complain(_(_NOT_WIPED))
+        echo("\n".join((f"\n{title}", *(f"  {sentence}" for sentence in sentences))))
+    echo("\n" + (format_list(result.names) if result else _("Nothing was changed: add --yes to erase for good.")))
+    if result and not result.is_wiped:
+        echo_error(_(_NOT_WIPED))
 
 
-def wipe(context: CommandContext, arguments: Any) -> None:
-    """``privacy wipe``."""
+def wipe_free_space(context: CommandContext, arguments: Any) -> None:
+    """Clear the database's free space, so that erased data cannot be recovered."""
     if not context.app.privacy.wipe():
-        raise Refusal(_NOT_WIPED)
-    _say(arguments, {"wiped": True}, _("The file was cleaned"))
+        raise UserError(_NOT_WIPED)
+    _echo_result(arguments, {"wiped": True}, _("The file was cleaned"))
 
 
-def years(context: CommandContext, arguments: Any) -> None:
-    """``privacy years``."""
-    from secretariat.privacy.commands import SaveYears
+def set_retention_years(context: CommandContext, arguments: Any) -> None:
+    """Save the retention periods given as options, if any, then print all of them."""
+    from secretariat.privacy.commands import SaveRetentionYears
 
-    if given := {tie: getattr(arguments, tie) for tie in Tie if getattr(arguments, tie)}:
-        context.app.privacy.save_years(SaveYears(years=given))
-    kept = context.app.privacy.years()
+    if new_years := {
+        relation: getattr(arguments, relation) for relation in RetentionCategory if getattr(arguments, relation)
+    }:
+        context.app.privacy.save_retention_years(SaveRetentionYears(years=new_years))
+    retention_years = context.app.privacy.retention_years()
     if arguments.json:
-        say_json(kept)
+        echo_json(retention_years)
     else:
-        say_table((_("Who"), _("Years")), [(_(tie.label), count) for tie, count in kept.items()])
+        echo_table((_("Who"), _("Years")), [(_(relation.label), count) for relation, count in retention_years.items()])
 
 
-def requests(context: CommandContext, arguments: Any, only: int = 0) -> None:
-    """``privacy requests``."""
-    from secretariat.privacy.phrases import request_state
+def list_requests(context: CommandContext, arguments: Any, request_id: int = 0) -> None:
+    """Print the register of personal data requests, or only ``request_id`` if it is not 0."""
+    from secretariat.privacy.text import format_request_state
 
-    rows, today = [each for each in context.app.privacy.requests() if only in (0, each.id)], context.app.today
+    rows, today = [row for row in context.app.privacy.requests() if request_id in (0, row.id)], context.app.today
     if arguments.json:
-        say_rows(rows, _REQUEST)
+        echo_json_rows(rows, _REQUEST_JSON_KEYS)
         return
-    say_table(
+    echo_table(
         (_("No."), _("Received on"), _("Name"), _("Request"), _("State")),
-        [(row.id, short_date(row.received_on), row.name, _(row.kind.label), request_state(row, today)) for row in rows],
-    )
-
-
-def request(context: CommandContext, arguments: Any) -> None:
-    """``privacy request``: also of somebody whom the file does not know."""
-    from secretariat.privacy.commands import SaveRequest
-
-    app = context.app
-    known = _only(app, arguments.person)
-    made = SaveRequest(
-        person_id=known.id if known else None,
-        name=known.name if known else arguments.person,
-        email=known.email if known and known.id < 0 else "",
-        kind=Right(arguments.kind),
-        received_on=_day(app, arguments.on),
-        identity=arguments.identity,
-    )
-    requests(context, arguments, app.privacy.save_request(made))
-
-
-def answered(context: CommandContext, arguments: Any) -> None:
-    """``privacy answered``."""
-    from secretariat.privacy.commands import SaveRequest
-
-    app = context.app
-    row = next((each for each in app.privacy.requests() if each.id == arguments.number), None)
-    if row is None:
-        raise NotFound(N_("No request has the number {number}: look at “privacy requests”."), number=arguments.number)
-    day = _day(app, arguments.on)
-    app.privacy.save_request(made_from(SaveRequest, row, answered_on=day, answer=arguments.answer or row.answer))
-    requests(context, arguments, row.id)
-
-
-def _say(arguments: Any, content: object, sentence: str) -> None:
-    if arguments.json:
-        say_json(content)
-    else:
-        say(sentence)
-
-
-def _day(app: Application, typed: str) -> date:
-    return parse_date(typed, Tense.PAST, app.today) if typed else app.today
-
-
-def _say_people(rows: Sequence[PersonRow], arguments: Any) -> None:
-    if arguments.json:
-        say_rows(rows, _PERSON)
-        return
-    say_table(
-        ("#", _("Name"), _("E-mail"), _("Organisation"), _("Who"), _("Kept until")),
         [
-            (row.id, row.name, row.email, row.organisation, row.standing, row.until and short_date(row.until))
+            (row.id, format_short_date(row.received_on), row.name, _(row.kind.label), format_request_state(row, today))
             for row in rows
         ],
     )
 
 
-def _only(app: Application, typed: str) -> PersonRow | None:
-    """The one who is named whole: a part of a name is never enough to be erased."""
-    found = (
+def record_request(context: CommandContext, arguments: Any) -> None:
+    """Record a personal data request, even from a person who is not in the database."""
+    from secretariat.privacy.commands import SaveDataRequest
+
+    app = context.app
+    person = _find_person(app, arguments.person)
+    new_request = SaveDataRequest(
+        person_id=person.id if person else None,
+        name=person.name if person else arguments.person,
+        email=person.email if person and person.id < 0 else "",
+        kind=DataSubjectRight(arguments.kind),
+        received_on=_parse_date_or_today(app, arguments.on),
+        identity=arguments.identity,
+    )
+    list_requests(context, arguments, app.privacy.save_request(new_request))
+
+
+def mark_request_answered(context: CommandContext, arguments: Any) -> None:
+    """Record the date and text of the answer to a personal data request."""
+    from secretariat.privacy.commands import SaveDataRequest
+
+    app = context.app
+    row = next((candidate for candidate in app.privacy.requests() if candidate.id == arguments.number), None)
+    if row is None:
+        raise NotFoundError(
+            N_("No request has the number {number}: look at “privacy requests”."), number=arguments.number
+        )
+    day = _parse_date_or_today(app, arguments.on)
+    app.privacy.save_request(copy_fields(SaveDataRequest, row, answered_on=day, answer=arguments.answer or row.answer))
+    list_requests(context, arguments, row.id)
+
+
+def _echo_result(arguments: Any, content: object, sentence: str) -> None:
+    if arguments.json:
+        echo_json(content)
+    else:
+        echo(sentence)
+
+
+def _parse_date_or_today(app: Application, text: str) -> date:
+    return parse_date(text, DateTense.PAST, app.today) if text else app.today
+
+
+def _echo_people(rows: Sequence[DataSubjectRow], arguments: Any) -> None:
+    if arguments.json:
+        echo_json_rows(rows, _PERSON_JSON_KEYS)
+        return
+    echo_table(
+        ("#", _("Name"), _("E-mail"), _("Organisation"), _("Who"), _("Kept until")),
         [
-            each
-            for each in app.privacy.people()
-            if is_same_name(typed, each.name) or typed.casefold() in (each.email, each.number.casefold(), f"#{each.id}")
+            (row.id, row.name, row.email, row.organisation, row.standing, row.until and format_short_date(row.until))
+            for row in rows
+        ],
+    )
+
+
+def _find_person(app: Application, identifier: str) -> DataSubjectRow | None:
+    """Return the person with this full name, e-mail, member number or « #id », or None.
+
+    A partial name never matches, because the person may be erased. Raises ``UserError`` if several people match.
+    """
+    matches = (
+        [
+            person
+            for person in app.privacy.people()
+            if is_same_name(identifier, person.name)
+            or identifier.casefold() in (person.email, person.number.casefold(), f"#{person.id}")
         ]
-        if search_key(typed)
+        if search_key(identifier)
         else []
     )
-    if len(found) > 1:
-        said = N_("Several people answer to “{text}”: name one by {ids}.")
-        raise Refusal(said, text=typed, ids=", ".join(f"#{each.id}" for each in found))
-    return next(iter(found), None)
+    if len(matches) > 1:
+        message = N_("Several people answer to “{text}”: name one by {ids}.")
+        raise UserError(message, text=identifier, ids=", ".join(f"#{person.id}" for person in matches))
+    return next(iter(matches), None)
 
 
-def _person(app: Application, typed: str) -> int:
-    if (found := _only(app, typed)) is None:
-        raise NotFound(N_("Nobody in the file is called “{text}”: look at “privacy people”."), text=typed)
-    return found.id
+def _require_person_id(app: Application, identifier: str) -> int:
+    if (person := _find_person(app, identifier)) is None:
+        raise NotFoundError(N_("Nobody in the file is called “{text}”: look at “privacy people”."), text=identifier)
+    return person.id

@@ -1,1 +1,1 @@
-"""The demonstration association, made through the same services as a real one."""
+"""Generate the demonstration association through the same services as a real one."""

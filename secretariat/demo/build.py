@@ -1,4 +1,4 @@
-"""Builds the demonstration association through the services of a real one; the same for the same day."""
+"""Build the demonstration association through the real services. The result is deterministic for a date."""
 
 from __future__ import annotations
 
@@ -10,80 +10,85 @@ from typing import Any
 
 from secretariat.association.commands import CreateAssociation, SaveSignatory
 from secretariat.association.rules import Territory
-from secretariat.base.errors import Refusal
-from secretariat.base.i18n import N_, _
-from secretariat.base.progress import Progress
-from secretariat.demo.bodies import COMMISSION, is_woman, save_bodies
-from secretariat.demo.dues import call_and_pay, save_scale
-from secretariat.demo.events import Guest, give_to_groups, make_events, sign_last_training
-from secretariat.demo.figures import PROFILES, Profile
-from secretariat.demo.hours import note_hours, save_hours, tie_members
-from secretariat.demo.letter import save_tenders, send_last_letter
-from secretariat.demo.meetings import save_meetings
-from secretariat.demo.members import make_members
-from secretariat.demo.notes import save_notes
-from secretariat.demo.objectives import save_objectives
-from secretariat.demo.past_events import behind_closed_doors, make_past_events, with_habits
-from secretariat.demo.pledges import save_pledges
-from secretariat.demo.press import save_earlier_coverage, save_press
-from secretariat.demo.privacy import save_request
-from secretariat.demo.programme import is_over, year_heard
-from secretariat.demo.projects import save_projects
-from secretariat.demo.statutes import demo_statutes
-from secretariat.demo.subsidies import save_subsidies
-from secretariat.directory.criteria import GROUP, LATE
-from secretariat.members.commands import NewMember, SaveCategory, SaveCollege, SaveList
-from secretariat.members.records import Headcount
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.progress import Progress
+from secretariat.db.backup import delete_backups
+from secretariat.db.engine import check_database_file, check_file_not_open
+from secretariat.db.raw_sqlite import raw_connection
+from secretariat.demo.charters import create_demo_charters
+from secretariat.demo.committees import COMMISSION_SEATS, create_demo_committees, is_woman
+from secretariat.demo.dues import create_demo_dues, create_demo_scale
+from secretariat.demo.event_calendar import compute_report_year, is_year_end_break
+from secretariat.demo.events import (
+    DemoAttendee,
+    assign_events_to_committees,
+    generate_demo_events,
+    record_last_training_attendance,
+)
+from secretariat.demo.grants import create_demo_grants
+from secretariat.demo.meetings import create_demo_meetings
+from secretariat.demo.members import generate_demo_members
+from secretariat.demo.newsletter import create_demo_tenders, send_last_newsletter
+from secretariat.demo.notes import create_demo_notes
+from secretariat.demo.objectives import create_demo_objectives
+from secretariat.demo.past_events import apply_attendance_habits, generate_past_events, restrict_to_commission
+from secretariat.demo.press import create_demo_press, create_earlier_coverage
+from secretariat.demo.privacy import create_demo_privacy_request
+from secretariat.demo.profiles import PROFILES, DemoProfile
+from secretariat.demo.projects import create_demo_projects
+from secretariat.demo.statutes import iter_demo_statutes
+from secretariat.demo.volunteer_hours import create_demo_hours, link_demo_subsidiaries, record_attendance_hours
+from secretariat.members.commands import NewMemberData, SaveCategory, SaveCollege, SaveList
+from secretariat.members.models import Headcount
 from secretariat.members.rules import State
-from secretariat.members.rules.criteria import Criterion, Relation
-from secretariat.store.backup import forget_backups
-from secretariat.store.engine import check_file, refuse_open_file
-from secretariat.store.plain import raw_connection
+from secretariat.members.rules.filter_criteria import Criterion, CriterionOperator
+from secretariat.overview.criteria import GROUP, LATE
 
 SEED = 1901
-_OTHERS = 22  # candidates and former members of the board
+_BOARD_RESERVE_COUNT = 22  # candidates and former members of the board
 
 
-class NotADemonstration(Refusal):
-    """The file that would be replaced holds real data."""
+class NotADemonstrationError(UserError):
+    """Raised when the file to replace holds real data."""
 
 
-def prepare_target(file: Path) -> None:
-    """Make place for a demonstration: an old one is removed, anything else is refused and left untouched."""
+def remove_old_demo(file: Path) -> None:
+    """Delete an existing demonstration file. Raises ``UserError``, deleting nothing, for a real association."""
     if not file.exists():
         return
-    check_file(file)
-    is_demonstration, _last_meeting = _told(file)
+    check_database_file(file)
+    is_demonstration, _last_meeting = _inspect_file(file)
     if not is_demonstration:
-        raise NotADemonstration(
+        raise NotADemonstrationError(
             N_("“{name}” holds a real association: the demonstration will not replace it. Choose another name."),
             name=file.name,
         )
-    refuse_open_file(file)
-    forget_backups(file)
-    for side in ("", "-wal", "-shm"):
-        Path(f"{file}{side}").unlink(missing_ok=True)
+    check_file_not_open(file)
+    delete_backups(file)
+    for suffix in ("", "-wal", "-shm"):
+        Path(f"{file}{suffix}").unlink(missing_ok=True)
 
 
-def refuse_too_few(profile: str, members: int | None) -> None:
-    """Raise ``Refusal`` for fewer members than the board of a profile has had people."""
-    if members and members < (least := PROFILES[profile].board + _OTHERS):
-        raise Refusal(N_("The demonstration needs {count} members at least, for its board."), count=least)
+def check_demo_member_count(profile: str, members: int | None) -> None:
+    """Raise ``UserError`` if there are too few members to fill the profile's past and present board."""
+    if members and members < (minimum := PROFILES[profile].board + _BOARD_RESERVE_COUNT):
+        raise UserError(N_("The demonstration needs {count} members at least, for its board."), count=minimum)
 
 
-def still_serves(file: Path, today: date) -> bool:
-    """Whether a whole demonstration is there already, with a meeting still to come."""
+def is_demo_reusable(file: Path, today: date) -> bool:
+    """Return whether the file holds a finished demonstration with a meeting still to come."""
     if not file.exists():
         return False
-    check_file(file)
-    is_demonstration, last_meeting = _told(file)
+    check_database_file(file)
+    is_demonstration, last_meeting = _inspect_file(file)
     return is_demonstration and last_meeting >= today.isoformat()
 
 
-def _told(file: Path) -> tuple[bool, str]:
-    """Whether the file may be replaced, and the day of its last meeting.
+def _inspect_file(file: Path) -> tuple[bool, str]:
+    """Return whether the file may be replaced, and the ISO date of its last meeting (or "").
 
-    A file that names no association yet is what an interrupted start left of a demonstration.
+    A file without an association is the remnant of an interrupted build, and may be replaced.
     """
     with raw_connection(file) as connection:
         if connection.execute("SELECT 1 FROM sqlite_schema WHERE name = 'association'").fetchone() is None:
@@ -93,133 +98,155 @@ def _told(file: Path) -> tuple[bool, str]:
     return row is None or bool(row[0]), last_meeting or ""
 
 
-def build(services: Any, *, profile: str, members: int | None, today: date, progress: Progress) -> None:
-    """Fill an empty database. ``services`` is the application; ``members`` replaces the profile's number of members."""
-    figures, is_whole = PROFILES[profile], members is None
+def build_demo(services: Any, *, profile: str, members: int | None, today: date, progress: Progress) -> None:
+    """Fill an empty database with the demonstration data.
+
+    Args:
+        services: The application.
+        members: Overrides the profile's member count; part of the history is then omitted.
+    """
+    demo_profile, is_full_demo = PROFILES[profile], members is None
     random = Random(SEED)
-    _report(progress, 0)
-    _found(services, figures, today)
-    categories, colleges = _groups(services)
-    active = members or figures.members
-    made = make_members(random, figures, today=today, active=active, categories=categories, colleges=colleges)
-    _save_first_headcounts(services, services.members.add_members_in_bulk(made), made)
-    _save_list(services, figures)
-    _report(progress, 1)
-    call_and_pay(services, random, figures, save_scale(services, figures, categories, today), today, progress)
-    _report(progress, 2)
-    choices = services.bodies.person_choices()[:4000]
+    _report_progress(progress, 0)
+    _create_association(services, demo_profile, today)
+    categories, colleges = _create_categories_and_colleges(services)
+    active_count = members or demo_profile.members
+    new_members = generate_demo_members(
+        random, demo_profile, today=today, active_count=active_count, categories=categories, colleges=colleges
+    )
+    _save_first_headcounts(services, services.members.add_members_in_bulk(new_members), new_members)
+    _create_saved_list(services, demo_profile)
+    _report_progress(progress, 1)
+    create_demo_dues(
+        services, random, demo_profile, create_demo_scale(services, demo_profile, categories, today), today, progress
+    )
+    _report_progress(progress, 2)
+    choices = services.committees.person_choices()[:4000]
     people = [choice for choice in choices if choice.organisation_id is not None]
     random.shuffle(people)
     guests = [
-        Guest(
-            person_id=each.person_id,
-            organisation_id=each.organisation_id,
-            name=each.name,
-            organisation_name=each.organisation,
+        DemoAttendee(
+            person_id=person.person_id,
+            organisation_id=person.organisation_id,
+            name=person.name,
+            organisation_name=person.organisation,
             email="",
         )
-        for each in people
+        for person in people
     ]
-    city = "Niort" if figures.territory is Territory.METROPOLE else "Nouméa"
-    joined = {row.id: row.joined_on for row in services.directory.rows() if row.state is State.ACTIVE}
+    city = "Niort" if demo_profile.territory is Territory.METROPOLE else "Nouméa"
+    joined = {row.id: row.joined_on for row in services.overview.rows() if row.state is State.ACTIVE}
     long_ago = date(today.year - 4, 1, 1)
     eligible = sorted(people, key=lambda person: max(long_ago, joined.get(person.organisation_id, date.max)))
-    seated = _distinct(eligible, figures.board)
-    seated.sort(key=lambda person: not is_woman(person))
-    alternating = [person for pair in zip(seated[::2], seated[1::2][::-1], strict=True) for person in pair]
-    others = [each for each in _distinct(eligible, figures.board + _OTHERS) if each not in seated]
-    board = save_bodies(services, figures, alternating, others)
-    by_id = {each.person_id: each for each in guests}
-    commission = [by_id[board.people[seat].person_id] for seat in COMMISSION]
-    gone = {each.name for each in made if each.left_on}  # they never came, which is why they left
-    guests = [each for each in guests if each.organisation_name not in gone or each is guests[-1]]
-    # Once its programme is over, the whole one has held every event that its report is known for.
-    events = make_events(random, figures, today, guests, city, has_one_today=not (is_whole and is_over(today)))
-    events = [*with_habits(events, guests), *make_past_events(figures, today, city, guests, made)]
-    events = [behind_closed_doors(each, commission) for each in events]
+    board_members = _pick_one_per_organisation(eligible, demo_profile.board)
+    board_members.sort(key=lambda person: not is_woman(person))
+    alternating = [
+        person for pair in zip(board_members[::2], board_members[1::2][::-1], strict=True) for person in pair
+    ]
+    others = [
+        person
+        for person in _pick_one_per_organisation(eligible, demo_profile.board + _BOARD_RESERVE_COUNT)
+        if person not in board_members
+    ]
+    board = create_demo_committees(services, demo_profile, alternating, others)
+    by_id = {guest.person_id: guest for guest in guests}
+    commission = [by_id[board.people[seat].person_id] for seat in COMMISSION_SEATS]
+    former_names = {member.name for member in new_members if member.left_on}  # former members attended no event
+    guests = [guest for guest in guests if guest.organisation_name not in former_names or guest is guests[-1]]
+    # Once the year's programme is over, the full demo must have held all the events that its profile announces.
+    events = generate_demo_events(
+        random, demo_profile, today, guests, city, has_one_today=not (is_full_demo and is_year_end_break(today))
+    )
+    events = [
+        *apply_attendance_habits(events, guests),
+        *generate_past_events(demo_profile, today, city, guests, new_members),
+    ]
+    events = [restrict_to_commission(event, commission) for event in events]
     saved = dict(zip(services.events.add_events_in_bulk(events), events, strict=True))
-    sign_last_training(services, today)
-    give_to_groups(services, board.bodies, today)
-    # What reaches back into the year whose report the last assembly froze comes before the meetings.
-    save_hours(services, figures, board, saved, today)
-    save_pledges(services, figures, today)
-    save_subsidies(services, figures, today, is_whole=is_whole)
-    if is_whole:
-        save_earlier_coverage(services, figures, today)
-    _report(progress, 3)
-    street = f"2, {figures.local('allée des Tilleuls')}"
-    place = {"street": street, "postcode": "79000" if city == "Niort" else "98800", "city": city}
-    save_meetings(services, random, figures, place, today, board, active=active, is_whole=is_whole)
-    tie_members(services, figures, {each.organisation_id for each in board.people})
+    record_last_training_attendance(services, today)
+    assign_events_to_committees(services, board.committees, today)
+    # Data of earlier years must exist before the meetings, because the last assembly freezes a report.
+    create_demo_hours(services, demo_profile, board, saved, today)
+    create_demo_charters(services, demo_profile, today)
+    create_demo_grants(services, demo_profile, today, is_full_demo=is_full_demo)
+    if is_full_demo:
+        create_earlier_coverage(services, demo_profile, today)
+    _report_progress(progress, 3)
+    street = f"2, {demo_profile.localize('allée des Tilleuls')}"
+    address = {"street": street, "postcode": "79000" if city == "Niort" else "98800", "city": city}
+    create_demo_meetings(
+        services, random, demo_profile, address, today, board, active_count=active_count, is_full_demo=is_full_demo
+    )
+    link_demo_subsidiaries(services, demo_profile, {person.organisation_id for person in board.people})
     services.association.save_signatory(SaveSignatory(name=board.people[0].name, title="La coprésidente"))
-    save_objectives(services, board.people, today)
-    save_projects(services, board, today, is_whole=is_whole)
-    note_hours(services, range(year_heard(today), today.year + 1), waiting=2)
-    save_request(services, people[-1], today)
-    save_notes(services, people, today)
-    save_press(services, figures, today, is_whole=is_whole)
-    save_tenders(services, figures, today, {domain for each in made for domain in each.domains})
-    if is_whole:
-        send_last_letter(services, today)
-    _report(progress, 4)
+    create_demo_objectives(services, board.people, today)
+    create_demo_projects(services, board, today, is_full_demo=is_full_demo)
+    record_attendance_hours(services, range(compute_report_year(today), today.year + 1), pending_count=2)
+    create_demo_privacy_request(services, people[-1], today)
+    create_demo_notes(services, people, today)
+    create_demo_press(services, demo_profile, today, is_full_demo=is_full_demo)
+    create_demo_tenders(services, demo_profile, today, {domain for member in new_members for domain in member.domains})
+    if is_full_demo:
+        send_last_newsletter(services, today)
+    _report_progress(progress, 4)
 
 
-def _save_list(services: Any, figures: Profile) -> None:
-    """One that people keep coming back to."""
-    late = Criterion(GROUP, Relation.IS, LATE)
-    if figures.territory is Territory.METROPOLE:
-        name, other = "Retardataires du 79", Criterion("departement", Relation.IS, "79")
+def _create_saved_list(services: Any, demo_profile: DemoProfile) -> None:
+    """Create a sample saved list of members with late dues."""
+    late = Criterion(GROUP, CriterionOperator.IS, LATE)
+    if demo_profile.territory is Territory.METROPOLE:
+        name, other = "Retardataires du 79", Criterion("departement", CriterionOperator.IS, "79")
     else:
-        name, other = "Retardataires, 10 salariés et plus", Criterion("headcount", Relation.AT_LEAST, "10")
+        name, other = "Retardataires, 10 salariés et plus", Criterion("headcount", CriterionOperator.AT_LEAST, "10")
     services.members.save_list(SaveList(name=name, criteria=(late, other)))
 
 
-def _report(progress: Progress, step: int) -> None:
+def _report_progress(progress: Progress, step: int) -> None:
     progress.update(step, 4, _("Preparing the demonstration"))
 
 
-def _found(services: Any, figures: Profile, today: date) -> None:
-    is_metropole = figures.territory is Territory.METROPOLE
+def _create_association(services: Any, demo_profile: DemoProfile, today: date) -> None:
+    is_metropole = demo_profile.territory is Territory.METROPOLE
     services.association.create_association(
         CreateAssociation(
-            name=figures.name,
-            tagline=figures.tagline,
-            territory=figures.territory,
-            currency=figures.currency,
-            time_zone=figures.time_zone,
+            name=demo_profile.name,
+            tagline=demo_profile.tagline,
+            territory=demo_profile.territory,
+            currency=demo_profile.currency,
+            time_zone=demo_profile.time_zone,
             street="8, place des Ateliers",
             postcode="79000" if is_metropole else "98800",
             city="Niort" if is_metropole else "Nouméa",
             rna="W791000000" if is_metropole else "",
             siret="91234567500017" if is_metropole else "",
             ridet="" if is_metropole else "1234567001",
-            email=f"secretariat@{figures.domain}",
+            email=f"secretariat@{demo_profile.domain}",
             phone="+33536490000" if is_metropole else "+687290000",
-            website=f"https://www.{figures.domain}",
+            website=f"https://www.{demo_profile.domain}",
             iban="FR7699999000010001234567809",
             bic="AAAAFRPPXXX",
             departements=("16", "17", "79", "86") if is_metropole else (),
             is_demonstration=True,
         )
     )
-    services.association.set_statute(*demo_statutes(date(today.year - 6, 1, 1)))
+    services.association.set_statute(*iter_demo_statutes(date(today.year - 6, 1, 1)))
 
 
-def _groups(services: Any) -> tuple[Mapping[str, int], Mapping[str, int]]:
+def _create_categories_and_colleges(services: Any) -> tuple[Mapping[str, int], Mapping[str, int]]:
     names = {"company": "Entreprises", "public": "Écoles et collectivités", "honorary": "Membres d’honneur"}
     categories = {
-        key: services.members.save_category(SaveCategory(name=name, position=place, is_honorary=key == "honorary"))
-        for place, (key, name) in enumerate(names.items())
+        key: services.members.save_category(SaveCategory(name=name, position=position, is_honorary=key == "honorary"))
+        for position, (key, name) in enumerate(names.items())
     }
     colleges = {
-        key: services.members.save_college(SaveCollege(name=name, position=place))
-        for place, (key, name) in enumerate((("company", "Entreprises"), ("public", "Écoles et collectivités")))
+        key: services.members.save_college(SaveCollege(name=name, position=position))
+        for position, (key, name) in enumerate((("company", "Entreprises"), ("public", "Écoles et collectivités")))
     }
     return categories, {**colleges, "honorary": colleges["company"]}
 
 
-def _distinct(people: list[Any], count: int) -> list[Any]:
-    """Board members of as many different organisations."""
+def _pick_one_per_organisation(people: list[Any], count: int) -> list[Any]:
+    """Return the first ``count`` people who belong to different organisations."""
     chosen, seen = [], set()
     for person in people:
         if person.organisation_id not in seen:
@@ -230,7 +257,7 @@ def _distinct(people: list[Any], count: int) -> list[Any]:
     return chosen
 
 
-def _save_first_headcounts(services: Any, party_ids: Sequence[int], members: Sequence[NewMember]) -> None:
+def _save_first_headcounts(services: Any, party_ids: Sequence[int], members: Sequence[NewMemberData]) -> None:
     """Give each member a headcount on its joining date, so that the reports of earlier years have jobs."""
     rows = [
         {"party_id": party_id, "counted_on": member.joined_on, "count": member.headcount}

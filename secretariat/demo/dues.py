@@ -1,4 +1,4 @@
-"""Three years of fictional dues: a scale, campaigns, and payments that leave some members late or partly paid."""
+"""Create three years of demo dues: a scale, campaigns, and payments that leave some members in arrears."""
 
 from __future__ import annotations
 
@@ -9,17 +9,17 @@ from decimal import Decimal
 from random import Random
 from typing import TYPE_CHECKING, Any
 
-from secretariat.dues.commands import CallDues, CallMissing, RecordPayment, SaveScale
+from secretariat.dues.commands import CallDues, CallMissingDues, RecordPayment, SaveScale
 from secretariat.dues.rules import PaymentMethod, Prorata
-from secretariat.dues.rules.scales import ScaleLineRow
+from secretariat.dues.rules.scale_brackets import ScaleLineRow
 
 if TYPE_CHECKING:
-    from secretariat.base.progress import Progress
-    from secretariat.demo.figures import Profile
+    from secretariat.core.progress import Progress
+    from secretariat.demo.profiles import DemoProfile
 
 YEARS = 3
 BANKS = ("Banque du Val", "Crédit de l’Estuaire", "Caisse des Deux-Rives")
-_METHODS = (
+_METHOD_WEIGHTS = (
     (PaymentMethod.TRANSFER, 62),
     (PaymentMethod.CHEQUE, 24),
     (PaymentMethod.CARD, 9),
@@ -27,13 +27,16 @@ _METHODS = (
 )
 
 
-def save_scale(services: Any, profile: Profile, categories: Mapping[str, int], today: date) -> int:
-    """The scale by headcount for companies, flat for public bodies, zero for honorary members."""
+def create_demo_scale(services: Any, profile: DemoProfile, categories: Mapping[str, int], today: date) -> int:
+    """Create the dues scale and return its id.
+
+    Companies pay by headcount, public bodies a flat amount, and honorary members nothing.
+    """
     lines = [
         ScaleLineRow(category_id=categories["company"], from_headcount=low, to_headcount=high, amount=amount)
         for low, high, amount in profile.brackets
     ]
-    for kind, amount in (("public", profile.flat), ("honorary", Decimal(0))):
+    for kind, amount in (("public", profile.flat_dues), ("honorary", Decimal(0))):
         lines.append(ScaleLineRow(category_id=categories[kind], from_headcount=0, to_headcount=None, amount=amount))
     command = SaveScale(
         name=f"Barème {today.year - YEARS + 1}",
@@ -44,11 +47,11 @@ def save_scale(services: Any, profile: Profile, categories: Mapping[str, int], t
     return int(services.dues.save_scale(command))
 
 
-def call_and_pay(
-    services: Any, random: Random, profile: Profile, scale_id: int, today: date, progress: Progress
+def create_demo_dues(
+    services: Any, random: Random, profile: DemoProfile, scale_id: int, today: date, progress: Progress
 ) -> None:
-    """Call each year and record what came in: all but a few for the past years, about four in five for this one."""
-    joined = {row.id: row.joined_on for row in services.directory.rows(today)}
+    """Call each year's dues and record payments: nearly all for past years, about 80 % for this one."""
+    joined = {row.id: row.joined_on for row in services.overview.rows(today)}
     for year in range(today.year - YEARS + 1, today.year + 1):
         called_on = min(date(year, 1, 4), today)
         services.dues.call_dues(
@@ -63,39 +66,42 @@ def call_and_pay(
             ),
             progress,
         )
-        sheet = services.dues.campaign_sheet(year, today)
-        if year == today.year and sheet.uncalled_count:
-            services.dues.call_missing(
-                CallMissing(campaign_id=sheet.campaign.id, called_on=today, due_on=today + timedelta(days=30)), progress
+        detail = services.dues.campaign_detail(year, today)
+        if year == today.year and detail.uncalled_count:
+            services.dues.call_missing_dues(
+                CallMissingDues(campaign_id=detail.campaign.id, called_on=today, due_on=today + timedelta(days=30)),
+                progress,
             )
-            sheet = services.dues.campaign_sheet(year, today)
+            detail = services.dues.campaign_detail(year, today)
         payments = [
-            replace(payment, paid_on=max(payment.paid_on, joined[row.party_id]), bank=profile.local(payment.bank))
-            for row in sheet.rows
+            replace(payment, paid_on=max(payment.paid_on, joined[row.party_id]), bank=profile.localize(payment.bank))
+            for row in detail.rows
             if row.balance > 0
-            for payment in _payments(random, row, year, today, called_on)
+            for payment in _generate_payments(random, row, year, today, called_on)
         ]
         payments.sort(key=lambda payment: payment.paid_on)
         services.dues.record_payments(payments, progress)
 
 
-def _payments(random: Random, row: Any, year: int, today: date, called_on: date) -> list[RecordPayment]:
+def _generate_payments(random: Random, row: Any, year: int, today: date, called_on: date) -> list[RecordPayment]:
     chance = random.random()
     if year < today.year:
         if chance < 0.012:
             return []
     elif chance < 0.10:
         return []
-    part = Decimal(1)
+    paid_fraction = Decimal(1)
     if year == today.year and 0.10 <= chance < 0.13:
-        part = Decimal("0.5")
+        paid_fraction = Decimal("0.5")
     paid_on = called_on + timedelta(days=int(random.triangular(2, 120 if year < today.year else 100, 30)))
     if paid_on > today:
         if chance < 0.6:
             return []
         paid_on = today
-    amount = (row.balance * part).quantize(Decimal(1)) if part != 1 else row.balance
-    method = random.choices([each for each, _ in _METHODS], weights=[weight for _, weight in _METHODS])[0]
+    amount = (row.balance * paid_fraction).quantize(Decimal(1)) if paid_fraction != 1 else row.balance
+    method = random.choices(
+        [choice for choice, _ in _METHOD_WEIGHTS], weights=[weight for _, weight in _METHOD_WEIGHTS]
+    )[0]
     return [
         RecordPayment(
             party_id=row.party_id,

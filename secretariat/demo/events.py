@@ -1,4 +1,4 @@
-"""The fictional events of the year, with their registrations: held ones attended, coming ones filling up."""
+"""Generate the year's demo events, with attendance for past ones and registrations for upcoming ones."""
 
 from __future__ import annotations
 
@@ -10,20 +10,20 @@ from random import Random
 from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
-from secretariat.base.fields import made_from
-from secretariat.bodies.rules import BodyKind
-from secretariat.demo.figures import METROPOLE, Profile
-from secretariat.demo.programme import SERIES, Series, programme
-from secretariat.events.commands import BulkEvent, BulkRegistration, EventDetails
-from secretariat.events.rules import CHARGED, EventKind, EventMode, EventState, RegistrationState
+from secretariat.committees.rules import CommitteeKind
+from secretariat.core.dataclass_fields import copy_fields
+from secretariat.demo.event_calendar import SERIES, DemoEventSeries, schedule_events
+from secretariat.demo.profiles import METROPOLE, DemoProfile
+from secretariat.events.commands import BulkEvent, BulkRegistration, EventFields
+from secretariat.events.rules import CHARGED_STATES, EventKind, EventMode, EventState, RegistrationState
 
-_AHEAD = timedelta(days=50)
-_TREATS = {"breakfast": 15, "afterwork": 10, "workshop": 45}
-"""What guests paid, in euros, where the dues include the place of a member."""
+_LOOKAHEAD = timedelta(days=50)
+_GUEST_PRICES = {"breakfast": 15, "afterwork": 10, "workshop": 45}
+"""Guest prices in euros for the kinds of event that are free for members."""
 
 
-class Guest(NamedTuple):
-    """A person of the directory who may be registered."""
+class DemoAttendee(NamedTuple):
+    """Hold a person who may be registered for demo events."""
 
     person_id: int
     organisation_id: int
@@ -32,99 +32,108 @@ class Guest(NamedTuple):
     email: str
 
 
-def make_events(
-    random: Random, profile: Profile, today: date, guests: Sequence[Guest], city: str, *, has_one_today: bool
+def generate_demo_events(
+    random: Random, profile: DemoProfile, today: date, guests: Sequence[DemoAttendee], city: str, *, has_one_today: bool
 ) -> list[BulkEvent]:
-    """``profile.events`` events of this year, and at its end the first ones of the next."""
-    dates = programme(profile, today.year, profile.events)
-    if has_one_today:  # so that the door and the home page have something to show
-        dates.remove(min((each for each in dates if each[1] is SERIES[0]), key=lambda each: abs(each[0] - today)))
-        dates = sorted([(today, SERIES[0]), *dates], key=lambda each: each[0])
-    dates += (each for each in programme(profile, today.year + 1, profile.events) if each[0] <= today + _AHEAD)
-    return [_event(random, profile, index, *each, today, guests, city) for index, each in enumerate(dates)]
+    """Generate ``profile.events`` events for this year and, near its end, the first ones of the next."""
+    dates = schedule_events(profile, today.year, profile.events)
+    if has_one_today:  # so that check-in and the dashboard have something to show
+        dates.remove(min((entry for entry in dates if entry[1] is SERIES[0]), key=lambda entry: abs(entry[0] - today)))
+        dates = sorted([(today, SERIES[0]), *dates], key=lambda entry: entry[0])
+    dates += (
+        entry for entry in schedule_events(profile, today.year + 1, profile.events) if entry[0] <= today + _LOOKAHEAD
+    )
+    return [_generate_event(random, profile, index, *entry, today, guests, city) for index, entry in enumerate(dates)]
 
 
-def give_to_groups(services: Any, bodies: Mapping[BodyKind, int], today: date) -> None:
-    """The club and the commission have their events."""
+def assign_events_to_committees(services: Any, committee_ids: Mapping[CommitteeKind, int], today: date) -> None:
+    """Assign the club events and the commission events to their committees."""
     rows = services.events.rows(date(today.year - 2, 1, 1), date(today.year + 1, 12, 31))
-    for kind, body in ((EventKind.CLUB, BodyKind.CLUB), (EventKind.COMMISSION, BodyKind.COMMISSION)):
+    for kind, committee_kind in (
+        (EventKind.CLUB, CommitteeKind.CLUB),
+        (EventKind.COMMISSION, CommitteeKind.COMMISSION),
+    ):
         if ids := [row.id for row in rows if row.kind is kind]:
-            services.events.give_events(ids, bodies[body])
+            services.events.assign_events_to_committee(ids, committee_ids[committee_kind])
 
 
-def sign_last_training(services: Any, today: date) -> None:
-    """Who came to the last training of the year attended all of it, but one who left at noon."""
-    held = [row for row in services.events.year_rows(today.year) if row.starts_on < today and row.counts.present > 1]
-    for event in [row for row in held if row.kind is EventKind.TRAINING][-1:]:
-        sheet = services.attendance.sheet(event.id)
-        came = [row.id for row in sheet.people if row.state is RegistrationState.PRESENT]
-        for rank, hours in enumerate(sheet.begun):
-            services.attendance.note_presence(event.id, came[bool(rank) :], [hours], is_present=True)
+def record_last_training_attendance(services: Any, today: date) -> None:
+    """Record full attendance at the year's last training, except for one person who left at noon."""
+    past_events = [
+        row for row in services.events.year_rows(today.year) if row.starts_on < today and row.counts.present > 1
+    ]
+    for event in [row for row in past_events if row.kind is EventKind.TRAINING][-1:]:
+        detail = services.attendance.detail(event.id)
+        present_ids = [row.id for row in detail.people if row.state is RegistrationState.PRESENT]
+        for rank, hours in enumerate(detail.begun):
+            services.attendance.record_attendance(event.id, present_ids[bool(rank) :], [hours], is_present=True)
 
 
-def free_event(profile: Profile, series: Series, day: date, city: str) -> EventDetails:
-    """One of a series, without its prices."""
+def build_series_event(profile: DemoProfile, series: DemoEventSeries, day: date, city: str) -> EventFields:
+    """Build the details of one event of a series, without prices."""
     is_filmed = series.kind in (EventKind.BREAKFAST, EventKind.CLUB, EventKind.CONFERENCE)
     mode = EventMode.HYBRID if is_filmed else EventMode.ON_SITE if series.room else EventMode.REMOTE
-    return EventDetails(
-        title=series.title(day),
+    return EventFields(
+        title=series.format_title(day),
         kind=series.kind,
         starts_on=day,
         starts=series.starts,
         ends_on=day,
         ends=(datetime.combine(day, series.starts) + timedelta(minutes=series.minutes)).time(),
         mode=mode,
-        place=profile.local(series.room),
+        place=profile.localize(series.room),
         city=city if series.room else "",
         link="https://visio.example/rencontre" if mode is not EventMode.ON_SITE else "",
         capacity=series.capacity,
     )
 
 
-def audience(profile: Profile, details: EventDetails) -> int:
-    """The most who would come: a smaller network fills the small rooms, not the large ones."""
-    places = details.capacity or 200
-    return min(places, max(20, min(places, 160) * profile.members // METROPOLE.members))
+def estimate_max_attendance(profile: DemoProfile, details: EventFields) -> int:
+    """Return an event's highest plausible attendance, from its capacity and the association's size."""
+    capacity = details.capacity or 200
+    return min(capacity, max(20, min(capacity, 160) * profile.members // METROPOLE.members))
 
 
-def _event(
+def _generate_event(
     random: Random,
-    profile: Profile,
+    profile: DemoProfile,
     index: int,
     day: date,
-    series: Series,
+    series: DemoEventSeries,
     today: date,
-    guests: Sequence[Guest],
+    guests: Sequence[DemoAttendee],
     city: str,
 ) -> BulkEvent:
     is_free = series.kind not in (EventKind.TRAINING, EventKind.CONFERENCE)
-    treat = _TREATS.get(series.kind, 0) if day < today else 0
-    euro = profile.currency == "EUR"
+    guest_price_euros = _GUEST_PRICES.get(series.kind, 0) if day < today else 0
+    is_euro = profile.currency == "EUR"
     details = replace(
-        free_event(profile, series, day, city),
-        member_price=Decimal(0) if is_free else Decimal(25 if euro else 3_000),
-        guest_price=Decimal(treat if euro else 120 * treat) if is_free else Decimal(60 if euro else 7_000),
+        build_series_event(profile, series, day, city),
+        member_price=Decimal(0) if is_free else Decimal(25 if is_euro else 3_000),
+        guest_price=Decimal(guest_price_euros if is_euro else 120 * guest_price_euros)
+        if is_free
+        else Decimal(60 if is_euro else 7_000),
     )
     is_past = day < today
     return BulkEvent(
         details=details,
         state=EventState.HELD if is_past else EventState.OPEN,
-        registrations=_registrations(random, profile, details, day, today, guests),
+        registrations=_generate_registrations(random, profile, details, day, today, guests),
         uid=f"demonstration-{day.year}-{index:03d}@secretariat.example",
     )
 
 
-def _registrations(
-    random: Random, profile: Profile, details: EventDetails, day: date, today: date, guests: Sequence[Guest]
+def _generate_registrations(
+    random: Random, profile: DemoProfile, details: EventFields, day: date, today: date, guests: Sequence[DemoAttendee]
 ) -> tuple[BulkRegistration, ...]:
     zone = ZoneInfo(profile.time_zone)
-    wanted = min(audience(profile, details), len(guests))
+    max_count = min(estimate_max_attendance(profile, details), len(guests))
     nearness = 1.0 if day <= today else max(0.1, 1 - (day - today).days / 120)
-    count = max(2, int(wanted * nearness * random.uniform(0.45, 0.95)))
-    chosen = random.sample(list(guests), k=min(count, len(guests)))
+    count = max(2, int(max_count * nearness * random.uniform(0.45, 0.95)))
+    attendees = random.sample(list(guests), k=min(count, len(guests)))
     registered = datetime.combine(min(day, today) - timedelta(days=random.randint(3, 30)), time(10), zone)
     rows = []
-    for position, guest in enumerate(chosen):
+    for position, guest in enumerate(attendees):
         state, arrived = RegistrationState.REGISTERED, None
         chance = random.random()
         if day < today:
@@ -137,18 +146,18 @@ def _registrations(
             )
         elif chance < 0.05:
             state = RegistrationState.EXCUSED
-        is_fed = details.kind is EventKind.TRAINING and position % 5 == 2
+        has_meal_option = details.kind is EventKind.TRAINING and position % 5 == 2
         if state is RegistrationState.PRESENT:
             arrived = datetime.combine(day, details.starts, zone) - timedelta(minutes=random.randint(0, 20))
         rows.append(
-            made_from(
+            copy_fields(
                 BulkRegistration,
                 guest,
                 state=state,
                 registered_at=(registered + timedelta(minutes=7 * position)).astimezone(UTC),
                 arrived_at=arrived.astimezone(UTC) if arrived else None,
-                paid_on=registered.date() if state in CHARGED and (day < today or position % 4) else None,
-                options={"Repas": "sans gluten" if position % 3 else "végétarien"} if is_fed else None,
+                paid_on=registered.date() if state in CHARGED_STATES and (day < today or position % 4) else None,
+                options={"Repas": "sans gluten" if position % 3 else "végétarien"} if has_meal_option else None,
             )
         )
     return tuple(rows)

@@ -1,4 +1,6 @@
-"""The fictional meetings: the last assembly and four boards held in full, earlier ones in short, and those to come."""
+"""Create the demo meetings: the last assembly and four board meetings in full, older ones briefly, and upcoming
+ones.
+"""
 
 from __future__ import annotations
 
@@ -9,143 +11,168 @@ from random import Random
 from typing import Any
 
 from secretariat.association.rules import MeetingKind
-from secretariat.base.dates import next_working_day
-from secretariat.bodies.rules import BodyKind
-from secretariat.demo.bodies import Board, save_after_assembly, save_mandates
-from secretariat.demo.documents import specimen
-from secretariat.demo.figures import Profile
-from secretariat.demo.hours import note_hours
-from secretariat.demo.programme import coming_assembly, past_assembly, thursday, year_heard
-from secretariat.demo.sittings import (
-    Sitting,
-    hold_assembly,
-    hold_board,
-    hold_former_assembly,
-    prepare_coming,
-    record_board,
+from secretariat.committees.rules import CommitteeKind
+from secretariat.core.dates import next_working_day
+from secretariat.demo.committees import DemoBoard, appoint_bureau_and_co_opt, create_demo_mandates
+from secretariat.demo.event_calendar import (
+    compute_next_assembly_date,
+    compute_past_assembly_date,
+    compute_report_year,
+    find_next_thursday,
 )
+from secretariat.demo.meeting_simulation import (
+    LiveMeetingSimulator,
+    prepare_next_assembly,
+    record_older_board_meeting,
+    simulate_assembly,
+    simulate_board_meeting,
+    simulate_older_assembly,
+)
+from secretariat.demo.placeholder_pdf import build_placeholder_pdf
+from secretariat.demo.profiles import DemoProfile
+from secretariat.demo.volunteer_hours import record_attendance_hours
 from secretariat.meetings.commands import SaveDocument, SaveMeeting
-from secretariat.reports.reads.versions import versions_of
+from secretariat.reports.queries.report_versions import load_report_versions
 
-_QUORUM_IN_REACH = 240  # members: with more, the assembly is a second one, that decides whatever the number present
-_BOARDS, _SEALED = 4, 2
+_MAX_MEMBERS_FOR_QUORUM = 240  # above this, the assembly is a second call, which needs no quorum
+_BOARD_MEETING_COUNT, _LAST_SEALED_RANK = 4, 2
 
 
-def save_meetings(
+def create_demo_meetings(
     services: Any,
     random: Random,
-    profile: Profile,
-    place: Mapping[str, Any],
+    profile: DemoProfile,
+    address: Mapping[str, Any],
     today: date,
-    board: Board,
+    board: DemoBoard,
     *,
-    active: int,
-    is_whole: bool,
+    active_count: int,
+    is_full_demo: bool,
 ) -> None:
-    """Meetings held and written up, then those to come; only a demonstration that ``is_whole`` has earlier ones."""
-    heard = year_heard(today)
-    held_on, coming_on = past_assembly(profile, today, heard), coming_assembly(today)
-    save_mandates(services, board, held_on, coming_on)
-    latest = board_days(profile, today)
-    earlier = _quarterly(profile, heard - 1, latest[0]) if is_whole else []
-    if is_whole:
-        day = past_assembly(profile, today, heard - 1)
-        former = replace(_assembly(board, place, day, "", 1), with_typical_agenda=False)
-        hold_former_assembly(_sitting(services, former), random, board)
-    _record_boards(services, random, board, place, [day for day in earlier if day < held_on])
-    note_hours(services, range(today.year - 2, heard))  # before the assembly freezes their year
+    """Create the past meetings with their minutes, then the upcoming ones.
+
+    Older meetings are created only if ``is_full_demo``.
+    """
+    report_year = compute_report_year(today)
+    held_on, coming_on = compute_past_assembly_date(profile, today, report_year), compute_next_assembly_date(today)
+    create_demo_mandates(services, board, held_on, coming_on)
+    latest = compute_board_dates(profile, today)
+    earlier = _list_quarterly_dates(profile, report_year - 1, latest[0]) if is_full_demo else []
+    if is_full_demo:
+        day = compute_past_assembly_date(profile, today, report_year - 1)
+        former = replace(_build_assembly(board, address, day, "", 1), with_typical_agenda=False)
+        simulate_older_assembly(_create_meeting(services, former), random, board)
+    _record_boards(services, random, board, address, [day for day in earlier if day < held_on])
+    record_attendance_hours(services, range(today.year - 2, report_year))  # before the assembly freezes their year
     president = board.people[0].name
-    rank = 1 if active <= _QUORUM_IN_REACH else 2
-    past = _sitting(services, _assembly(board, place, held_on, president, rank))
+    rank = 1 if active_count <= _MAX_MEMBERS_FOR_QUORUM else 2
+    past = _create_meeting(services, _build_assembly(board, address, held_on, president, rank))
     for title in (f"Comptes {held_on.year - 1}", "Rapport du commissaire aux comptes"):
         services.meetings.save_document(
             SaveDocument(
-                meeting_id=past.meeting_id, title=title, content=specimen(services, title), file_name=f"{title}.pdf"
+                meeting_id=past.meeting_id,
+                title=title,
+                content=build_placeholder_pdf(services, title),
+                file_name=f"{title}.pdf",
             )
         )
-    hold_assembly(past, random, board, held_on - timedelta(days=22))
-    with services.store.write("") as unit:  # the vote froze the report today, and was on that evening
-        for version in versions_of(unit.session, held_on.year - 1):
-            version.frozen_at = past.at(19, 0)
-    save_after_assembly(services, board, today, held_on)
-    _record_boards(services, random, board, place, [day for day in earlier if day > held_on])
-    _hold_boards(services, random, board, place, latest, past.meeting_id)
-    coming = services.meetings.save_meeting(_assembly(board, place, coming_on, president, 1))
-    # Formalities need no power this year: the convocation of eleven items, with its rules, fits on one page.
-    formalities = services.meetings.sheet(coming).agenda[-2]
+    simulate_assembly(past, random, board, held_on - timedelta(days=22))
+    with services.store.write("") as unit:  # backdate the report's freeze to the evening of the vote
+        for version in load_report_versions(unit.session, held_on.year - 1):
+            version.frozen_at = past.time_at(19, 0)
+    appoint_bureau_and_co_opt(services, board, today, held_on)
+    _record_boards(services, random, board, address, [day for day in earlier if day > held_on])
+    _hold_boards(services, random, board, address, latest, past.meeting_id)
+    coming = services.meetings.save_meeting(_build_assembly(board, address, coming_on, president, 1))
+    # Drop the item on powers for formalities, so that the convocation (eleven items) fits on one page.
+    formalities = services.meetings.detail(coming).agenda[-2]
     services.meetings.remove_agenda_item(formalities.id)
     for title in ("Rapport moral", "Rapport d’activité", "Comptes"):
         services.meetings.save_document(SaveDocument(meeting_id=coming, title=title))
-    prepare_coming(services, board, coming, today)
-    next_board = _tuesday(profile, today + timedelta(days=24))
-    services.meetings.save_meeting(_board(board, place, next_board))
+    prepare_next_assembly(services, board, coming, today)
+    next_board = _find_board_date(profile, today + timedelta(days=24))
+    services.meetings.save_meeting(_build_board_meeting(board, address, next_board))
     services.meetings.save_meeting(
         SaveMeeting(
             kind=MeetingKind.BUREAU,
             held_on=next_working_day(today + timedelta(days=12), profile.territory.value),
             starts=time(12),
             ends=time(13),
-            body_id=board.bodies[BodyKind.BUREAU],
+            body_id=board.committees[CommitteeKind.BUREAU],
             room="Siège",
             with_typical_agenda=True,
-            **place,
+            **address,
         )
     )
 
 
-def board_days(profile: Profile, today: date) -> list[date]:
-    """The days of the board's latest meetings, the oldest first."""
-    return [_tuesday(profile, today - timedelta(days=21 + 49 * back)) for back in reversed(range(_BOARDS))]
+def compute_board_dates(profile: DemoProfile, today: date) -> list[date]:
+    """Return the dates of the latest board meetings, oldest first."""
+    return [
+        _find_board_date(profile, today - timedelta(days=21 + 49 * back))
+        for back in reversed(range(_BOARD_MEETING_COUNT))
+    ]
 
 
-def _sitting(services: Any, meeting: SaveMeeting) -> Sitting:
+def _create_meeting(services: Any, meeting: SaveMeeting) -> LiveMeetingSimulator:
     assert meeting.held_on is not None
     meeting_id = services.meetings.save_meeting(meeting)
-    return Sitting(services=services, meeting_id=meeting_id, held_on=meeting.held_on, zone=services.zone)
+    return LiveMeetingSimulator(services=services, meeting_id=meeting_id, held_on=meeting.held_on, zone=services.zone)
 
 
-def _tuesday(profile: Profile, near: date) -> date:
-    """The day of the board; the next one after a holiday."""
-    return next_working_day(thursday(near) - timedelta(days=2), profile.territory.value)
+def _find_board_date(profile: DemoProfile, near: date) -> date:
+    """Return the board's Tuesday near a date, or the next working day if that is a holiday."""
+    return next_working_day(find_next_thursday(near) - timedelta(days=2), profile.territory.value)
 
 
-def _quarterly(profile: Profile, since: int, before: date) -> list[date]:
+def _list_quarterly_dates(profile: DemoProfile, since: int, before: date) -> list[date]:
     months = (date(year, month, 6) for year in range(since, before.year + 1) for month in (2, 4, 9, 12))
-    return [_tuesday(profile, each) for each in months if each < before - timedelta(days=21)]
+    return [_find_board_date(profile, day) for day in months if day < before - timedelta(days=21)]
 
 
-def _record_boards(services: Any, random: Random, board: Board, place: Mapping[str, Any], days: list[date]) -> None:
+def _record_boards(
+    services: Any, random: Random, board: DemoBoard, address: Mapping[str, Any], days: list[date]
+) -> None:
     for day in days:
-        record_board(_sitting(services, replace(_board(board, place, day), with_typical_agenda=False)), random, board)
+        record_older_board_meeting(
+            _create_meeting(services, replace(_build_board_meeting(board, address, day), with_typical_agenda=False)),
+            random,
+            board,
+        )
 
 
 def _hold_boards(
-    services: Any, random: Random, board: Board, place: Mapping[str, Any], days: list[date], assembly_id: int
+    services: Any, random: Random, board: DemoBoard, address: Mapping[str, Any], days: list[date], assembly_id: int
 ) -> None:
-    """Four boards, one every seven weeks; each approves the minutes before it, the first those of the assembly too."""
-    earlier = assembly_id
+    """Simulate four board meetings, seven weeks apart.
+
+    Each approves the previous minutes; the first approves those of the assembly.
+    """
+    previous_id = assembly_id
     for rank, day in enumerate(days):
-        services.register.sign(earlier, services.meetings.sheet(earlier).held_on + timedelta(days=7))
-        sitting = _sitting(services, _board(board, place, day))
-        meeting_id = sitting.meeting_id
-        hold_board(sitting, random, board, rank)
-        if earlier == assembly_id:  # those of a board are approved by the vote of the next one
-            services.register.approve(earlier, meeting_id)
-        if rank <= _SEALED:
-            services.register.seal(earlier)
-        earlier = meeting_id
+        services.minute_book.sign(previous_id, services.meetings.detail(previous_id).held_on + timedelta(days=7))
+        meeting = _create_meeting(services, _build_board_meeting(board, address, day))
+        meeting_id = meeting.meeting_id
+        simulate_board_meeting(meeting, random, board, rank)
+        if previous_id == assembly_id:  # board minutes are approved by a vote at the next meeting
+            services.minute_book.approve(previous_id, meeting_id)
+        if rank <= _LAST_SEALED_RANK:
+            services.minute_book.seal(previous_id)
+        previous_id = meeting_id
         if rank == 1:
             first = services.decisions.decisions(open_only=True)[-1]
             services.decisions.close(first.id, "Convention signée.", on=day)
 
 
-def _assembly(board: Board, place: Mapping[str, Any], held_on: date, president: str, rank: int) -> SaveMeeting:
+def _build_assembly(
+    board: DemoBoard, address: Mapping[str, Any], held_on: date, president: str, rank: int
+) -> SaveMeeting:
     return SaveMeeting(
         kind=MeetingKind.ORDINARY,
         held_on=held_on,
         starts=time(18, 30),
         ends=time(20, 30),
-        body_id=board.bodies[BodyKind.ASSEMBLY],
+        body_id=board.committees[CommitteeKind.ASSEMBLY],
         rank=rank,
         room="Amphi Cassin",
         video_link=f"https://visio.example/ag{held_on.year}",
@@ -156,11 +183,11 @@ def _assembly(board: Board, place: Mapping[str, Any], held_on: date, president: 
         proxies_due_on=held_on - timedelta(days=2),
         proxies_due_at=time(12),
         with_typical_agenda=True,
-        **place,
+        **address,
     )
 
 
-def _board(board: Board, place: Mapping[str, Any], held_on: date) -> SaveMeeting:
+def _build_board_meeting(board: DemoBoard, address: Mapping[str, Any], held_on: date) -> SaveMeeting:
     return SaveMeeting(
         kind=MeetingKind.BOARD,
         held_on=held_on,
@@ -169,5 +196,5 @@ def _board(board: Board, place: Mapping[str, Any], held_on: date) -> SaveMeeting
         body_id=board.id,
         room="Siège",
         with_typical_agenda=True,
-        **place,
+        **address,
     )

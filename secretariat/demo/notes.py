@@ -1,30 +1,30 @@
-"""A few things noted and to do, on the first record of the list."""
+"""Create a few demo notes and tasks on the first member of the list."""
 
 from __future__ import annotations
 
 from datetime import date, timedelta
 from typing import Any
 
-from secretariat.base.text import sort_name
+from secretariat.core.text_normalization import sort_name
 from secretariat.members.rules import State
 from secretariat.notes.commands import AddNote, SaveTask
 from secretariat.notes.rules import NoteKind
 
 
-def save_notes(services: Any, people: list[Any], today: date) -> None:
-    """A pinned note, a call with its task, and a task of no member."""
-    active = {row.id for row in services.directory.rows(today) if row.state is State.ACTIVE}
-    callers = (each for each in people if each.organisation_id in active)
-    caller = min(callers, key=lambda each: sort_name(each.organisation))
+def create_demo_notes(services: Any, people: list[Any], today: date) -> None:
+    """Create a pinned note, a phone call note with its task, and a task without a member."""
+    active = {row.id for row in services.overview.rows(today) if row.state is State.ACTIVE}
+    callers = (person for person in people if person.organisation_id in active)
+    caller = min(callers, key=lambda person: sort_name(person.organisation))
     notes, party_id = services.notes, caller.organisation_id
     notes.pin_note(notes.add_note(AddNote(party_id=party_id, text="Appeler le matin : l’accueil ferme à midi.")))
-    plan = SaveTask(text=f"Envoyer le plan des stands à {caller.name}", due_on=today + timedelta(days=2))
+    task = SaveTask(text=f"Envoyer le plan des stands à {caller.name}", due_on=today + timedelta(days=2))
     notes.add_note(
         AddNote(
             party_id=party_id,
             kind=NoteKind.CALL,
             person_id=caller.person_id,
-            tasks=(plan,),
+            tasks=(task,),
             text="Veut un stand de 9 m². Lui envoyer le plan des stands après-demain.",
         )
     )

@@ -1,4 +1,4 @@
-"""The fictional objectives that the last assembly voted, and where their actions stand."""
+"""Create the demo objectives voted by the last assembly, and their actions."""
 
 from __future__ import annotations
 
@@ -6,12 +6,12 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 from typing import Any
 
-from secretariat.meetings.decisions.rules import DecisionState, Horizon
+from secretariat.meetings.decisions.rules import DecisionHorizon, DecisionState
 from secretariat.objectives.commands import SaveAction, SaveObjective
 
-_SHORT, _MEDIUM, _LONG = Horizon
+_SHORT, _MEDIUM, _LONG = DecisionHorizon
 _TO_DO, _RUNNING, _DONE, _DROPPED = DecisionState
-# Each action: its name, its term, the days from today to its end, its state, where it stands.
+# Each action: (name, horizon, days from today to its deadline, state, progress note).
 _PLAN = (
     (
         "Faire travailler les adhérents ensemble",
@@ -42,18 +42,20 @@ _PLAN = (
         ),
     ),
 )
-VOTED = f"Le rapport moral soumet au vote trois objectifs\u00a0: {', '.join(title.lower() for title, *_rest in _PLAN)}."
+OBJECTIVES_NOTE = (
+    f"Le rapport moral soumet au vote trois objectifs\u00a0: {', '.join(title.lower() for title, *_rest in _PLAN)}."
+)
 
 
-def save_objectives(services: Any, people: Sequence[Any], today: date) -> None:
-    """Three of them; members of the board are in charge."""
+def create_demo_objectives(services: Any, people: Sequence[Any], today: date) -> None:
+    """Create three objectives and their actions, assigned in turn to ``people``."""
     plan, rank = services.objectives.plan(), 0
-    funded = {each.name: each.id for each in plan.actions}
+    existing_action_ids = {action.name: action.id for action in plan.actions}
     for title, details, actions in _PLAN:
         objective_id = services.objectives.save_objective(
             SaveObjective(title=title, details=details, meeting_id=plan.last_assembly.meeting_id)
         )
-        for name, horizon, days, state, standing in actions:
+        for name, horizon, days, state, progress_note in actions:
             rank, due_on = rank + 1, today + timedelta(days=days)
             services.objectives.save_action(
                 SaveAction(
@@ -64,7 +66,7 @@ def save_objectives(services: Any, people: Sequence[Any], today: date) -> None:
                     due_on=due_on,
                     state=state,
                     closed_on=due_on,
-                    standing=standing,
-                    action_id=funded.get(name),
+                    standing=progress_note,
+                    action_id=existing_action_ids.get(name),
                 )
             )

@@ -1,4 +1,4 @@
-"""Invented media, a release that left and what they made of it, and one that waits under embargo."""
+"""Create the demo press data: media contacts, a sent release with its coverage, and one under embargo."""
 
 from __future__ import annotations
 
@@ -7,14 +7,14 @@ from datetime import date, datetime, time, timedelta
 from typing import Any
 
 from secretariat.association.rules import Territory
-from secretariat.base.clock import FixedClock
-from secretariat.demo.figures import Profile
-from secretariat.demo.programme import thursday, year_heard
+from secretariat.core.clock import FixedClock
+from secretariat.demo.event_calendar import compute_report_year, find_next_thursday
+from secretariat.demo.profiles import DemoProfile
 from secretariat.press.commands import SaveCoverage, SavePressContact, SaveRelease
-from secretariat.press.rows import ReleaseStart
+from secretariat.press.rows import ReleaseDefaults
 from secretariat.press.rules import ContactKind
 
-_SENT = 45  # days ago
+_RELEASE_AGE = 45  # days ago
 _PEOPLE = (
     ("Noémie Varlet", "économie, emploi", "Quotidien, bouclage à 18 h"),
     ("Gaspard Thuillier", "entreprises, innovation", "Hebdomadaire, bouclage le mardi"),
@@ -41,8 +41,8 @@ _MEDIA = {
         ("Agence Essor Pacifique", "Nouvelle-Calédonie"),
     ),
 }
-# Month, medium, and what it wrote in even years and in odd ones.
-_EARLIER = (
+# (month, index of the medium, headline in even years, headline in odd years)
+_EARLIER_COVERAGE = (
     (2, 1, "Le numérique cherche ses alternants", "Ces petites entreprises qui recrutent des développeurs"),
     (4, 0, "Des collégiennes à la rencontre des codeuses", "Le salon du numérique a fait le plein"),
     (5, 2, "Cyberattaques : les bons réflexes", "L’intelligence artificielle entre à l’atelier"),
@@ -51,30 +51,33 @@ _EARLIER = (
 )
 
 
-def save_earlier_coverage(services: Any, figures: Profile, today: date) -> None:
-    """What the media told of their own accord, year after year."""
-    media = _MEDIA[figures.territory is Territory.METROPOLE]
-    for year in (year_heard(today) - 1, year_heard(today)):
-        for month, rank, *titles in _EARLIER:
+def create_earlier_coverage(services: Any, profile: DemoProfile, today: date) -> None:
+    """Create two years of press articles that are not linked to a release."""
+    media = _MEDIA[profile.territory is Territory.METROPOLE]
+    for year in (compute_report_year(today) - 1, compute_report_year(today)):
+        for month, rank, *titles in _EARLIER_COVERAGE:
             services.press.save_coverage(
                 SaveCoverage(
                     medium=media[rank][0],
                     title=titles[year % 2],
-                    published_on=thursday(date(year, month, 15)),
+                    published_on=find_next_thursday(date(year, month, 15)),
                 )
             )
 
 
-def save_press(services: Any, figures: Profile, today: date, *, is_whole: bool) -> None:
-    """Only a demonstration that ``is_whole`` counts its figures and has a release in its outbox."""
-    press, media = services.press, _MEDIA[figures.territory is Territory.METROPOLE]
-    sent_on, store = today - timedelta(days=_SENT), services.store
-    present, store.clock = store.clock, FixedClock(datetime.combine(sent_on, time(9, 20), services.zone))
+def create_demo_press(services: Any, profile: DemoProfile, today: date, *, is_full_demo: bool) -> None:
+    """Create press contacts, coverage and a release under embargo.
+
+    Only the full demo includes key figures and a sent release.
+    """
+    press, media = services.press, _MEDIA[profile.territory is Territory.METROPOLE]
+    sent_on, store = today - timedelta(days=_RELEASE_AGE), services.store
+    original_clock, store.clock = store.clock, FixedClock(datetime.combine(sent_on, time(9, 20), services.zone))
     try:
         _save_contacts(press, media, sent_on)
-        release_id = _send(services, figures, sent_on) if is_whole else None
+        release_id = _send_release(services, profile, sent_on) if is_full_demo else None
     finally:
-        store.clock = present
+        store.clock = original_clock
     for rank, title in enumerate(
         (
             "Le numérique local se donne une nouvelle charte",
@@ -96,11 +99,13 @@ def save_press(services: Any, figures: Profile, today: date, *, is_whole: bool) 
             )
         )
     start = (
-        services.press_papers.start() if is_whole else ReleaseStart(figures="", about=f"{figures.tagline}.", contact="")
+        services.press_documents.build_release_defaults()
+        if is_full_demo
+        else ReleaseDefaults(figures="", about=f"{profile.tagline}.", contact="")
     )
     press.save_release(
         replace(
-            _release(start, figures, today),
+            _build_release(start, profile, today),
             title="Quarante petites entreprises vont tester leurs défenses contre les cyberattaques",
             lead="Pendant quatre jours, quarante entreprises de moins de vingt salariés subiront une fausse attaque informatique, préparée par des adhérents du réseau. Chacune repartira avec trois mesures à prendre dans le mois.",
             text=f"L’exercice est gratuit et ne touche à aucune donnée réelle.\n{start.figures}",
@@ -111,27 +116,35 @@ def save_press(services: Any, figures: Profile, today: date, *, is_whole: bool) 
     )
 
 
-def _release(start: ReleaseStart, figures: Profile, on: date) -> SaveRelease:
+def _build_release(start: ReleaseDefaults, profile: DemoProfile, on: date) -> SaveRelease:
     return SaveRelease(
         title="Les entreprises du numérique s’engagent à faire durer leur matériel",
         dated_on=on,
-        lead=f"{figures.name} a adopté la deuxième version de sa charte. Ses signataires s’engagent désormais à concevoir des services utilisables par tous et à faire durer le matériel.",
+        lead=f"{profile.name} a adopté la deuxième version de sa charte. Ses signataires s’engagent désormais à concevoir des services utilisables par tous et à faire durer le matériel.",
         text=start.figures,
         quote="Une charte ne vaut que par ce que chacun en fait le lundi matin.",
         quoted="La coprésidente",
         is_quote_approved=True,
         about=start.about,
-        contact=f"Le secrétariat, secretariat@{figures.domain}",
+        contact=f"Le secrétariat, secretariat@{profile.domain}",
     )
 
 
-def _send(services: Any, figures: Profile, on: date) -> int:
-    """Written with the figures of its day."""
-    release_id = int(services.press.save_release(_release(services.press_papers.start(), figures, on)))
-    letters = services.press_papers.letters(release_id)
-    chosen = {each.party_id: (each.channel,) for each in letters.addressees if each.aside is None}
-    services.outbox.record_left(
-        services.write_out(letters, chosen, enclosures=[each.key for each in letters.enclosures], held_s=0)
+def _send_release(services: Any, profile: DemoProfile, on: date) -> int:
+    """Create a release with the figures of its date, record it as sent, and return its id."""
+    release_id = int(
+        services.press.save_release(_build_release(services.press_documents.build_release_defaults(), profile, on))
+    )
+    letters = services.press_documents.build_letters(release_id)
+    channels = {
+        addressee.party_id: (addressee.channel,)
+        for addressee in letters.addressees
+        if addressee.exclusion_reason is None
+    }
+    services.outbox.mark_sent(
+        services.queue_mailing(
+            letters, channels, enclosures=[enclosure.key for enclosure in letters.enclosures], held_s=0
+        )
     )
     return release_id
 

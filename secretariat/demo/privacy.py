@@ -1,21 +1,21 @@
-"""A request about personal data, which was answered in time."""
+"""Create a demo request for access to personal data."""
 
 from __future__ import annotations
 
 from datetime import date, timedelta
 from typing import Any
 
-from secretariat.privacy.commands import SaveRequest
-from secretariat.privacy.rules import Right
+from secretariat.privacy.commands import SaveDataRequest
+from secretariat.privacy.rules import DataSubjectRight
 
 
-def save_request(services: Any, person: Any, today: date) -> None:
-    """The first line of the register."""
+def create_demo_privacy_request(services: Any, person: Any, today: date) -> None:
+    """Record a personal data access request that was answered in time."""
     services.privacy.save_request(
-        SaveRequest(
+        SaveDataRequest(
             person_id=person.person_id,
             name=person.name,
-            kind=Right.ACCESS,
+            kind=DataSubjectRight.ACCESS,
             received_on=today - timedelta(days=60),
             identity="A écrit de son adresse habituelle",
             answered_on=today - timedelta(days=52),

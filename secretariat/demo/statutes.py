@@ -1,4 +1,4 @@
-"""The statutes of the demonstration: those that many associations have."""
+"""Define the demo statutes, based on the rules that many associations have."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from typing import Any
 from secretariat.association.commands import SetStatute
 from secretariat.association.rules import MeetingKind
 
-_EVERYWHERE: Mapping[str, Any] = {
+_COMMON_RULES: Mapping[str, Any] = {
     "notice_mode": "clear",
     "convening_organ": "president",
     "second_gap_days": 15,
@@ -24,10 +24,10 @@ _EVERYWHERE: Mapping[str, Any] = {
     "tie_break": "oldest",
     "candidates_up_to_date": True,
 }
-_SMALL: Mapping[str, Any] = {**_EVERYWHERE, "notice_days": 8, "max_proxies": 1}
-CUSTOMS: Mapping[MeetingKind, Mapping[str, Any]] = {
+_COMMITTEE_RULES: Mapping[str, Any] = {**_COMMON_RULES, "notice_days": 8, "max_proxies": 1}
+CUSTOMARY_RULES: Mapping[MeetingKind, Mapping[str, Any]] = {
     MeetingKind.ORDINARY: {
-        **_EVERYWHERE,
+        **_COMMON_RULES,
         "notice_days": 15,
         "documents_days": 15,
         "candidacies_days": 7,
@@ -39,12 +39,12 @@ CUSTOMS: Mapping[MeetingKind, Mapping[str, Any]] = {
         "quorum_counts_remote": True,
     },
     MeetingKind.EXTRAORDINARY: {"quorum": None, "majority": "2/3", "majority_is_strict": False},
-    MeetingKind.BOARD: {**_SMALL, "co_option_allowed": True, "seats_per_organisation": 1},
-    MeetingKind.BUREAU: {**_SMALL, "seats_per_organisation": 1},
-    MeetingKind.COMMISSION: _SMALL,
+    MeetingKind.BOARD: {**_COMMITTEE_RULES, "co_option_allowed": True, "seats_per_organisation": 1},
+    MeetingKind.BUREAU: {**_COMMITTEE_RULES, "seats_per_organisation": 1},
+    MeetingKind.COMMISSION: _COMMITTEE_RULES,
 }
-"""What most statutes say, by kind of meeting."""
-_OWN: tuple[tuple[MeetingKind, str, Any, str], ...] = (
+"""The rules found in most statutes, by kind of meeting."""
+_DEMO_RULES: tuple[tuple[MeetingKind, str, Any, str], ...] = (
     (MeetingKind.ORDINARY, "notice_days", 15, "art. 11"),
     (MeetingKind.ORDINARY, "requires_up_to_date", True, "art. 7"),
     (MeetingKind.ORDINARY, "quorum", "1/4", "art. 12"),
@@ -63,20 +63,20 @@ _OWN: tuple[tuple[MeetingKind, str, Any, str], ...] = (
     (MeetingKind.BOARD, "has_board", True, "art. 10"),
     (MeetingKind.ORDINARY, "one_vote_each", False, "art. 8"),
 )
-_SILENT = ("voting_seniority_months", "casting_vote", "electronic_vote_allowed")
+_UNSPECIFIED_RULES = ("voting_seniority_months", "casting_vote", "electronic_vote_allowed")
 
 
-def customs(since: date) -> Iterator[SetStatute]:
-    """The customary rules, from a day on and without articles."""
-    for kind, rules in CUSTOMS.items():
+def iter_customary_statutes(since: date) -> Iterator[SetStatute]:
+    """Yield commands that set the customary rules from ``since`` on, without article references."""
+    for kind, rules in CUSTOMARY_RULES.items():
         for name, value in rules.items():
             yield SetStatute(meeting_kind=kind, name=name, value=value, effective_on=since)
 
 
-def demo_statutes(since: date) -> Iterator[SetStatute]:
-    """Every rule of the demonstration, and what its statutes do not speak of."""
-    yield from customs(since)
-    for kind, name, value, article in _OWN:
+def iter_demo_statutes(since: date) -> Iterator[SetStatute]:
+    """Yield commands that set all the demo's rules and mark those that its statutes omit."""
+    yield from iter_customary_statutes(since)
+    for kind, name, value, article in _DEMO_RULES:
         yield SetStatute(meeting_kind=kind, name=name, value=value, article=article, effective_on=since)
-    for name in _SILENT:
+    for name in _UNSPECIFIED_RULES:
         yield SetStatute(meeting_kind=MeetingKind.ORDINARY, name=name, value=None, effective_on=since, is_silent=True)

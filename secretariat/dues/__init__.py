@@ -1,1 +1,1 @@
-"""The scale, campaigns, dues and payments."""
+"""Manage membership dues: scales, campaigns, invoices and payments."""

@@ -1,1 +1,1 @@
-"""Events, registrations and attendance."""
+"""Manage events, registrations and attendance."""

@@ -1,1 +1,1 @@
-"""What the association writes to people: the texts, the outbox, and the proof of what reached whom."""
+"""Manage the association's mail: templates, outbox and delivery records."""

@@ -1,4 +1,4 @@
-"""The addresses that this seat sends from: found, tried, and kept with their passwords in the system's keyring."""
+"""Discover, test and store this workstation's mail accounts; passwords go in the system keyring."""
 
 from __future__ import annotations
 
@@ -10,26 +10,32 @@ from dataclasses import asdict, dataclass, replace
 from itertools import product
 from urllib.parse import quote
 
-from secretariat.base.clock import SystemClock
-from secretariat.base.errors import Refusal
-from secretariat.base.i18n import N_, Labelled, _
-from secretariat.base.servers import forget_password, keep_password, password_of
-from secretariat.base.settings import Settings
-from secretariat.interchange.imap import PORT, Mailbox
-from secretariat.interchange.messages import Mail, mail_bytes, new_number
-from secretariat.interchange.smtp import Fault, Line, LineFault, Outcome
-from secretariat.mailing.rules.providers import Encryption, Provider, host_at, host_behind, host_of
+from secretariat.core.clock import SystemClock
+from secretariat.core.credentials import forget_password, get_password, save_password
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, TextChoices, _
+from secretariat.core.settings import Settings
+from secretariat.formats.eml_writer import ComposedMail, build_eml_bytes, generate_message_id
+from secretariat.formats.imap import PORT, ImapMailbox
+from secretariat.formats.smtp import MailConnectionError, MailConnectionFault, SmtpConnection, SmtpOutcome
+from secretariat.mailing.rules.smtp_providers import (
+    Encryption,
+    MailProvider,
+    find_provider_by_domain,
+    find_provider_by_mx,
+    find_provider_by_smtp_server,
+)
 
-__all__ = ["Encryption", "Provider"]
+__all__ = ["Encryption", "MailProvider"]
 
-_LOOK_S = 3.0
+_PROBE_TIMEOUT_S = 3.0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Account:
-    """An address with its outgoing server; its password is never part of it.
+class MailAccount:
+    """Hold a sender address and its SMTP server, without the password.
 
-    What comes back is read from its ``incoming`` server, if its owner allows it.
+    Bounces are read from the ``incoming`` server, if the owner allows it.
     """
 
     address: str
@@ -44,35 +50,37 @@ class Account:
         object.__setattr__(self, "encryption", Encryption(self.encryption))
 
     @property
-    def place(self) -> str:
-        """Under which address the keyring has the password."""
+    def keyring_key(self) -> str:
+        """Return the URL under which the keyring stores the password."""
         return f"smtp://{quote(self.username or self.address, safe='')}@{self.server}"
 
     @property
     def has_password(self) -> bool:
-        """Whether it was typed since the program began, or is kept."""
-        return bool(password_of(self.place))
+        """Return whether the password is stored or was entered during this session."""
+        return bool(get_password(self.keyring_key))
 
-    def line(self, password: str | None = None) -> Line:
-        """The way to its server; with the password that is kept, unless another one is tried."""
-        return Line(
+    def create_smtp_connection(self, password: str | None = None) -> SmtpConnection:
+        """Create an unopened SMTP connection, with the stored password unless one is given."""
+        return SmtpConnection(
             self.server,
             self.port,
             is_wrapped=self.encryption is Encryption.TLS,
             username=self.username or self.address,
-            password=self._password(password),
+            password=self._resolve_password(password),
         )
 
-    def mailbox(self, password: str | None = None) -> Mailbox:
-        """The way to what arrived, in the same manner."""
-        return Mailbox(self.incoming, username=self.username or self.address, password=self._password(password))
+    def create_mailbox(self, password: str | None = None) -> ImapMailbox:
+        """Create an unopened IMAP mailbox, with the stored password unless one is given."""
+        return ImapMailbox(
+            self.incoming, username=self.username or self.address, password=self._resolve_password(password)
+        )
 
-    def _password(self, typed: str | None) -> str:
-        return (password_of(self.place) or "") if typed is None else typed
+    def _resolve_password(self, typed: str | None) -> str:
+        return (get_password(self.keyring_key) or "") if typed is None else typed
 
 
-class Step(Labelled):
-    """What was tried and works."""
+class AccountTestStep(TextChoices):
+    """List the steps that succeed during an account test."""
 
     SERVER = "server", N_("Server found")
     PASSWORD = "password", N_("Password accepted")
@@ -80,195 +88,211 @@ class Step(Labelled):
     TEST = "test", N_("Test sent")
 
 
-class AccountRefused(Refusal):
-    """Why an account does not work, beside the ``field`` where it can be mended."""
+class MailAccountError(UserError):
+    """Raised when a mail account does not work; ``field`` is the form field to correct."""
 
     field = "password"
     wants_app_password = False
     wants_sign_in = False
 
 
-def kept_accounts(settings: Settings) -> tuple[Account, ...]:
-    """The accounts of this seat, the latest first; what somebody wrote there by hand and is none is passed over."""
-    found = []
-    for each in settings.accounts:
+def load_mail_accounts(settings: Settings) -> tuple[MailAccount, ...]:
+    """Return this workstation's mail accounts, latest first, skipping invalid entries."""
+    accounts = []
+    for entry in settings.accounts:
         try:
-            found.append(Account(**each))
+            accounts.append(MailAccount(**entry))
         except (TypeError, ValueError):
             continue
-    return tuple(found)
+    return tuple(accounts)
 
 
-def keep_account(settings: Settings, account: Account, password: str) -> bool:
-    """Keep an account for the next start; whether the keyring has its password, which else is asked for again."""
-    others = [each for each in settings.accounts if each.get("address") != account.address]
+def save_mail_account(settings: Settings, account: MailAccount, password: str) -> bool:
+    """Save a mail account and return whether the keyring stored its password.
+
+    If not, the password is requested again at the next start.
+    """
+    others = [entry for entry in settings.accounts if entry.get("address") != account.address]
     settings.accounts = [asdict(account), *others]
     settings.save()
-    return keep_password(account.place, password)
+    return save_password(account.keyring_key, password)
 
 
-def forget_account(settings: Settings, account: Account) -> None:
-    """Send no more from an address; its password leaves the keyring."""
-    settings.accounts = [each for each in settings.accounts if each.get("address") != account.address]
+def remove_mail_account(settings: Settings, account: MailAccount) -> None:
+    """Remove a mail account from the settings and its password from the keyring."""
+    settings.accounts = [entry for entry in settings.accounts if entry.get("address") != account.address]
     settings.save()
-    forget_password(account.place)
+    forget_password(account.keyring_key)
 
 
-def keeper() -> str:
-    """Who keeps passwords on this computer, as an ``N_`` message; nothing: they are asked for at each start."""
+def get_keyring_label() -> str:
+    """Return the name of this computer's password store as an ``N_`` message; empty if it has none."""
     import keyring
 
     kind = type(keyring.get_keyring()).__module__.rpartition(".")[2].lower()
     return {"windows": N_("Windows"), "macos": N_("macOS"), "fail": "", "null": ""}.get(kind, N_("your session"))
 
 
-def provider_of(address: str) -> Provider | None:
-    """Who hosts an address: told by its domain, by who takes mail for it, or by servers that are called as most are.
+def detect_mail_provider(address: str) -> MailProvider | None:
+    """Find an address's mail provider from its domain, its MX records or common server names.
 
-    Nothing but the domain's name leaves the computer. May take some seconds.
+    Returns None if unknown. Only the domain name leaves the computer. May block for seconds.
     """
     domain = address.rpartition("@")[2].lower()
-    known = host_of(domain) or next((found for each in _exchangers(domain) if (found := host_behind(each))), None)
-    if known is not None:
-        return known
+    provider = find_provider_by_domain(domain) or next(
+        (match for mx_host in _resolve_mx_hosts(domain) if (match := find_provider_by_mx(mx_host))), None
+    )
+    if provider is not None:
+        return provider
     for port, name in product((465, 587), ("smtp", "mail")):
         server = f"{name}.{domain}"
         try:
-            socket.create_connection((server, port), timeout=_LOOK_S).close()
+            socket.create_connection((server, port), timeout=_PROBE_TIMEOUT_S).close()
         except (OSError, UnicodeError):
             continue
-        return Provider(
+        return MailProvider(
             name=domain, server=server, port=port, encryption=Encryption.TLS if port == 465 else Encryption.STARTTLS
         )
     return None
 
 
-def _exchangers(domain: str) -> list[str]:
-    """The servers that take mail for a domain; none when nobody answers."""
+def _resolve_mx_hosts(domain: str) -> list[str]:
+    """Return a domain's MX hosts; empty if the lookup fails."""
     try:
         from dns.exception import DNSException
         from dns.resolver import resolve
     except ImportError:
         return []
     try:
-        return [str(each.exchange) for each in resolve(domain, "MX", lifetime=_LOOK_S)]
+        return [str(record.exchange) for record in resolve(domain, "MX", lifetime=_PROBE_TIMEOUT_S)]
     except (DNSException, OSError):
         return []
 
 
-def incoming_of(account: Account) -> str:
-    """The server that a mailbox is read from; nothing when none is found that proves who it is.
+def detect_imap_server(account: MailAccount) -> str:
+    """Return an account's IMAP server; empty if no candidate has a valid certificate.
 
-    Hosts call it as their outgoing one, with « imap » for « smtp ».
+    Providers usually name it like the SMTP server, with « imap » for « smtp ».
     """
     domain = account.address.rpartition("@")[2].lower()
     for server in dict.fromkeys((re.sub(r"^smtp\.", "imap.", account.server), f"imap.{domain}", f"mail.{domain}")):
-        with suppress(LineFault, UnicodeError), replace(account, incoming=server).mailbox("") as box:
-            box.reach(_LOOK_S)
+        with suppress(MailConnectionError, UnicodeError), replace(account, incoming=server).create_mailbox("") as box:
+            box.connect(_PROBE_TIMEOUT_S)
             return server
     return ""
 
 
-def try_account(
-    account: Account, password: str | None, on_step: Callable[[Step, str], None], *, reads_refusals: bool = False
-) -> Account:
-    """Try the server, the password and a message to the address itself, in this order. Raises ``AccountRefused``.
+def verify_mail_account(
+    account: MailAccount,
+    password: str | None,
+    on_step: Callable[[AccountTestStep, str], None],
+    *,
+    reads_bounces: bool = False,
+) -> MailAccount:
+    """Test the server, the password, then a message to the account itself; return the account to save.
 
-    The account as it is to be kept, with its incoming server where it ``reads_refusals``.
+    With ``reads_bounces``, the IMAP server is also found and tested. ``on_step`` is called after each success. Raises
+    ``MailAccountError``.
     """
-    with account.line(password) as line:
+    with account.create_smtp_connection(password) as connection:
         try:
-            line.reach()
-            on_step(Step.SERVER, _("{server}, encrypted connection", server=account.server))
-            line.log_in()
-            on_step(Step.PASSWORD, "")
-        except LineFault as fault:
-            raise refusal_of(account, fault) from None
-        account = replace(account, incoming=(account.incoming or incoming_of(account)) if reads_refusals else "")
-        if reads_refusals:
-            _try_mailbox(account, password)
-            on_step(Step.MAILBOX, _("{server}, encrypted connection", server=account.incoming))
-        send_test(account, line, _test(account))
-    on_step(Step.TEST, _("To {address}", address=account.address))
+            connection.connect()
+            on_step(AccountTestStep.SERVER, _("{server}, encrypted connection", server=account.server))
+            connection.log_in()
+            on_step(AccountTestStep.PASSWORD, "")
+        except MailConnectionError as fault:
+            raise build_account_error(account, fault) from None
+        account = replace(account, incoming=(account.incoming or detect_imap_server(account)) if reads_bounces else "")
+        if reads_bounces:
+            _verify_mailbox(account, password)
+            on_step(AccountTestStep.MAILBOX, _("{server}, encrypted connection", server=account.incoming))
+        send_test(account, connection, _build_test_message(account))
+    on_step(AccountTestStep.TEST, _("To {address}", address=account.address))
     return account
 
 
-def _try_mailbox(account: Account, password: str | None) -> None:
+def _verify_mailbox(account: MailAccount, password: str | None) -> None:
     if not account.incoming:
-        said = N_("Nobody knows where this mailbox is read: your host gives it under the name “incoming server”.")
-        raise _refused("incoming", said)
+        message = N_("Nobody knows where this mailbox is read: your host gives it under the name “incoming server”.")
+        raise _build_field_error("incoming", message)
     try:
-        with account.mailbox(password) as box:
+        with account.create_mailbox(password) as box:
             box.open()
-    except LineFault as fault:
-        raise unreadable(account, fault) from None
+    except MailConnectionError as fault:
+        raise build_mailbox_error(account, fault) from None
 
 
-def unreadable(account: Account, fault: LineFault) -> AccountRefused:
-    """Why nothing is read in a mailbox that e-mails do leave from."""
-    if fault.fault is Fault.PASSWORD:
-        host = host_at(account.server)
-        said = N_("{name} lets no program read this mailbox: allow “IMAP” in its settings on the web, or untick this.")
-        return _refused("refusals", said, name=host.name if host else account.incoming)
-    refusal = refusal_of(replace(account, port=PORT), fault)
-    refusal.field = "incoming"
-    return refusal
+def build_mailbox_error(account: MailAccount, fault: MailConnectionError) -> MailAccountError:
+    """Build the error for an account that can send mail but whose mailbox cannot be read."""
+    if fault.fault is MailConnectionFault.PASSWORD:
+        host = find_provider_by_smtp_server(account.server)
+        message = N_(
+            "{name} lets no program read this mailbox: allow “IMAP” in its settings on the web, or untick this."
+        )
+        return _build_field_error("refusals", message, name=host.name if host else account.incoming)
+    error = build_account_error(replace(account, port=PORT), fault)
+    error.field = "incoming"
+    return error
 
 
-def send_test(account: Account, line: Line, content: bytes) -> None:
-    """Send a message to the address of the account itself. Raises ``AccountRefused``."""
+def send_test(account: MailAccount, connection: SmtpConnection, content: bytes) -> None:
+    """Send a message to the account's own address. Raises ``MailAccountError``."""
     try:
-        answer = line.send(account.address, account.address, content)
-    except LineFault as fault:
-        raise refusal_of(account, fault) from None
-    if answer.outcome is not Outcome.ACCEPTED:
-        reply = answer.reply or _("the line was cut")
-        raise _refused("address", N_("The server does not take the test: {reply}"), reply=reply)
+        result = connection.send(account.address, account.address, content)
+    except MailConnectionError as fault:
+        raise build_account_error(account, fault) from None
+    if result.outcome is not SmtpOutcome.ACCEPTED:
+        reply = result.reply or _("the line was cut")
+        raise _build_field_error("address", N_("The server does not take the test: {reply}"), reply=reply)
 
 
-def _test(account: Account) -> bytes:
-    return mail_bytes(
-        Mail(
+def _build_test_message(account: MailAccount) -> bytes:
+    return build_eml_bytes(
+        ComposedMail(
             name=account.name,
             email=account.address,
             sender=account.address,
             sender_name=account.name,
             subject=_("Secrétariat test"),
             at=SystemClock().now(),
-            number=new_number(account.address),
+            number=generate_message_id(account.address),
             text=_("This message has arrived: Secrétariat can send from this address.") + "\n",
         )
     )
 
 
-def refusal_of(account: Account, fault: LineFault) -> AccountRefused:
-    """Why nothing leaves from an account, in the words of an office, with what to do."""
-    host = host_at(account.server)
+def build_account_error(account: MailAccount, fault: MailConnectionError) -> MailAccountError:
+    """Convert a connection failure to an error that explains the remedy in plain words."""
+    host = find_provider_by_smtp_server(account.server)
     name = host.name if host else account.server
     match fault.fault:
-        case Fault.PASSWORD if (host and host.wants_sign_in) or "5.7.139" in fault.reply or "5.7.30" in fault.reply:
-            refusal = _refused("password", N_("Your organisation no longer accepts passwords."))
-            refusal.wants_sign_in = True
-        case Fault.PASSWORD if host and host.wants_app_password:
-            refusal = _refused("password", N_("{name} refuses it: it wants another one, see at the right."), name=name)
-            refusal.wants_app_password = True
-        case Fault.PASSWORD:
-            said = N_("Password refused by {name}. It is that of the mailbox, not that of the customer area.")
-            refusal = _refused("password", said, name=name)
-        case Fault.UNREACHABLE:
-            refusal = _refused("server", N_("No network, or a firewall closes port {port}."), port=account.port)
-        case Fault.UNPROVEN:
-            refusal = _refused("server", N_("This server does not prove who it is. Nothing was sent."))
-        case Fault.OPEN:
-            refusal = _refused("server", N_("This server does not encrypt what it is told. Nothing was sent."))
-        case Fault.SENDER:
-            refusal = _refused("address", N_("This mailbox may not write in the name of this address."))
+        case MailConnectionFault.PASSWORD if (
+            (host and host.wants_sign_in) or "5.7.139" in fault.reply or "5.7.30" in fault.reply
+        ):
+            error = _build_field_error("password", N_("Your organisation no longer accepts passwords."))
+            error.wants_sign_in = True
+        case MailConnectionFault.PASSWORD if host and host.wants_app_password:
+            error = _build_field_error(
+                "password", N_("{name} refuses it: it wants another one, see at the right."), name=name
+            )
+            error.wants_app_password = True
+        case MailConnectionFault.PASSWORD:
+            message = N_("Password refused by {name}. It is that of the mailbox, not that of the customer area.")
+            error = _build_field_error("password", message, name=name)
+        case MailConnectionFault.UNREACHABLE:
+            error = _build_field_error("server", N_("No network, or a firewall closes port {port}."), port=account.port)
+        case MailConnectionFault.UNPROVEN:
+            error = _build_field_error("server", N_("This server does not prove who it is. Nothing was sent."))
+        case MailConnectionFault.OPEN:
+            error = _build_field_error("server", N_("This server does not encrypt what it is told. Nothing was sent."))
+        case MailConnectionFault.SENDER:
+            error = _build_field_error("address", N_("This mailbox may not write in the name of this address."))
         case _:
-            refusal = _refused("server", N_("{name} asks for patience. Try again in a few minutes."), name=name)
-    return refusal
+            error = _build_field_error("server", N_("{name} asks for patience. Try again in a few minutes."), name=name)
+    return error
 
 
-def _refused(field: str, message: str, **values: object) -> AccountRefused:
-    refusal = AccountRefused(message, **values)
-    refusal.field = field
-    return refusal
+def _build_field_error(field: str, message: str, **values: object) -> MailAccountError:
+    error = MailAccountError(message, **values)
+    error.field = field
+    return error

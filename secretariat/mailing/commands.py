@@ -1,4 +1,4 @@
-"""What may be asked of the outbox."""
+"""Define the commands of the outbox."""
 
 from __future__ import annotations
 
@@ -6,17 +6,17 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import Any
 
-from secretariat.base.fields import FieldCheck
-from secretariat.base.i18n import N_
-from secretariat.mailing.rules import HELD_S
+from secretariat.core.dataclass_fields import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.mailing.rules import SEND_DELAY_S
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class TakeMailing:
-    """Take finished messages (``OutgoingMessage``), which may be made one by one as they are asked for.
+class QueueMailing:
+    """Queue finished messages in the outbox; ``messages`` may be a lazy iterable.
 
-    ``sender`` is the address that e-mails leave from; without one they are drafts. They wait ``held_s`` seconds, so
-    that they can be taken back. ``stamp`` is that of what they speak of, as their text has it. Raises ``Invalid``.
+    Without a ``sender`` address, e-mails are drafts. They wait ``held_s`` seconds so that they can be recalled.
+    ``stamp`` identifies the state of their subject when they were written. Raises ``ValidationError``.
     """
 
     kind: str = ""
@@ -25,12 +25,12 @@ class TakeMailing:
     title: str
     sender: str = ""
     messages: Iterable[Any]
-    held_s: int = HELD_S
+    held_s: int = SEND_DELAY_S
     is_erratum: bool = False
     stamp: str = ""
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.squeeze("title")
+        check = FieldValidator(self)
+        check.collapse_spaces("title")
         check.require("title", N_("Give the mailing a title: it stands in the list of what was sent."))
         check.finish()

@@ -1,4 +1,4 @@
-"""What the desk and the outbox show."""
+"""Define the data shown by the composer and the outbox."""
 
 from __future__ import annotations
 
@@ -7,22 +7,23 @@ from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Any
 
-from secretariat.base.addresses import PostalAddress
-from secretariat.base.formats import date_text
-from secretariat.base.i18n import N_, Reason, _
-from secretariat.base.text import sort_name
-from secretariat.mailing.rules import Halt, MessageState, Trouble
-from secretariat.members.rows import Reader
+from secretariat.core.formatting import format_date
+from secretariat.core.i18n import N_, Reason, _
+from secretariat.core.postal_addresses import PostalAddress
+from secretariat.core.text_normalization import sort_name
+from secretariat.mailing.rules import BounceReason, MessageState, SendingHaltReason
+from secretariat.members.rows import MemberAddressee
 from secretariat.members.rules import Channel
-from secretariat.members.rules.names import split_full_name
+from secretariat.members.rules.name_parsing import split_full_name
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Addressee:
-    """Somebody to write to, and where; who is set ``aside`` is left out until somebody includes him.
+    """Hold a recipient as listed in the composer.
 
-    ``name`` is the member, ``person`` who opens the letter. Without ``email`` or ``address_lines`` that way is closed.
-    A guest who is no party of the file has a ``party_id`` below zero.
+    ``name`` is the member and ``person`` the contact who opens the letter. An empty ``email`` or ``address_lines``
+    disables that channel. With an ``exclusion_reason`` the addressee is skipped until the user includes them. A guest
+    without a party record has a negative ``party_id``.
     """
 
     party_id: int
@@ -34,35 +35,42 @@ class Addressee:
     address_lines: tuple[str, ...] = ()
     channel: Channel = Channel.EMAIL
     detail: str = ""
-    paper: str = ""  # the number of what he gets, as of an invoice
-    aside: Reason | None = None
+    document_number: str = ""  # such as an invoice number
+    exclusion_reason: Reason | None = None
     may_be_included: bool = True
     contact_id: int | None = None
-    is_refused: bool = False  # his e-mail address: that is why he gets a letter
+    has_bounced: bool = False  # gets a paper letter because the e-mail address bounced
 
     @property
-    def mention(self) -> str:
-        """What a letter says of the way that it takes."""
-        return mention_of(self.channel)
+    def delivery_mention(self) -> str:
+        """Return the delivery note printed on a registered letter, or an empty string."""
+        return format_delivery_mention(self.channel)
 
 
-def mention_of(channel: Channel) -> str:
-    """« Lettre recommandée avec avis de réception »; the other ways say nothing."""
+def format_delivery_mention(channel: Channel) -> str:
+    """Return « Lettre recommandée avec avis de réception » for registered mail, else an empty string."""
     return _("Registered letter with acknowledgement of receipt") if channel is Channel.REGISTERED else ""
 
 
-def stranger(key: int, name: str, email: str, *, person: str = "", is_person: bool = False) -> Reader:
-    """An organisation with its ``person``, or a person, known by an e-mail address only; ``key`` is below zero."""
-    told = split_full_name(name if is_person else person)
-    return Reader(
+def build_guest_recipient(
+    key: int, name: str, email: str, *, person: str = "", is_person: bool = False
+) -> MemberAddressee:
+    """Build a recipient who has no party record and is known only by an e-mail address.
+
+    Args:
+        key: Negative number used as the party id.
+        person: Name of the contact, if the guest is an organisation.
+    """
+    parsed_name = split_full_name(name if is_person else person)
+    return MemberAddressee(
         party_id=key,
         number="",
         name=name,
         sort_key=sort_name(name),
         is_organisation=not is_person,
-        civility=told.civility,
-        first_name=told.first_name,
-        last_name=told.last_name,
+        civility=parsed_name.civility,
+        first_name=parsed_name.first_name,
+        last_name=parsed_name.last_name,
         function="",
         representative=person,
         channel=Channel.EMAIL,
@@ -73,13 +81,16 @@ def stranger(key: int, name: str, email: str, *, person: str = "", is_person: bo
     )
 
 
-def addressee(
-    reader: Reader, detail: str = "", aside: Reason | None = None, *, is_registered: bool = False
+def build_addressee(
+    reader: MemberAddressee, detail: str = "", exclusion_reason: Reason | None = None, *, is_registered: bool = False
 ) -> Addressee:
-    """A reader as the desk lists him, out of reach without any address; a registered letter always goes by post."""
+    """Build the composer's entry for a recipient, excluded if there is no usable address.
+
+    A registered letter always needs a postal address.
+    """
     is_out_of_reach = not reader.address_lines and (is_registered or not reader.email)
     if is_out_of_reach:
-        aside = reader.address_problem or (N_("has no postal address"), {})
+        exclusion_reason = reader.address_problem or (N_("has no postal address"), {})
     return Addressee(
         party_id=reader.party_id,
         name=reader.name,
@@ -90,7 +101,7 @@ def addressee(
         address_lines=reader.address_lines,
         channel=Channel.REGISTERED if is_registered else reader.channel,
         detail=detail,
-        aside=aside,
+        exclusion_reason=exclusion_reason,
         contact_id=reader.contact_id,
         may_be_included=not is_out_of_reach,
     )
@@ -98,27 +109,31 @@ def addressee(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Enclosure:
-    """A file that may go with the text: made in each reader's name, or the same for all, unless ``detail`` says more.
+    """Describe an optional attachment, either personalised or the same for all recipients.
 
-    One that the text does not make itself has ``make``, which gives the files of a party; it goes with e-mails only,
-    unless it has a ``page`` too: given the paper of letters, what draws it behind that of a party, if it has one.
+    Attributes:
+        detail: Description shown instead of the default one.
+        make: Builds the files for a party id, if the correspondence does not generate them itself. They go with e-mails
+            only, unless ``page`` is set.
+        page: Takes the PDF being written and returns a function from a party id to the drawer of the page after that
+            party's letter, or to None.
     """
 
     key: str
     label: str
-    is_own: bool = True
-    is_on: bool = True
-    is_printed: bool = True  # behind the letters on paper too
+    is_personal: bool = True
+    is_selected: bool = True
+    is_printed: bool = True  # also printed after paper letters
     detail: str = ""
-    make: Callable[[int], tuple[File, ...]] | None = field(default=None, compare=False)
+    make: Callable[[int], tuple[MailAttachment, ...]] | None = field(default=None, compare=False)
     page: Callable[[Any], Callable[[int], Callable[[int, int], object] | None]] | None = field(
         default=None, compare=False
     )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class File:
-    """A file as it goes with a message."""
+class MailAttachment:
+    """Hold the name and content of a file attached to a message."""
 
     name: str
     content: bytes
@@ -127,10 +142,11 @@ class File:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OutgoingMessage:
-    """A finished message for the outbox; ``address`` is an e-mail address, or the lines of an envelope.
+    """Hold a rendered message for the outbox.
 
-    ``text`` and ``page`` (HTML) are what an e-mail says; a letter has its pages among ``files``. One e-mail may serve
-    several members, who share an address and a text: what the others get in it is ``also_for``.
+    ``address`` is an e-mail address or the lines of an envelope. ``text`` and ``page`` (HTML) are the bodies of an
+    e-mail; a letter's PDF is in ``files``. ``also_for`` holds the messages of other members with the same address and
+    text, which are sent in the same e-mail.
     """
 
     party_id: int
@@ -140,7 +156,7 @@ class OutgoingMessage:
     subject: str = ""
     text: str = ""
     page: str = ""
-    files: tuple[File, ...] = ()
+    files: tuple[MailAttachment, ...] = ()
     digest: str = ""
     paper: str = ""
     contact_id: int | None = None
@@ -148,16 +164,16 @@ class OutgoingMessage:
     also_for: tuple[OutgoingMessage, ...] = ()
 
     @property
-    def all_files(self) -> tuple[File, ...]:
-        """Those of all whom it serves, each once."""
+    def all_files(self) -> tuple[MailAttachment, ...]:
+        """Return the attachments of all members who share this e-mail, without duplicates."""
         if not self.also_for:
             return self.files
-        return tuple({file.content: file for each in (self, *self.also_for) for file in each.files}.values())
+        return tuple({file.content: file for message in (self, *self.also_for) for file in message.files}.values())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class DueMessage:
-    """An e-mail that may leave; ``number`` is its ``Message-ID``, ``kind`` that of its mailing."""
+class ClaimedEmail:
+    """Hold an e-mail claimed for sending; ``number`` is its ``Message-ID``, ``kind`` that of its mailing."""
 
     number: str
     kind: str
@@ -165,23 +181,23 @@ class DueMessage:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Round:
-    """What came of delivering: how many e-mails left, and when to look again.
+class DeliveryResult:
+    """Hold the result of a delivery run: the number of e-mails sent and when to run again.
 
-    ``halt`` is what keeps the others here, and ``said`` who or what caused it, in words.
+    ``halt`` is the reason why the rest was not sent, and ``halt_detail`` describes its cause.
     """
 
     sent: int = 0
     until: datetime | None = None
-    halt: Halt | None = None
-    said: str = ""
+    halt: SendingHaltReason | None = None
+    halt_detail: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MailingRow:
-    """One line of « Envois »: how many messages stand in each state, by channel.
+    """Hold one line of « Envois », with message counts by channel and state.
 
-    What was sent again counts once. ``reader`` is the first of ``reader_count`` members.
+    A resent message counts once. ``reader`` names the first of ``reader_count`` recipients.
     """
 
     id: int
@@ -202,16 +218,16 @@ class MailingRow:
     reader_count: int = 0
 
     def count(self, states: Collection[MessageState]) -> int:
-        """How many e-mails and letters stand in these states."""
-        return sum(found.get(state, 0) for found in (self.emails, self.letters) for state in states)
+        """Count the e-mails and letters in the given states."""
+        return sum(counts.get(state, 0) for counts in (self.emails, self.letters) for state in states)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MessageRow:
-    """What one reader was written, and what became of it.
+    """Hold one recipient's message and its delivery state.
 
-    Of what did not reach him, or is still to be posted: ``present_address`` is where he is written to today, and
-    ``is_ready`` tells that sending again may help, the address being another one or the reason a passing one.
+    For failed or unposted messages, ``present_address`` is the recipient's current address. ``is_ready`` is true if
+    resending may succeed, because the address changed or the failure was temporary.
     """
 
     id: int
@@ -233,17 +249,19 @@ class MessageRow:
     return_reason: str
     replaces_id: int | None
     paper: str = ""
-    trouble: Trouble | None = None
+    trouble: BounceReason | None = None
     present_address: str = ""
     is_ready: bool = False
     is_about_money: bool = False
 
 
-def had_already(written: Mapping[int | str, MessageRow], reader: Reader) -> Reason | None:
-    """Why somebody is not written the same again, if he was."""
-    message = written.get(reader.party_id if reader.party_id > 0 else reader.email)
+def find_already_sent_reason(
+    previous_messages: Mapping[int | str, MessageRow], reader: MemberAddressee
+) -> Reason | None:
+    """Return the reason to exclude a recipient whose message was already sent or queued, or None."""
+    message = previous_messages.get(reader.party_id if reader.party_id > 0 else reader.email)
     if message is None:
         return None
     if message.sent_on is None:
         return N_("has one still to leave"), {}
-    return N_("was sent it on {date}"), {"date": date_text(message.sent_on)}
+    return N_("was sent it on {date}"), {"date": format_date(message.sent_on)}

@@ -1,1 +1,1 @@
-"""Meetings: agenda, electoral roll, convocations and minutes."""
+"""Manage meetings: agenda, electoral roll, convocations and minutes."""

@@ -1,4 +1,4 @@
-"""What users ask of meetings."""
+"""Define the validated commands of the meetings service."""
 
 from __future__ import annotations
 
@@ -6,21 +6,22 @@ from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 
 from secretariat.association.rules import MeetingKind
-from secretariat.base.dates import next_hour
-from secretariat.base.errors import Invalid, Refusal
-from secretariat.base.fields import FieldCheck
-from secretariat.base.i18n import N_
-from secretariat.meetings.rules import Ballot, Part, Presence
-from secretariat.meetings.rules.subjects import Subject
+from secretariat.core.dataclass_fields import FieldValidator
+from secretariat.core.dates import compute_end_datetime
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_
+from secretariat.meetings.rules import AssemblyPart, AttendanceStatus, Ballot
+from secretariat.meetings.rules.agenda_subjects import AgendaSubject
 
-_LONGEST = timedelta(hours=14)
+_MAX_DURATION = timedelta(hours=14)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveMeeting:
-    """Add a meeting, or change the one with ``meeting_id``; hours are local to the association.
+    """Add a meeting, or change the one with ``meeting_id``. Times are local to the association.
 
-    Without ``body_id`` the body of the kind is taken (made when there is none); without ``title`` the usual one.
+    Without ``body_id`` the committee for this kind of meeting is used, and created if needed. Without ``title`` the
+    default title is used.
     """
 
     kind: MeetingKind
@@ -47,37 +48,40 @@ class SaveMeeting:
     version: int | None = None
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
+        check = FieldValidator(self)
         if self.held_on is None:
-            check.refuse("held_on", N_("Give the day of the meeting."))
+            check.add_error("held_on", N_("Give the day of the meeting."))
         if self.starts is None:
-            check.refuse("starts", N_("Give the hour at which the meeting starts."))
+            check.add_error("starts", N_("Give the hour at which the meeting starts."))
         elif self.held_on is not None and self.ends is not None:
-            length = next_hour(self.held_on, self.starts, self.ends) - datetime.combine(self.held_on, self.starts)
-            if length > _LONGEST:
+            length = compute_end_datetime(self.held_on, self.starts, self.ends) - datetime.combine(
+                self.held_on, self.starts
+            )
+            if length > _MAX_DURATION:
                 hours = round(length / timedelta(hours=1))
-                check.refuse("ends", N_("The meeting would last {hours} hours: check the two hours."), hours=hours)
+                check.add_error("ends", N_("The meeting would last {hours} hours: check the two hours."), hours=hours)
         if self.held_on is not None and self.proxies_due_on is not None and self.proxies_due_on > self.held_on:
-            check.refuse("proxies_due_on", N_("Proxies are returned before the meeting: choose an earlier day."))
+            check.add_error("proxies_due_on", N_("Proxies are returned before the meeting: choose an earlier day."))
         if self.held_on is not None and self.candidacies_due_on is not None and self.candidacies_due_on > self.held_on:
-            check.refuse(
+            check.add_error(
                 "candidacies_due_on",
                 N_("Candidacies close on the day of the meeting at the latest: choose an earlier day."),
             )
         if self.held_on is not None and self.roll_on is not None and self.roll_on > self.held_on:
-            check.refuse("roll_on", N_("The roll is drawn up before the meeting: choose an earlier day."))
+            check.add_error("roll_on", N_("The roll is drawn up before the meeting: choose an earlier day."))
         if self.rank not in (1, 2):
-            check.refuse("rank", N_("A meeting is called once or a second time."))
-        check.years()
+            check.add_error("rank", N_("A meeting is called once or a second time."))
+        check.check_years()
         check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveAgendaItem:
-    """Add an item before those that end the agenda (or before ``position``, from 1), or change that of ``item_id``.
+    """Add an agenda item, or change the one with ``item_id``.
 
-    Without ``part`` a new item belongs to the ordinary part, another stays in its own. Without ``subject`` that
-    of a new item is read in its title, and another keeps its own whatever its title becomes.
+    A new item goes before ``position`` (from 1), by default before the closing items. Its ``part`` defaults to the
+    ordinary part and its ``subject`` is inferred from the title. An existing item keeps its part and subject unless
+    they are given.
     """
 
     meeting_id: int
@@ -86,20 +90,20 @@ class SaveAgendaItem:
     presenter: str = ""
     ballot: Ballot = Ballot.OPEN
     majority: str = ""
-    part: Part | None = None
-    subject: Subject | None = None
+    part: AssemblyPart | None = None
+    subject: AgendaSubject | None = None
     position: int | None = None
     item_id: int | None = None
     version: int | None = None
 
     def __post_init__(self) -> None:
         if not self.title.strip():
-            raise Invalid({"title": Refusal(N_("Give the item a title."))})
+            raise ValidationError({"title": UserError(N_("Give the item a title."))})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveDocument:
-    """Announce a document, and attach its file when ``content`` is given; change the one with ``document_id``."""
+    """Add a meeting document, or change the one with ``document_id``; ``content`` attaches its file."""
 
     meeting_id: int
     title: str
@@ -111,15 +115,15 @@ class SaveDocument:
 
     def __post_init__(self) -> None:
         if not self.title.strip():
-            raise Invalid({"title": Refusal(N_("Give the document a title."))})
+            raise ValidationError({"title": UserError(N_("Give the document a title."))})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordPresence:
-    """How one person or member attended; without ``party_id`` a guest known by name only."""
+    """Record the attendance of a party or, without ``party_id``, of a guest known only by name."""
 
     meeting_id: int
-    presence: Presence
+    presence: AttendanceStatus
     party_id: int | None = None
     name: str = ""
     organisation: str = ""
@@ -129,14 +133,14 @@ class RecordPresence:
 
     def __post_init__(self) -> None:
         if self.party_id is None and not self.name.strip():
-            raise Invalid({"name": Refusal(N_("Give the name of the person who attended."))})
-        if self.presence is Presence.REPRESENTED and not self.represented_by.strip():
-            raise Invalid({"represented_by": Refusal(N_("Say who represents this member."))})
+            raise ValidationError({"name": UserError(N_("Give the name of the person who attended."))})
+        if self.presence is AttendanceStatus.REPRESENTED and not self.represented_by.strip():
+            raise ValidationError({"represented_by": UserError(N_("Say who represents this member."))})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveMinutes:
-    """The text of the minutes as Markdown, kept as typed; ``version`` of the text that was opened (None: a new one)."""
+    """Save the Markdown text of the minutes as typed; ``version`` is None for new minutes."""
 
     meeting_id: int
     body: str

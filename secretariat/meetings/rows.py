@@ -1,4 +1,4 @@
-"""What screens and papers receive about meetings."""
+"""Define the read-only meeting data used by screens and documents."""
 
 from __future__ import annotations
 
@@ -7,34 +7,34 @@ from dataclasses import dataclass
 from datetime import date, datetime, time
 from typing import Any
 
-from secretariat.association.rows import AssociationSheet, SignatoryRow
+from secretariat.association.rows import AssociationDetail, SignatoryRow
 from secretariat.association.rules import MeetingKind, Statutes
-from secretariat.base.addresses import PostalAddress
-from secretariat.base.formats import enumeration, short_date
-from secretariat.base.i18n import N_
+from secretariat.core.formatting import format_list, format_short_date
+from secretariat.core.i18n import N_
+from secretariat.core.postal_addresses import PostalAddress
 from secretariat.mailing.rows import Addressee
-from secretariat.mailing.rules import BY_A_PERSON, MessageState
+from secretariat.mailing.rules import MANUAL_SEND_STATES, MessageState
 from secretariat.meetings.rules import (
+    AssemblyPart,
+    AttendanceStatus,
     Ballot,
+    ConvocationDeadline,
     DocumentState,
     MeetingState,
     MinutesState,
-    Part,
-    Presence,
     QuorumFigures,
     Reason,
     RollEntry,
-    SendingLimit,
 )
-from secretariat.meetings.rules.subjects import Subject
+from secretariat.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.members.rules import Channel
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MeetingRow:
-    """One line of the list of meetings; ``last_sending_on`` is set for drafts to come.
+    """Describe a meeting in the list; ``last_sending_on`` is set for upcoming drafts.
 
-    ``unconvened_count`` are those who came after a coming meeting was convened, and were not convened themselves.
+    ``unconvened_count`` counts the members left out of the convocation of an upcoming meeting.
     """
 
     id: int
@@ -62,7 +62,7 @@ class MeetingRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AbsenceRow:
-    """A seat whose holder missed ``missed_on`` of ``held_count`` meetings without excuse: the ``limit`` or more."""
+    """Describe a committee member who missed at least ``limit`` meetings without excuse."""
 
     body_id: int
     mandate_id: int
@@ -74,7 +74,7 @@ class AbsenceRow:
 
     @property
     def reason(self) -> Reason:
-        """The computation: how often, of how many, on which days, and what the statutes say (CA-6)."""
+        """Return the warning with the number and dates of the absences and the statutory limit (CA-6)."""
         return (
             N_(
                 "Absences of {name} without excuse: {count} of {held} ({days});"
@@ -84,7 +84,7 @@ class AbsenceRow:
                 "name": self.person,
                 "count": len(self.missed_on),
                 "held": self.held_count,
-                "days": enumeration([short_date(day) for day in self.missed_on]),
+                "days": format_list([format_short_date(day) for day in self.missed_on]),
                 "limit": self.limit,
                 "article": f" ({self.article})" if self.article else "",
             },
@@ -93,9 +93,9 @@ class AbsenceRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AgendaRow:
-    """One item; ``is_late`` tells that it was added after the convocations had left, and not announced in time since.
+    """Describe an agenda item; ``is_late`` if added after convening and not announced in time.
 
-    ``told_on`` is the day on which corrected convocations had told everybody of an item added since (AG-10).
+    ``announced_on`` is the date by which corrected convocations had announced it to everyone (AG-10).
     """
 
     id: int
@@ -107,10 +107,10 @@ class AgendaRow:
     ballot: Ballot
     majority: str
     is_late: bool
-    part: Part = Part.ORDINARY
-    subject: Subject = Subject.OTHER
+    part: AssemblyPart = AssemblyPart.ORDINARY
+    subject: AgendaSubject = AgendaSubject.OTHER
     carried_from_id: int | None = None
-    told_on: date | None = None
+    announced_on: date | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -125,8 +125,8 @@ class DocumentRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class RollSheet:
-    """The roll: frozen when ``frozen_at`` is set, else the forecast of this moment.
+class RollDetail:
+    """Hold the electoral roll: frozen if ``frozen_at`` is set, else a forecast.
 
     ``quorum`` is that of the opening. ``non_voter_ids`` have no vote but count in at least one quorum of the meeting;
     ``non_voting_giver_ids`` are those of them who also count when represented.
@@ -143,7 +143,7 @@ class RollSheet:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MinutesRow:
-    """The minutes; ``version`` is None until something was saved."""
+    """Hold the text of the minutes; ``version`` is None until the first save."""
 
     version: int | None
     body: str
@@ -153,28 +153,27 @@ class MinutesRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Leaving:
-    """Convocations on their way: how many e-mails there are and how many of them left, and the letters still here.
+class ConvocationProgress:
+    """Count the sent and unsent convocations of the mailings in progress.
 
-    A person says of ``to_note`` that they left; of the others a server does. The e-mails of the mailing
-    ``sending_id`` are leaving by themselves.
+    ``to_note`` counts those that a user must mark as sent. ``sending_id`` is the mailing whose e-mails are being sent
+    automatically.
     """
 
     emails: int
-    emails_left: int
-    letters_here: int
+    emails_sent: int
+    letters_unsent: int
     to_note: int
     sending_id: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class MeetingSheet:
-    """Everything about one meeting; ``statutes`` are those of its date, or its own copy once convened.
+class MeetingDetail:
+    """Hold the full detail of a meeting; ``statutes`` is its own snapshot once convened.
 
-    ``presences`` are what each way of attending weighs in the quorum. ``issued_count`` members have a convocation,
-    ``to_send_count`` of them one that is ``leaving``: nobody said that it was sent; ``last_sent_on`` is the day of the
-    last first one, those of members who joined too late for it left out. ``unconvened`` names whom a convened meeting
-    still convenes.
+    ``presences`` gives the quorum weight of each attendance status. ``issued_count`` members have a convocation, still
+    unsent for ``to_send_count`` of them. ``last_sent_on`` ignores corrections and members who joined after the
+    deadline. ``unconvened`` names the members left out of the convocation.
     """
 
     id: int
@@ -209,40 +208,40 @@ class MeetingSheet:
     documents: tuple[DocumentRow, ...]
     minutes: MinutesRow
     issued_count: int
-    sending: SendingLimit
+    sending: ConvocationDeadline
     roll_frozen_at: datetime | None
-    presences: Mapping[Presence, int]
+    presences: Mapping[AttendanceStatus, int]
     gaps: tuple[Reason, ...]
-    latest_on: date | None = None  # the last day on which the statutes want it held
+    latest_on: date | None = None  # last meeting date that the statutes allow
     candidacies_due_on: date | None = None
     first_meeting_id: int | None = None
     to_send_count: int = 0
-    leaving: Leaving | None = None
+    sending_progress: ConvocationProgress | None = None
     last_sent_on: date | None = None
     unconvened: tuple[str, ...] = ()
 
     @property
     def sending_id(self) -> int | None:
-        """The mailing whose convocations are leaving by themselves, if there is one."""
-        return self.leaving.sending_id if self.leaving is not None else None
+        """Return the id of the mailing whose convocations are being sent automatically, or None."""
+        return self.sending_progress.sending_id if self.sending_progress is not None else None
 
     @property
-    def provided(self) -> tuple[str, ...]:
-        """The titles of the documents that are there, those still expected left out."""
-        return tuple(each.title for each in self.documents if each.state is DocumentState.ATTACHED)
+    def attached_titles(self) -> tuple[str, ...]:
+        """Return the titles of the meeting documents whose file is attached."""
+        return tuple(document.title for document in self.documents if document.state is DocumentState.ATTACHED)
 
     @property
     def place(self) -> str:
-        """« Amphi Cassin, 2 allée des Tilleuls, Clairvent »."""
+        """Return the venue on one line: room, street and city."""
         return ", ".join(part for part in (self.room, self.street, self.city) if part)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecipientRow:
-    """Who receives a convocation, how, and with how many votes.
+    """Describe the recipient of a convocation, with channel, address and votes.
 
-    ``address_problem`` says why the chosen channel cannot reach the member; ``made_on`` when the last convocation was
-    made, ``sent_on`` when one was sent.
+    ``address_problem`` explains why the channel cannot reach the member. ``issued_on`` and ``sent_on`` are the dates on
+    which the last convocation was created and sent.
     """
 
     id: int  # of the party
@@ -264,19 +263,16 @@ class RecipientRow:
     may_vote: bool
     reasons: tuple[Reason, ...]
     is_candidate: bool
-    made_on: date | None
+    issued_on: date | None
     sent_on: date | None
     organisation_id: int | None = None
     organisation: str = ""
     counts_without_vote: bool = False
-    facts: tuple[Any, ...] = ()  # the values of ``SAID_FACTS``, for letters that name them
+    facts: tuple[Any, ...] = ()  # values of the optional member merge fields
 
 
-def in_envelopes(rows: Sequence[RecipientRow]) -> tuple[tuple[RecipientRow, ...], ...]:
-    """The letters of each envelope, in the order of envelopes: one for an organisation, whoever it is addressed to.
-
-    An envelope stands where the first of its letters would.
-    """
+def group_by_envelope(rows: Sequence[RecipientRow]) -> tuple[tuple[RecipientRow, ...], ...]:
+    """Group recipients into one envelope per organisation, in order of first appearance."""
     envelopes: dict[tuple[str, int], list[RecipientRow]] = {}
     for row in rows:
         key = ("organisation", row.organisation_id) if row.organisation_id is not None else ("party", row.id)
@@ -285,8 +281,8 @@ def in_envelopes(rows: Sequence[RecipientRow]) -> tuple[tuple[RecipientRow, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ElectionAnnounced:
-    """Seats to fill, and the names of those who stand so far."""
+class AnnouncedElection:
+    """Describe an election in a convocation: seats to fill and candidates so far."""
 
     title: str
     seats: int
@@ -295,33 +291,33 @@ class ElectionAnnounced:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ConvocationDraft:
-    """All that convocations are made from, frozen at one moment; ``stamp`` changes with the meeting or its agenda.
+    """Hold the data for building convocations; ``stamp`` changes with the meeting or its agenda.
 
-    ``extraordinary`` are the rules of the second part of a mixed assembly; ``leaving`` are the members of today who
-    are not convened, having left by then, with the reason.
+    ``extraordinary`` holds the rules of the second part of a mixed assembly. ``departing`` lists the members not
+    convened because they will have left by then.
     """
 
-    meeting: MeetingSheet
-    association: AssociationSheet
+    meeting: MeetingDetail
+    association: AssociationDetail
     logo: bytes | None
     signatories: tuple[SignatoryRow, ...]
     quorum: QuorumFigures
     reference_on: date
     recipients: tuple[RecipientRow, ...]
-    wordings: Mapping[str, str]
+    templates: Mapping[str, str]
     issued_on: date
     actor: str
     stamp: str
     extraordinary: Statutes | None = None
-    failed_on: date | None = None  # the day of the first meeting, of which this is the second
-    leaving: tuple[Addressee, ...] = ()
-    mark: str = ""  # quotes the last fingerprint of the register
-    elections: tuple[ElectionAnnounced, ...] = ()
+    failed_on: date | None = None  # for a second meeting, the date of the first
+    departing: tuple[Addressee, ...] = ()
+    mark: str = ""  # citation of the latest minute book fingerprint
+    elections: tuple[AnnouncedElection, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class IssuedRow:
-    """One line of the register of convocations: the proof of sending (AG-9), once it has its day of sending."""
+class ConvocationLogRow:
+    """Describe an issued convocation. It is the proof of sending once ``sent_on`` is set (AG-9)."""
 
     id: int
     mailing_id: int
@@ -339,14 +335,14 @@ class IssuedRow:
     sent_on: date | None = None
 
     @property
-    def waits(self) -> bool:
-        """Whether it was made for a person to send, and nobody said that it was sent."""
-        return self.state in BY_A_PERSON
+    def awaits_manual_sending(self) -> bool:
+        """Return whether the convocation must be sent by hand and is not marked as sent."""
+        return self.state in MANUAL_SEND_STATES
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class AttendanceRow:
-    """One line of the attendance list; ``presence`` is None while nothing was recorded."""
+class MeetingAttendanceRow:
+    """Describe a line of the attendance list; ``presence`` is None until recorded."""
 
     key: str
     attendance_id: int | None
@@ -356,19 +352,19 @@ class AttendanceRow:
     organisation: str
     title: str
     sort_key: str
-    presence: Presence | None
+    presence: AttendanceStatus | None
     represented_by: str
     votes: int
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MinutesDraft:
-    """All that the minutes' PDF is made from."""
+    """Hold the data for building the PDF of the minutes."""
 
-    meeting: MeetingSheet
-    association: AssociationSheet
+    meeting: MeetingDetail
+    association: AssociationDetail
     logo: bytes | None
     signatories: tuple[SignatoryRow, ...]
-    attendance: tuple[AttendanceRow, ...]
+    attendance: tuple[MeetingAttendanceRow, ...]
     quorum: QuorumFigures | None
     is_by_email: bool

@@ -1,1 +1,1 @@
-"""Organisations and persons, their memberships, contacts and history."""
+"""Manage organisations and persons with their memberships, contacts and history."""

@@ -1,4 +1,4 @@
-"""What screens, papers and other features read of members."""
+"""Define the read-only member data used by screens, documents and other features."""
 
 from __future__ import annotations
 
@@ -6,19 +6,19 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from secretariat.association.rows import AssociationSheet
-from secretariat.base.addresses import PostalAddress
-from secretariat.base.fields import made_from
-from secretariat.base.i18n import Reason, _
-from secretariat.members.rules import AddressKind, Channel, PartyKind, Role, State
-from secretariat.members.rules.criteria import Criterion
-from secretariat.members.rules.extra import ExtraField, extra_text, extra_title
-from secretariat.members.rules.facts import AddressFacts, PartyFacts, PersonFacts
+from secretariat.association.rows import AssociationDetail
+from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.i18n import Reason, _
+from secretariat.core.postal_addresses import PostalAddress
+from secretariat.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
+from secretariat.members.rules.extra_fields import ExtraField, format_extra_value, get_extra_title
+from secretariat.members.rules.filter_criteria import Criterion
+from secretariat.members.rules.member_fields import AddressFacts, PartyFacts, PersonFacts
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CategoryRow:
-    """A category, with how many memberships stand in it."""
+    """Hold a category and its number of memberships."""
 
     id: int
     version: int
@@ -32,7 +32,7 @@ class CategoryRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CollegeRow:
-    """A college, with how many memberships stand in it."""
+    """Hold a college and its number of memberships."""
 
     id: int
     version: int
@@ -43,8 +43,8 @@ class CollegeRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class OwnFieldRow(ExtraField):
-    """A field of the association's own, with how many records hold it."""
+class CustomFieldRow(ExtraField):
+    """Hold a custom field and the number of records that use it."""
 
     id: int
     version: int
@@ -54,7 +54,7 @@ class OwnFieldRow(ExtraField):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DomainRow:
-    """A domain of competence, with how many parties carry it."""
+    """Hold a domain of competence and the number of parties tagged with it."""
 
     id: int
     name: str
@@ -63,9 +63,9 @@ class DomainRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ContactRow(PersonFacts):
-    """A person in an organisation; ``roles`` are those held on the day asked for.
+    """Hold a contact of an organisation, with the ``roles`` held on the requested date.
 
-    ``email`` is the one used there, otherwise the person's own.
+    ``email`` is the address used in the organisation, or else the person's own.
     """
 
     id: int
@@ -74,25 +74,26 @@ class ContactRow(PersonFacts):
     person_id: int
     name: str
     function: str
-    roles: tuple[Role, ...]
+    roles: tuple[ContactRoleKind, ...]
     position: int
     since: date | None
     until: date | None
 
     def is_present(self, on: date) -> bool:
+        """Return whether the contact has not left the organisation by a date."""
         return self.until is None or self.until >= on
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AddressRow(AddressFacts):
-    """A postal or billing address beside the seat."""
+    """Hold a postal or billing address in addition to the main address."""
 
     id: int
     kind: AddressKind
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class HeadcountRow:
+class MemberHeadcountRow:
     id: int
     counted_on: date
     count: int
@@ -100,7 +101,7 @@ class HeadcountRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StateRow:
-    """A state that the membership entered."""
+    """Hold one state change of a membership."""
 
     state: State
     since: date
@@ -110,7 +111,7 @@ class StateRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MembershipRow:
-    """A period of membership; the latest one of a party is the present one."""
+    """Hold a period of membership. A party's latest period is its current one."""
 
     id: int
     version: int
@@ -128,8 +129,8 @@ class MembershipRow:
     states: tuple[StateRow, ...]
 
     @property
-    def coming(self) -> StateRow | None:
-        """The state recorded ahead, until its day has come."""
+    def scheduled_state(self) -> StateRow | None:
+        """Return the state change scheduled for a future date, or None."""
         latest = self.states[0] if self.states else None
         is_coming = latest is not None and self.state_since is not None and latest.since > self.state_since
         return latest if is_coming else None
@@ -146,9 +147,9 @@ class ConsentRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MemberDetail(PartyFacts):
-    """Everything a member's record holds: what the editor starts from; lists are ordered, latest first for dates.
+    """Hold a member's full record, as the editor loads it. Dated lists are ordered latest first.
 
-    ``memberships`` begins with the present one; it is empty for a person who is only a contact.
+    ``memberships`` begins with the current one and is empty for a person who is only a contact.
     """
 
     id: int
@@ -161,7 +162,7 @@ class MemberDetail(PartyFacts):
     contacts: tuple[ContactRow, ...]
     represents: tuple[ContactRow, ...]
     addresses: tuple[AddressRow, ...]
-    headcounts: tuple[HeadcountRow, ...]
+    headcounts: tuple[MemberHeadcountRow, ...]
     domains: tuple[str, ...]
     consents: tuple[ConsentRow, ...]
     former_names: tuple[str, ...] = ()
@@ -171,19 +172,23 @@ class MemberDetail(PartyFacts):
         return self.memberships[0] if self.memberships else None
 
     @property
-    def beside(self) -> dict[str, str]:
-        """By title, what is filled of the fields beside the columns (« Parrain »), then the former names."""
-        filled = {extra_title(name): extra_text(value) for name, value in self.extra.items() if value not in (None, "")}
+    def extra_texts(self) -> dict[str, str]:
+        """Return the filled extra fields (e.g. « Parrain ») and the former names as texts, by title."""
+        filled = {
+            get_extra_title(name): format_extra_value(value)
+            for name, value in self.extra.items()
+            if value not in (None, "")
+        }
         return filled | ({_("Formerly called"): ", ".join(self.former_names)} if self.former_names else {})
 
     @property
-    def seat(self) -> PostalAddress:
-        return made_from(PostalAddress, self)
+    def main_address(self) -> PostalAddress:
+        return copy_fields(PostalAddress, self)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SavedListRow:
-    """A question about the members that has a name."""
+    """Hold a named member filter."""
 
     id: int
     version: int
@@ -192,8 +197,8 @@ class SavedListRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class TwinsRow:
-    """Two members that are probably one."""
+class DuplicatePairRow:
+    """Hold two members that are probably duplicates."""
 
     one_id: int
     other_id: int
@@ -204,11 +209,11 @@ class TwinsRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Reader:
-    """Who opens what is written to a member, and where it reaches him.
+class MemberAddressee:
+    """Hold the person and address to which a member's mail goes.
 
-    ``civility`` to ``function`` are those of the person, empty where an organisation names nobody. ``address_problem``
-    says why the member cannot be written to by ``channel``; ``facts`` are the values of ``SAID_FACTS``.
+    The fields from ``civility`` to ``function`` describe the person and are empty if an organisation has no contact.
+    ``address_problem`` explains why ``channel`` cannot be used; ``facts`` are the values of ``TEMPLATE_FACTS``.
     """
 
     party_id: int
@@ -227,12 +232,12 @@ class Reader:
     address_lines: tuple[str, ...]
     address_problem: Reason | None
     facts: tuple[Any, ...] = ()
-    contact_id: int | None = None  # where somebody chose him
+    contact_id: int | None = None  # set if the user chose this contact
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SimilarRow:
-    """A member that looks like the one being typed; ``score`` is 100 when an identifier is the same."""
+    """Hold a member that resembles the one being entered. ``score`` is 100 if an identifier is equal."""
 
     party_id: int
     number: str
@@ -244,7 +249,7 @@ class SimilarRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BulkLine:
-    """What a bulk change does to one field: the label, the new value as shown, and to how many members."""
+    """Describe a bulk change to one field: its label, the new value as shown and the members affected."""
 
     field: str
     label: str
@@ -255,8 +260,10 @@ class BulkLine:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AdmissionSummary:
-    """What an admission would do, shown before it is made: how many candidates become members, how many members
-    get the decision that was missing, how many have one already; ``refused`` names those it cannot admit."""
+    """Preview an admission by counting candidates admitted, missing decisions filled in and existing ones.
+
+    ``refused`` names the members who cannot be admitted.
+    """
 
     admitted_count: int
     completed_count: int
@@ -270,7 +277,7 @@ class AdmissionSummary:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BulkSummary:
-    """What a bulk change would do, shown before it is made; ``refused`` names members whose state forbids it."""
+    """Preview a bulk change. ``refused`` names the members whose state forbids it."""
 
     member_count: int
     changed_count: int
@@ -280,7 +287,7 @@ class BulkSummary:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CardRow:
-    """One card; ``number`` is as printed, ``0042`` or ``0042-02`` for a contact (decision 8)."""
+    """Hold one membership card. ``number`` is as printed: ``0042``, or ``0042-02`` for a contact (decision 8)."""
 
     party_id: int
     number: str
@@ -294,9 +301,9 @@ class CardRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CardsDraft:
-    """The association and its cards at one moment."""
+    """Hold a snapshot of the association and the membership cards to print."""
 
-    association: AssociationSheet
+    association: AssociationDetail
     logo: bytes | None
     year_label: str
     cards: tuple[CardRow, ...]

@@ -1,1 +1,1 @@
-"""The weekly letter: it writes itself from what the program knows, and each reader gets his own."""
+"""Generate the weekly newsletter from the association's data, personalised for each reader."""

@@ -1,29 +1,32 @@
-"""What may be asked of the weekly letter."""
+"""Define the commands that edit newsletter issues and calls for tenders."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
 
-from secretariat.base.fields import KEPT, FieldCheck, Kept
-from secretariat.base.i18n import N_
-from secretariat.newsletter.rules import STANDING, BlockKind
+from secretariat.core.dataclass_fields import UNCHANGED, FieldValidator, Unchanged
+from secretariat.core.i18n import N_
+from secretariat.newsletter.rules import STANDARD_BLOCKS, BlockKind
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SetBlock:
-    """Tick a part of the letter of a week, or write its text; ``over`` is the text that was typed over."""
+    """Enable or disable a block of an issue, or set its text.
+
+    ``over`` is the text that the user started from, used to detect concurrent edits.
+    """
 
     week: date
     block_id: int
-    is_on: bool | Kept = KEPT
-    text: str | Kept = KEPT
+    is_on: bool | Unchanged = UNCHANGED
+    text: str | Unchanged = UNCHANGED
     over: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AddBlock:
-    """Add a part to the letter of a week, at its end; an image or a document brings its ``content``."""
+    """Append a block to an issue. An image or document block also has a file ``content``."""
 
     week: date
     kind: BlockKind
@@ -32,10 +35,10 @@ class AddBlock:
     content: bytes = b""
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.word("kind", BlockKind)
-        if self.kind in STANDING:
-            check.refuse("kind", N_("Every letter has this part already: tick it."))
+        check = FieldValidator(self)
+        check.parse_choice("kind", BlockKind)
+        if self.kind in STANDARD_BLOCKS:
+            check.add_error("kind", N_("Every letter has this part already: tick it."))
         check.finish()
 
 
@@ -51,12 +54,12 @@ class SaveTender:
     domains: tuple[str, ...] = ()
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.squeeze_all()
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
         check.require("title", N_("Give the call for tenders a title: readers see it first."))
         if self.link and (" " in self.link or "." not in self.link):
-            check.refuse("link", N_("This is no address of a page: copy it from the line above the page."))
+            check.add_error("link", N_("This is no address of a page: copy it from the line above the page."))
         if not self.domains:
-            check.refuse("domains", N_("Choose at least one domain: it tells who reads this call for tenders."))
-        check.years()
+            check.add_error("domains", N_("Choose at least one domain: it tells who reads this call for tenders."))
+        check.check_years()
         check.finish()

@@ -1,4 +1,4 @@
-"""What the page of the weekly letter shows."""
+"""Define the read-only data shown on the newsletter page."""
 
 from __future__ import annotations
 
@@ -11,10 +11,10 @@ from secretariat.newsletter.rules import BlockKind, IssueState
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BlockRow:
-    """One part of a letter, in its place; what is not ``is_on`` is left out this week and kept for the next.
+    """Describe one block of an issue. A block that is not ``is_on`` is omitted but not deleted.
 
-    ``id`` is below zero for the parts that every letter has. ``is_last_weeks`` when nobody touched the text since the
-    letter before; ``typed_by`` is who works on it at another seat at this moment.
+    ``id`` is negative for standard blocks. ``is_last_weeks`` is true if the block is unedited since the previous issue.
+    ``typed_by`` names the user who is editing it on another workstation.
     """
 
     id: int
@@ -28,8 +28,11 @@ class BlockRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class DateLine:
-    """An event or a meeting of the programme; a meeting that is not ``is_for_all`` is told to those it convenes."""
+class NewsletterProgrammeLine:
+    """Describe an event or a meeting of the programme.
+
+    A meeting that is not ``is_for_all`` is announced only to the parties it convenes.
+    """
 
     key: str
     on: date
@@ -41,7 +44,7 @@ class DateLine:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TenderRow:
-    """A call for tenders, with how many readers are of one of its domains of competence."""
+    """Describe a call for tenders, with the number of readers in its competence domains."""
 
     id: int
     version: int | None = None
@@ -54,7 +57,7 @@ class TenderRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Newcomer:
-    """Who joined since the last letter and agreed to be published."""
+    """Describe a member who joined since the last issue and consented to publication."""
 
     party_id: int
     name: str
@@ -63,11 +66,11 @@ class Newcomer:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class IssueSheet:
-    """The letter of a week as it stands now: it follows the data until it is sent.
+class IssueDetail:
+    """Hold the content of a weekly issue, which follows the data until it is sent.
 
-    ``dropped`` are the titles of what was called off since the last letter and left this one by itself. Without any
-    date, ``next_on`` is the day of the first one beyond the programme. Both instants and days are the association's.
+    ``dropped`` lists the titles removed automatically because they were cancelled since the last issue. If the
+    programme is empty, ``next_on`` is the first date after it. Dates and times are in the association's time zone.
     """
 
     week: date
@@ -76,7 +79,7 @@ class IssueSheet:
     sent_at: datetime | None = None
     mailing_id: int | None = None
     blocks: tuple[BlockRow, ...] = ()
-    dates: tuple[DateLine, ...] = ()
+    dates: tuple[NewsletterProgrammeLine, ...] = ()
     tenders: tuple[TenderRow, ...] = ()
     newcomers: tuple[Newcomer, ...] = ()
     reader_count: int = 0
@@ -87,18 +90,18 @@ class IssueSheet:
 
     @property
     def number(self) -> int:
-        """The week of the year."""
+        """Return the ISO week number of the issue."""
         return self.week.isocalendar().week
 
     @property
-    def chosen_dates(self) -> tuple[DateLine, ...]:
-        """The programme without what somebody unticked."""
-        return tuple(each for each in self.dates if each.is_chosen)
+    def chosen_dates(self) -> tuple[NewsletterProgrammeLine, ...]:
+        """Return the programme lines that were not unticked."""
+        return tuple(line for line in self.dates if line.is_chosen)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EndedConsent:
-    """Who no longer wants the letter, or the calls for tenders, since the day on which he wrote so."""
+    """Describe who unsubscribed from the newsletter or from calls for tenders, and on which date."""
 
     party_ids: tuple[int, ...]
     names: tuple[str, ...]

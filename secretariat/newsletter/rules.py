@@ -1,4 +1,4 @@
-"""The words of the weekly letter, and the days that it speaks of."""
+"""Define the newsletter's enums and date rules, and extract details from tender announcements."""
 
 from __future__ import annotations
 
@@ -7,26 +7,26 @@ from collections.abc import Collection
 from contextlib import suppress
 from datetime import date, timedelta
 
-from secretariat.base.dates import Tense, WrongDate, parse_date
-from secretariat.base.i18n import N_, Labelled
-from secretariat.base.text import fold
+from secretariat.core.dates import DateTense, InvalidDateError, parse_date
+from secretariat.core.i18n import N_, TextChoices
+from secretariat.core.text_normalization import normalize
 
-AHEAD = timedelta(weeks=6)
-"""How far the programme looks."""
-READY_FROM = 4
-"""The day of the week from which a letter that has not left is spoken of: Friday."""
+PROGRAMME_HORIZON = timedelta(weeks=6)
+"""Length of the period that the programme covers."""
+REMINDER_WEEKDAY = 4
+"""Weekday (Friday) from which the user is reminded of an unsent issue."""
 
 
-class IssueState(Labelled):
-    """What became of the letter of a week; that it was sent is told by the outbox."""
+class IssueState(TextChoices):
+    """List the states of an issue. ``SENT`` is derived from the outbox."""
 
     DRAFT = "draft", N_("The letter is ready")
     SENT = "sent", N_("The letter has left")
     SKIPPED = "skipped", N_("No letter this week")
 
 
-class BlockKind(Labelled):
-    """What a part of the letter holds."""
+class BlockKind(TextChoices):
+    """List the types of content of a newsletter block."""
 
     GREETING = "greeting", N_("Greeting")
     PROGRAMME = "programme", N_("Programme")
@@ -38,42 +38,42 @@ class BlockKind(Labelled):
     POLL = "poll", N_("Poll by reply")
 
 
-STANDING = (BlockKind.GREETING, BlockKind.PROGRAMME, BlockKind.TENDERS, BlockKind.NEWCOMERS)
-"""The parts of every letter, in the order in which they begin; the others are added to one of them."""
+STANDARD_BLOCKS = (BlockKind.GREETING, BlockKind.PROGRAMME, BlockKind.TENDERS, BlockKind.NEWCOMERS)
+"""Blocks that every issue has, in their default order. Other blocks are added to a single issue."""
 WITH_FILE = frozenset({BlockKind.IMAGE, BlockKind.DOCUMENT})
 
 
-def monday(day: date) -> date:
-    """The day that names the week of another one."""
+def monday_of_week(day: date) -> date:
+    """Return the Monday of the week that contains ``day``."""
     return day - timedelta(days=day.weekday())
 
 
-def standing_id(kind: BlockKind) -> int:
-    """How a part that every letter has is called, whether this one was written to the file or not: below zero."""
-    return -1 - STANDING.index(kind)
+def standard_block_id(kind: BlockKind) -> int:
+    """Return the fixed negative id of a standard block, valid whether or not the issue is stored."""
+    return -1 - STANDARD_BLOCKS.index(kind)
 
 
 _DEADLINE = re.compile(r"date limite|date de cloture|remise des (?:offres|plis|candidatures)|avant le|jusqu'au")
-_DAY = re.compile(r"\d{1,2}(?:er)?(?:[/.-]\d{1,2}[/.-]| [a-z]{3,9} )\d{4}")
-_NEAR = 120
-_MOST_DOMAINS = 3
+_DATE = re.compile(r"\d{1,2}(?:er)?(?:[/.-]\d{1,2}[/.-]| [a-z]{3,9} )\d{4}")
+_MAX_DATE_DISTANCE = 120
+_MAX_DOMAINS = 3
 
 
-def deadline_in(text: str, today: date) -> date | None:
-    """The day until which an announcement can be answered, where it says one that has not passed."""
-    text = fold(text)
-    for said in _DEADLINE.finditer(text):
-        found = _DAY.search(text, said.end(), said.end() + _NEAR)
-        with suppress(WrongDate):
-            if found and (day := parse_date(found[0], Tense.COMING, today)) >= today:
+def find_tender_deadline(text: str, today: date) -> date | None:
+    """Return the first deadline in a French tender announcement that has not passed, or None."""
+    text = normalize(text)
+    for keyword in _DEADLINE.finditer(text):
+        date_match = _DATE.search(text, keyword.end(), keyword.end() + _MAX_DATE_DISTANCE)
+        with suppress(InvalidDateError):
+            if date_match and (day := parse_date(date_match[0], DateTense.COMING, today)) >= today:
                 return day
     return None
 
 
-def domains_in(title: str, text: str, names: Collection[str]) -> tuple[str, ...]:
-    """The domains of competence that an announcement is about: those of its title, else those that it says most."""
-    for said in (fold(title), fold(text)):
-        counts = {name: len(re.findall(rf"\b{re.escape(fold(name))}\b", said)) for name in names}
-        if found := sorted(filter(counts.get, names), key=lambda name: -counts[name]):
-            return tuple(found[:_MOST_DOMAINS])
+def find_tender_domains(title: str, text: str, names: Collection[str]) -> tuple[str, ...]:
+    """Return up to three domain ``names`` found in the title, or else in the text, most frequent first."""
+    for normalized in (normalize(title), normalize(text)):
+        counts = {name: len(re.findall(rf"\b{re.escape(normalize(name))}\b", normalized)) for name in names}
+        if matches := sorted(filter(counts.get, names), key=lambda name: -counts[name]):
+            return tuple(matches[:_MAX_DOMAINS])
     return ()

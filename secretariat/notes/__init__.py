@@ -1,1 +1,1 @@
-"""What is written down about a member and what is left to do: notes, tasks, files."""
+"""Manage the notes, tasks and files attached to members."""

@@ -1,18 +1,18 @@
-"""What may be asked about notes and tasks."""
+"""Define the validated commands for notes and tasks."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
 
-from secretariat.base.fields import FieldCheck
-from secretariat.base.i18n import N_
-from secretariat.notes.rules import LONGEST_NOTE, LONGEST_TASK, NoteKind
+from secretariat.core.dataclass_fields import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.notes.rules import MAX_NOTE_LENGTH, MAX_TASK_LENGTH, NoteKind
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveTask:
-    """Add a task, or change the one of ``id``. Without an ``assignee`` it is everybody's."""
+    """Add a task, or update the task ``id``. An empty ``assignee`` means everybody."""
 
     id: int | None = None
     version: int | None = None
@@ -22,18 +22,20 @@ class SaveTask:
     assignee: str = ""
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.squeeze_all()
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
         check.require("text", N_("Type what there is to do."))
-        if len(self.text) > LONGEST_TASK:
-            check.refuse("text", N_("A task is said in {most} letters: put the rest in a note."), most=LONGEST_TASK)
-        check.years()
+        if len(self.text) > MAX_TASK_LENGTH:
+            check.add_error(
+                "text", N_("A task is said in {most} letters: put the rest in a note."), most=MAX_TASK_LENGTH
+            )
+        check.check_years()
         check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AddNote:
-    """Note what a party said, or its contact ``person_id``, now; the ``tasks`` that it speaks of are made with it."""
+    """Add a note and its ``tasks`` to a party; ``person_id`` is the contact spoken to."""
 
     party_id: int
     text: str
@@ -47,7 +49,7 @@ class AddNote:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EditNote:
-    """Correct a note; its hour and its author stay."""
+    """Correct a note, keeping its time and author."""
 
     id: int
     version: int
@@ -60,9 +62,9 @@ class EditNote:
 
 
 def _check_note(request: AddNote | EditNote) -> None:
-    check = FieldCheck(request)
+    check = FieldValidator(request)
     check.require("text", N_("Type what was said, then note it."))
-    if len(request.text) > LONGEST_NOTE:
-        check.refuse("text", N_("This is too long for a note: save it as a file, and drop that on the record."))
-    check.word("kind", NoteKind)
+    if len(request.text) > MAX_NOTE_LENGTH:
+        check.add_error("text", N_("This is too long for a note: save it as a file, and drop that on the record."))
+    check.parse_choice("kind", NoteKind)
     check.finish()

@@ -1,17 +1,17 @@
-"""What screens and commands receive of notes, tasks and files."""
+"""Define the read-only rows of notes, tasks and attached files."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date, datetime
 
-from secretariat.base.text import is_same_name
+from secretariat.core.text_normalization import is_same_name
 from secretariat.notes.rules import NoteKind
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class NoteRow:
-    """A note; ``person`` is the name of ``person_id``, empty without one."""
+class PartyNoteRow:
+    """Hold a note; ``person`` is the name of ``person_id``, or empty."""
 
     id: int
     version: int
@@ -29,7 +29,7 @@ class NoteRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class TaskRow:
-    """A task; ``party`` is the name of ``party_id``, empty without one."""
+    """Hold a task; ``party`` is the name of ``party_id``, or empty."""
 
     id: int
     version: int
@@ -41,14 +41,14 @@ class TaskRow:
     assignee: str
     done_at: datetime | None
 
-    def is_for(self, name: str) -> bool:
-        """Whether it is that person's, or everybody's."""
+    def is_assigned_to(self, name: str) -> bool:
+        """Return whether the task is assigned to this person or to everybody."""
         return not self.assignee.strip() or is_same_name(self.assignee, name)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class FileRow:
-    """A file of a record, of ``size`` bytes; ``note_id`` is the e-mail that it came with or is."""
+class PartyFileRow:
+    """Describe an attached file of ``size`` bytes; ``note_id`` is the e-mail note it belongs to."""
 
     id: int
     note_id: int | None

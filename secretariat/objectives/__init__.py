@@ -1,1 +1,1 @@
-"""The objectives that an assembly voted, and the actions that serve them."""
+"""Track the objectives voted by general assemblies and the actions taken towards them."""

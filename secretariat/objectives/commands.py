@@ -1,18 +1,18 @@
-"""What users ask of objectives and actions."""
+"""Define the validated commands for objectives and their actions."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
 
-from secretariat.base.fields import FieldCheck
-from secretariat.base.i18n import N_
-from secretariat.meetings.decisions.rules import DecisionState, Horizon
+from secretariat.core.dataclass_fields import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.meetings.decisions.rules import DecisionHorizon, DecisionState
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveObjective:
-    """Add an objective, or change the one with ``objective_id``; a resolution names its assembly by itself."""
+    """Add an objective or update ``objective_id``; a ``resolution_id`` overrides ``meeting_id``."""
 
     title: str
     details: str = ""
@@ -23,20 +23,20 @@ class SaveObjective:
     version: int | None = None
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.squeeze("title")
+        check = FieldValidator(self)
+        check.collapse_spaces("title")
         check.require("title", N_("Say what the objective is."))
-        check.years()
+        check.check_years()
         check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveAction:
-    """Add an action, or change the one with ``action_id``; one that ends without ``closed_on`` ends today."""
+    """Add an action or update ``action_id``; when it is closed, ``closed_on`` defaults to today."""
 
     name: str
     objective_id: int | None = None
-    horizon: Horizon = Horizon.SHORT
+    horizon: DecisionHorizon = DecisionHorizon.SHORT
     person_id: int | None = None
     responsible: str = ""
     due_on: date | None = None
@@ -47,12 +47,12 @@ class SaveAction:
     version: int | None = None
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.squeeze("name", "responsible")
+        check = FieldValidator(self)
+        check.collapse_spaces("name", "responsible")
         check.require("name", N_("Say what is to be done."))
-        check.word("horizon", Horizon)
-        check.word("state", DecisionState)
+        check.parse_choice("horizon", DecisionHorizon)
+        check.parse_choice("state", DecisionState)
         if self.state is DecisionState.DROPPED:
             check.require("standing", N_("Say why it is dropped: the assembly will ask."))
-        check.years()
+        check.check_years()
         check.finish()

@@ -1,23 +1,23 @@
-"""What screens and papers receive about objectives and their actions."""
+"""Define the read-only rows of objectives and their actions."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
 
-from secretariat.meetings.decisions.rules import OPEN_STATES, DecisionState, Horizon
+from secretariat.meetings.decisions.rules import OPEN_STATES, DecisionHorizon, DecisionState
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ActionRow:
-    """One action; ``is_late`` is judged on the day that was asked for."""
+    """Hold an action; ``is_late`` is as of the date of the query."""
 
     id: int
     version: int
     name: str
     objective_id: int | None
     objective: str
-    horizon: Horizon
+    horizon: DecisionHorizon
     person_id: int | None
     responsible: str
     due_on: date | None
@@ -33,8 +33,11 @@ class ActionRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class VoteChoice:
-    """An assembly, or one of the resolutions that it adopted, with its ``number``; not yearly if extraordinary."""
+class ObjectiveVoteChoice:
+    """Identify an assembly, or one of its adopted resolutions, that an objective can refer to.
+
+    ``is_yearly`` is False for an extraordinary assembly.
+    """
 
     meeting_id: int
     meeting: str
@@ -48,7 +51,7 @@ class VoteChoice:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ObjectiveRow:
-    """One objective with its actions; ``vote`` is None where no assembly of the file stands behind it."""
+    """Hold an objective with its actions; ``vote`` is None if no assembly on file voted it."""
 
     id: int
     version: int
@@ -57,23 +60,23 @@ class ObjectiveRow:
     meeting_id: int | None
     resolution_id: int | None
     voted_on: date | None
-    vote: VoteChoice | None
+    vote: ObjectiveVoteChoice | None
     actions: tuple[ActionRow, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Plan:
-    """All objectives in the order in which they were written, all actions, and the assemblies from the latest."""
+class ActionPlan:
+    """Hold all objectives in creation order, all actions, and the assemblies, newest first."""
 
     today: date
     objectives: tuple[ObjectiveRow, ...]
     actions: tuple[ActionRow, ...]
-    votes: tuple[VoteChoice, ...]
+    votes: tuple[ObjectiveVoteChoice, ...]
 
     @property
-    def last_assembly(self) -> VoteChoice | None:
-        return next((each for each in self.votes if each.is_held and each.is_yearly), None)
+    def last_assembly(self) -> ObjectiveVoteChoice | None:
+        return next((vote for vote in self.votes if vote.is_held and vote.is_yearly), None)
 
     @property
-    def next_assembly(self) -> VoteChoice | None:
-        return next((each for each in reversed(self.votes) if not each.is_held and each.is_yearly), None)
+    def next_assembly(self) -> ObjectiveVoteChoice | None:
+        return next((vote for vote in reversed(self.votes) if not vote.is_held and vote.is_yearly), None)

@@ -1,1 +1,1 @@
-"""The press and partners: contacts, releases, what was published."""
+"""Manage press and partner contacts, press releases and media coverage."""

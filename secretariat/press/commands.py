@@ -1,19 +1,19 @@
-"""What may be asked about the press."""
+"""Define the validated commands for press contacts, releases and coverage."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass, fields
 from datetime import date, time
 
-from secretariat.base.fields import FieldCheck
-from secretariat.base.i18n import N_
-from secretariat.base.identifiers import check_email
+from secretariat.core.dataclass_fields import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.core.identifier_validation import check_email
 from secretariat.press.rules import LONGEST_NOTE, LONGEST_RELEASE, ContactKind, clean_link
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SavePressContact:
-    """Add a contact, or change the one of ``id``. Who ``refuses`` is sent no release any more."""
+    """Add a press contact or update contact ``id``; ``refuses`` opts out of all releases."""
 
     id: int | None = None
     version: int | None = None
@@ -30,18 +30,18 @@ class SavePressContact:
     heard_on: date | None = None
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.squeeze_all()
-        check.word("kind", ContactKind)
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        check.parse_choice("kind", ContactKind)
         check.require("medium", N_("Type the name of the medium or of the partner."))
-        check.read("email", check_email)
-        check.years()
+        check.parse("email", check_email)
+        check.check_years()
         check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveRelease:
-    """Add a release, or change the one of ``id``. An embargo has a day and an hour, in the association's zone."""
+    """Add a press release or update release ``id``. The embargo is in the association's time zone."""
 
     id: int | None = None
     version: int | None = None
@@ -58,27 +58,27 @@ class SaveRelease:
     contact: str = ""
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
+        check = FieldValidator(self)
         check.require("title", N_("Type a title that tells the news."))
         check.require("dated_on")
         check.require("lead", N_("Say in a few lines who, what, where, when and why."))
         if (self.embargo_on is None) != (self.embargo_time is None):
             missing = "embargo_on" if self.embargo_on is None else "embargo_time"
-            check.refuse(missing, N_("An embargo has a day and an hour: type both, or none."))
+            check.add_error(missing, N_("An embargo has a day and an hour: type both, or none."))
         if self.quote.strip():
             check.require("quoted", N_("Type who said it, and as what."))
         for field in fields(self):
             if len(str(getattr(self, field.name))) > (
-                most := LONGEST_NOTE if field.name == "title" else LONGEST_RELEASE
+                max_length := LONGEST_NOTE if field.name == "title" else LONGEST_RELEASE
             ):
-                check.refuse(field.name, N_("This is longer than {most} letters: shorten it."), most=most)
-        check.years()
+                check.add_error(field.name, N_("This is longer than {most} letters: shorten it."), most=max_length)
+        check.check_years()
         check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveCoverage:
-    """Note what was published, or change the note of ``id``; ``note`` is one sentence of one's own (NET-75)."""
+    """Add a press mention or update mention ``id``; ``note`` is the user's own sentence (NET-75)."""
 
     id: int | None = None
     version: int | None = None
@@ -92,13 +92,13 @@ class SaveCoverage:
     dispatch: str = ""
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.squeeze_all()
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
         check.require("title", N_("Type the title of the article or of the broadcast."))
         check.require("medium", N_("Type the name of the medium or of the partner."))
         check.require("published_on")
-        check.read("link", clean_link)
+        check.parse("link", clean_link)
         if len(self.note) > LONGEST_NOTE:
-            check.refuse("note", N_("Keep one sentence of your own: copying an article needs a licence."))
-        check.years()
+            check.add_error("note", N_("Keep one sentence of your own: copying an article needs a licence."))
+        check.check_years()
         check.finish()

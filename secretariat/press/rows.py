@@ -1,4 +1,4 @@
-"""What is shown of the press."""
+"""Define the read-only rows of press contacts, releases and coverage."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from secretariat.press.rules import ContactKind
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PressContactRow:
-    """A contact; ``last_on`` is the last exchange or article, ``is_stale`` when that is three years ago."""
+    """Hold a press contact; ``is_stale`` if ``last_on`` (exchange or article) is over 3 years ago."""
 
     id: int
     version: int
@@ -29,15 +29,17 @@ class PressContactRow:
     is_stale: bool
 
     @property
-    def called(self) -> str:
-        """The person, else the newsroom."""
+    def display_name(self) -> str:
+        """Return the person's name, or the medium for a newsroom."""
         return self.name or self.medium
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReleaseRow:
-    """A release; ``embargo_at`` is in the association's zone. It reached ``sent`` readers, first on ``sent_on``, and
-    is on its way to ``waiting`` others."""
+    """Hold a press release; ``embargo_at`` is in the association's time zone.
+
+    ``sent`` counts the recipients reached, first on ``sent_on``; ``waiting`` counts those still queued.
+    """
 
     id: int
     version: int
@@ -59,13 +61,13 @@ class ReleaseRow:
 
     @property
     def name(self) -> str:
-        """What a list looks it up by."""
+        """Return the title, by which lists look the release up."""
         return self.title
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CoverageRow:
-    """One article or broadcast; ``release`` is the title of the release that it follows."""
+    """Hold an article or broadcast; ``release`` is the title of the related press release."""
 
     id: int
     version: int
@@ -81,13 +83,13 @@ class CoverageRow:
 
     @property
     def name(self) -> str:
-        """What a list looks it up by."""
+        """Return the medium, by which lists look the article up."""
         return self.medium
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Figures:
-    """The association in figures on a day; ``events`` are those held until then in the ``year``, as it is called."""
+class PressFigures:
+    """Hold the key figures on a date; ``events`` counts those held so far in the named ``year``."""
 
     on: date
     year: str
@@ -98,8 +100,8 @@ class Figures:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ReleaseStart:
-    """What a new release begins with: a sentence of today's figures, who the association is, and who answers."""
+class ReleaseDefaults:
+    """Hold the initial texts of a new release: key figures, « about » paragraph and press contact."""
 
     figures: str
     about: str

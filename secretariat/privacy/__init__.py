@@ -1,1 +1,1 @@
-"""Personal data: all that is held on one person, for how long, its erasure, and the register of requests."""
+"""Handle personal data: access, retention, erasure and the register of GDPR requests."""

@@ -1,4 +1,4 @@
-"""What the screens, the commands and the papers about personal data show."""
+"""Define the read-only rows of data subjects, requests, exports and erasures."""
 
 from __future__ import annotations
 
@@ -7,42 +7,44 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import TYPE_CHECKING, Any
 
-from secretariat.base.i18n import Reason, _
-from secretariat.base.text import search_key
+from secretariat.core.i18n import Reason, _
+from secretariat.core.text_normalization import search_key
 from secretariat.members.rows import ConsentRow
-from secretariat.privacy.rules import Right, Tie, answer_by
+from secretariat.privacy.rules import DataSubjectRight, RetentionCategory, compute_answer_deadline
 
 if TYPE_CHECKING:
-    from secretariat.privacy.rules.traces import Traces
+    from secretariat.privacy.rules.identifier_matching import TraceMatcher
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class PersonRow:
-    """Somebody whom the file knows; ``id`` is that of his record, and below zero for who has none.
+class DataSubjectRow:
+    """Hold a person in the database; ``id`` is the party id, or negative without a record.
 
-    ``party_ids`` are all his records, absorbed and deleted ones too, ``registration_ids`` the places that he took
-    without one. He was what ``tie`` says until ``since``, and is kept ``until`` a day; all three are empty while he
-    ``is`` something still. An ``obstacle`` keeps him from being made anonymous.
+    ``party_ids`` includes merged and deleted records; ``registration_ids`` are guest registrations. Retention for the
+    category ``tie`` runs from ``since`` to ``until``; all three are None while ``is_still`` names an active role. An
+    ``obstacle`` prevents anonymisation.
     """
 
     id: int
     name: str
     sort_key: str
     email: str = ""
-    has_left_email: bool = False  # it is that of a post that he left: it tells who he is, and reaches somebody else
+    # ``email`` is that of a former job: it identifies the person but reaches somebody else
+    has_left_email: bool = False
     number: str = ""
     organisation: str = ""
     party_ids: frozenset[int] = frozenset()
     registration_ids: frozenset[int] = frozenset()
-    other_rows: frozenset[tuple[str, int]] = frozenset()  # by table and id: what is his without naming a record
+    # (table, id) of owned rows that have no link to a party
+    other_rows: frozenset[tuple[str, int]] = frozenset()
     is_still: str = ""
-    tie: Tie | None = None
+    tie: RetentionCategory | None = None
     since: date | None = None
     until: date | None = None
-    reprieve: str | None = None  # why he is kept longer, where he is
+    reprieve: str | None = None  # reason for extended retention, if any
     obstacle: Reason | None = None
     other_obstacles: tuple[Reason, ...] = ()
-    is_officer: bool = False  # he was: his name is kept
+    is_officer: bool = False  # former officers keep their name
 
     @property
     def search_key(self) -> str:
@@ -50,20 +52,20 @@ class PersonRow:
 
     @property
     def standing(self) -> str:
-        """« Adhérent », « Ancien contact »."""
+        """Return the label of the person's role, such as « Adhérent » or « Ancien contact »."""
         return _(self.tie.label) if self.tie else _(self.is_still) if self.is_still else ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class RequestRow:
-    """One line of the register; ``person_id`` is empty for somebody whom the file does not know, or no longer."""
+class DataRequestRow:
+    """Hold a GDPR request; ``person_id`` is None if the requester has no record."""
 
     id: int
     version: int
     person_id: int | None = None
     name: str
     email: str
-    kind: Right
+    kind: DataSubjectRight
     received_on: date
     identity: str
     is_extended: bool
@@ -72,12 +74,12 @@ class RequestRow:
 
     @property
     def due_on(self) -> date:
-        return answer_by(self.received_on, is_extended=self.is_extended)
+        return compute_answer_deadline(self.received_on, is_extended=self.is_extended)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Part:
-    """What one table holds of somebody: ``rows`` as they are read under ``titles``, ``data`` as they are stored."""
+class DossierSection:
+    """Hold one table's data on a person: readable ``rows`` under ``titles``, and raw ``data``."""
 
     key: str
     title: str
@@ -85,30 +87,30 @@ class Part:
     rows: tuple[tuple[str, ...], ...]
     data: tuple[Mapping[str, Any], ...] = ()
 
-    def said(self, row: tuple[str, ...], start: int = 0) -> list[str]:
-        """The cells of a row that hold something, from one on, each behind its title."""
+    def format_cells(self, row: tuple[str, ...], start: int = 0) -> list[str]:
+        """Format the non-empty cells of a row, from index ``start``, as « title: value »."""
         cells = zip(self.titles[start:], row[start:], strict=True)
         return [_("{title}: {state}", title=title, state=cell) for title, cell in cells if cell]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Dossier:
-    """Everything that is held on somebody on a day."""
+class PersonalDataDossier:
+    """Hold all data stored about a person on a date."""
 
-    person: PersonRow
+    person: DataSubjectRow
     on: date
-    parts: tuple[Part, ...]
+    parts: tuple[DossierSection, ...]
     consents: tuple[ConsentRow, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ErasurePlan:
-    """What making these people anonymous would do, in sentences; nothing is done while there are ``obstacles``.
+    """Describe what anonymising these people would do; any ``obstacles`` prevent it.
 
-    ``erased`` counts their rows by title. ``documents`` are those of others that name them, and cannot be rewritten.
+    ``erased`` counts their rows by title. ``documents`` belong to others, name them, and cannot be rewritten.
     """
 
-    people: tuple[PersonRow, ...]
+    people: tuple[DataSubjectRow, ...]
     obstacles: tuple[str, ...] = ()
     erased: Mapping[str, int] = field(default_factory=dict)
     mention_count: int = 0
@@ -118,20 +120,20 @@ class ErasurePlan:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Erased:
-    """What the people are called now, and the ``traces`` that told them, for what lies outside the file.
+class ErasureResult:
+    """Hold the new pseudonyms, and the ``traces`` needed to clean data outside the database.
 
-    It ``is_wiped`` unless the free room of the database is still to be cleaned.
+    ``is_wiped`` is False if the database's free space still has to be wiped.
     """
 
     names: tuple[str, ...]
-    traces: Traces
+    traces: TraceMatcher
     is_wiped: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Waiting:
-    """What the first page says: the requests to answer, and how many people are on the list of the year."""
+class PrivacyReminders:
+    """Hold the open requests and the number of people past retention, for the dashboard."""
 
-    requests: tuple[RequestRow, ...] = ()
+    requests: tuple[DataRequestRow, ...] = ()
     lapsed_count: int = 0

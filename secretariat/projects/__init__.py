@@ -1,1 +1,1 @@
-"""Projects that members carry and a committee labels."""
+"""Manage members' projects that apply for a label awarded by a committee."""

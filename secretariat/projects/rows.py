@@ -1,4 +1,4 @@
-"""What screens and papers receive about projects."""
+"""Define the read-only rows of projects, reviews and opinions."""
 
 from __future__ import annotations
 
@@ -7,27 +7,37 @@ from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 
-from secretariat.meetings.rules import ENDINGS, MeetingState
-from secretariat.meetings.voting.rules.figures import Figures
-from secretariat.meetings.voting.rules.words import ResolutionState
-from secretariat.projects.rules import LABELS, OVER, RAPPORTEURS, Advance, Days, Delays, Opinion, Stage, Stop
+from secretariat.meetings.rules import ENDED_MEETING_STATES, MeetingState
+from secretariat.meetings.voting.rules.enums import ResolutionState
+from secretariat.meetings.voting.rules.result_snapshots import VoteFigures
+from secretariat.projects.rules import (
+    FINAL_PROGRESS_STATES,
+    LABEL_OPINIONS,
+    RAPPORTEUR_COUNT,
+    Opinion,
+    ProjectDeadlines,
+    ProjectLeadTimes,
+    ProjectProgress,
+    ProjectStage,
+    ProjectStopReason,
+)
 from secretariat.projects.rules import next_follow_up as _year_after
-from secretariat.projects.rules.grid import Grid
+from secretariat.projects.rules.scoring_grid import ScoringGrid
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class RulesRow:
-    """The rules in force; ``version`` is None while they are the usual ones."""
+class LabelRulesRow:
+    """Hold the labelling rules in force; ``version`` is None for the defaults."""
 
-    grid: Grid
-    delays: Delays
+    grid: ScoringGrid
+    delays: ProjectLeadTimes
     members_only: bool = True
     version: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ReviewRow:
-    """One rapporteur; ``marks`` are empty until they are given."""
+    """Hold one reviewer's review; ``marks`` is empty until they are given."""
 
     id: int
     version: int
@@ -39,10 +49,11 @@ class ReviewRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OpinionRow:
-    """An opinion before a committee, and what became of its vote.
+    """Hold an opinion submitted to a committee and the outcome of its vote.
 
-    ``reference`` names it among what was sent; it ``is_amended`` when the resolution no longer reads as it was written
-    here. ``recused`` are names with reasons. Its letter, in ``mailing_id``, has a ``notified_on`` once it left.
+    ``reference`` identifies its letter in the outbox; ``is_amended`` means that the resolution differs from the
+    submitted text. ``recused`` holds (name, reason) pairs. ``notified_on`` is set once the letter in ``mailing_id`` is
+    sent.
     """
 
     id: int
@@ -59,7 +70,7 @@ class OpinionRow:
     resolution_id: int
     reference: str
     state: ResolutionState
-    figures: Figures | None
+    figures: VoteFigures | None
     recused: tuple[tuple[str, str], ...]
     opinion: Opinion | None
     reasons: str
@@ -73,6 +84,7 @@ class OpinionRow:
 
     @property
     def is_written(self) -> bool:
+        """Return whether the notification letter has been created."""
         return self.mailing_id is not None
 
     @property
@@ -81,22 +93,23 @@ class OpinionRow:
 
     @property
     def is_given(self) -> bool:
-        """Whether the committee adopted it, and it is known which opinion that was."""
+        """Return whether the committee adopted a known opinion with no unreconciled amendment."""
         return self.is_voted and self.opinion is not None and not self.is_amended
 
     @property
     def is_label(self) -> bool:
-        return self.is_given and self.opinion in LABELS
+        """Return whether the adopted opinion awards the label."""
+        return self.is_given and self.opinion in LABEL_OPINIONS
 
     @property
     def is_complete(self) -> bool:
-        """Whether it has all that its notification says."""
+        """Return whether the opinion is adopted and has all the texts that its notification needs."""
         return self.is_given and bool(self.reasons) and (self.opinion is not Opinion.RESERVES or bool(self.advice))
 
     @property
     def is_awaited(self) -> bool:
-        """Whether its meeting may still give an opinion: this one, or another in the place of one that it rejected."""
-        return self.meeting_state not in ENDINGS and self.state in (
+        """Return whether the meeting can still adopt this opinion, or replace it after a rejection."""
+        return self.meeting_state not in ENDED_MEETING_STATES and self.state in (
             ResolutionState.PENDING,
             ResolutionState.OPEN,
             ResolutionState.REJECTED,
@@ -105,19 +118,19 @@ class OpinionRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FollowUpRow:
-    """The news of one day."""
+    """Hold one progress report on a project."""
 
     id: int
     version: int
     noted_on: date
-    advance: Advance
+    advance: ProjectProgress
     jobs: int | None
     text: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AidRow:
-    """What a funder notified to a labelled project, as its carrier declared it; ``id`` is the project's."""
+    """Hold the funding of a labelled project as declared by its carrier; ``id`` is the project's."""
 
     id: int
     title: str
@@ -128,9 +141,9 @@ class AidRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProjectRow:
-    """All of one project; ``opinions`` and ``follow_ups`` from the oldest, ``days`` counted back from its closing.
+    """Hold a whole project; ``opinions`` and ``follow_ups`` are oldest first, ``days`` its deadlines.
 
-    Its carrier ``is_asked`` for news once the request that is due was written, ``asked_on`` the day on which it left.
+    ``has_news_request`` is set once the due request for news is written; ``asked_on`` is the date it was sent.
     """
 
     id: int
@@ -146,101 +159,102 @@ class ProjectRow:
     asked: Decimal | None
     received_on: date
     admitted_on: date | None
-    grid: Grid
+    grid: ScoringGrid
     reviews: tuple[ReviewRow, ...]
     opinions: tuple[OpinionRow, ...]
     follow_ups: tuple[FollowUpRow, ...]
     aid: Decimal | None
     aid_on: date | None
-    stop: Stop | None
+    stop: ProjectStopReason | None
     stopped_on: date | None
     stop_reason: str
-    days: Days
-    is_asked: bool = False
+    days: ProjectDeadlines
+    has_news_request: bool = False
     asked_on: date | None = None
 
     @property
-    def sheets(self) -> tuple[tuple[int, ...], ...]:
-        """The marks of those rapporteurs who gave them."""
-        return tuple(each.marks for each in self.reviews if each.marks)
+    def mark_sets(self) -> tuple[tuple[int, ...], ...]:
+        """Return one tuple of marks per reviewer who has given them."""
+        return tuple(review.marks for review in self.reviews if review.marks)
 
     @property
     def note(self) -> Fraction | None:
-        """Out of 5, once both rapporteurs gave their marks."""
-        return self.grid.mean(self.sheets) if len(self.sheets) >= RAPPORTEURS else None
+        """Return the mean score out of 5, or None until both reviewers have given their marks."""
+        return self.grid.compute_mean_score(self.mark_sets) if len(self.mark_sets) >= RAPPORTEUR_COUNT else None
 
     @property
     def proposal(self) -> Opinion | None:
-        return None if (note := self.note) is None else self.grid.proposal(note)
+        """Return the opinion that the mean score suggests, or None without a score."""
+        return None if (score := self.note) is None else self.grid.suggest_opinion(score)
 
     @property
-    def current(self) -> OpinionRow | None:
-        """The latest opinion that was voted, or is still to be."""
-        return next((each for each in reversed(self.opinions) if each.is_voted or each.is_awaited), None)
+    def current_opinion(self) -> OpinionRow | None:
+        """Return the latest opinion that was adopted or still awaits its vote, or None."""
+        return next((opinion for opinion in reversed(self.opinions) if opinion.is_voted or opinion.is_awaited), None)
 
     @property
     def label(self) -> OpinionRow | None:
-        """The opinion that gave the label, even if that was withdrawn since."""
-        return current if (current := self.current) is not None and current.is_label else None
+        """Return the opinion that awarded the label, even if since withdrawn, or None."""
+        return current if (current := self.current_opinion) is not None and current.is_label else None
 
     @property
-    def stage(self) -> Stage:
-        current = self.current
+    def stage(self) -> ProjectStage:
+        current = self.current_opinion
         if self.stop is not None:
-            return Stage.CLOSED
+            return ProjectStage.CLOSED
         if current is None:
             if self.admitted_on is None:
-                return Stage.RECEIVED
-            return Stage.REVIEW if self.note is None else Stage.READY
+                return ProjectStage.RECEIVED
+            return ProjectStage.REVIEW if self.note is None else ProjectStage.READY
         if not current.is_voted:
-            return Stage.SCHEDULED
+            return ProjectStage.SCHEDULED
         if not (current.is_given and current.notified_on):
-            return Stage.TO_NOTIFY
+            return ProjectStage.TO_NOTIFY
         if current.opinion is Opinion.ADJOURNED:
-            return Stage.READY
-        is_over = not current.is_label or (self.follow_ups and self.follow_ups[-1].advance in OVER)
-        return Stage.CLOSED if is_over else Stage.FOLLOWED
+            return ProjectStage.READY
+        is_over = not current.is_label or (self.follow_ups and self.follow_ups[-1].advance in FINAL_PROGRESS_STATES)
+        return ProjectStage.CLOSED if is_over else ProjectStage.FOLLOWED
 
     @property
     def adjournment(self) -> OpinionRow | None:
-        """The opinion that adjourned it, once notified, while it waits to come back."""
-        return self.current if self.stage is Stage.READY else None
+        """Return the notified opinion that adjourned the project while it awaits resubmission."""
+        return self.current_opinion if self.stage is ProjectStage.READY else None
 
     @property
     def follow_up_on(self) -> date | None:
-        """When news are next due."""
-        if self.stage is not Stage.FOLLOWED or self.label is None:
+        """Return the date when the next progress report is due, or None."""
+        if self.stage is not ProjectStage.FOLLOWED or self.label is None:
             return None
         return _year_after(self.follow_ups[-1].noted_on if self.follow_ups else self.label.given_on)
 
     @property
     def news_reference(self) -> str:
-        """What names the next request for news among what was sent."""
+        """Return the outbox reference of the next request for news; empty without a label."""
         return f"{self.label.number}-{len(self.follow_ups) + 1}" if self.label is not None else ""
 
     def awaits_number(self, meeting_id: int) -> bool:
-        """Whether a meeting gave it a label that is complete and has no attestation yet."""
+        """Return whether this meeting awarded a complete label that has no certificate number yet."""
         label = self.label if self.stop is None else None
         return label is not None and label.meeting_id == meeting_id and label.is_complete and not label.number
 
     @property
     def due_on(self) -> date | None:
-        """The last day for what it waits for."""
-        stage, current = self.stage, self.current
-        if stage is Stage.SCHEDULED and current is not None:
+        """Return the deadline of the project's current stage, or None."""
+        stage, current = self.stage, self.current_opinion
+        if stage is ProjectStage.SCHEDULED and current is not None:
             return current.given_on if self.note is not None else self.days.review_on
         return {
-            Stage.RECEIVED: self.days.file_on,
-            Stage.REVIEW: self.days.review_on,
-            Stage.READY: self.days.committee_on,
-            Stage.TO_NOTIFY: self.closes_on,
-            Stage.FOLLOWED: self.follow_up_on,
+            ProjectStage.RECEIVED: self.days.file_on,
+            ProjectStage.REVIEW: self.days.review_on,
+            ProjectStage.READY: self.days.committee_on,
+            ProjectStage.TO_NOTIFY: self.closes_on,
+            ProjectStage.FOLLOWED: self.follow_up_on,
         }.get(stage)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class SittingChoice:
-    """A meeting of a commission or a committee that is not over."""
+class CommitteeMeetingChoice:
+    """Identify a committee meeting that has not ended."""
 
     id: int
     title: str

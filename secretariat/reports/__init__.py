@@ -1,1 +1,1 @@
-"""The year's report: its figures with their rows, and the page of each member."""
+"""Produce the annual activity report and each member's yearly summary."""

@@ -1,28 +1,28 @@
-"""What may be asked about a year's report."""
+"""Define the validated commands for the annual report."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 
-from secretariat.base.fields import FieldCheck
-from secretariat.base.i18n import N_
-from secretariat.reports.rules import LONGEST_SENTENCE, Card
+from secretariat.core.dataclass_fields import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.reports.rules import LONGEST_SENTENCE, ReportCard
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveSentence:
-    """Put these words under a card of the draft of a year; without any, the card has no sentence."""
+    """Set the sentence under a card of a year's draft report; an empty text means no sentence."""
 
     year: int
-    card: Card
+    card: ReportCard
     text: str
-    over: str | None = None  # the sentence that was shown
+    over: str | None = None  # the sentence that the edit started from
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.squeeze_all()
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
         if len(self.text) > LONGEST_SENTENCE:
-            check.refuse(
+            check.add_error(
                 "text",
                 N_("Under a figure there is room for {most} letters: shorten this sentence."),
                 most=LONGEST_SENTENCE,

@@ -1,1 +1,1 @@
-"""Rechercher partout: everything that was written in the file, found by a few words (decision 051)."""
+"""Provide the global full-text search of the database (« Rechercher partout », decision 051)."""

@@ -1,4 +1,4 @@
-"""What is searched, and what is answered."""
+"""Define the entries of the search index and the search results."""
 
 from __future__ import annotations
 
@@ -7,46 +7,56 @@ from datetime import date
 from functools import cached_property
 from typing import NamedTuple
 
-from secretariat.base.formats import phone
-from secretariat.base.i18n import _
-from secretariat.directory.places import MeetingStep, OneMeeting, Place, Quoted
+from secretariat.core.formatting import format_phone
+from secretariat.core.i18n import _
 from secretariat.meetings.rules import MinutesState
-from secretariat.search.rules import Fit, Group, Standing
-from secretariat.search.rules.excerpts import Marked, best_sentence, line_of, marked, sentences
-from secretariat.search.rules.questions import Question
+from secretariat.overview.routes import MeetingRoute, MeetingStep, MinutesQuote, Route
+from secretariat.search.rules import MatchQuality, SearchGroup, SearchRank
+from secretariat.search.rules.excerpts import (
+    HighlightedText,
+    build_excerpt,
+    find_best_sentence,
+    highlight_matches,
+    split_sentences,
+)
+from secretariat.search.rules.query_parser import SearchQuery
 
-_LONGEST = 300  # letters of a sentence that only stands beside the answer
+_MAX_CONTEXT_LENGTH = 300  # characters of a sentence shown around the match
 
 
-class Source(NamedTuple):
-    """What a passage is part of, as the head of its panel says it; ``minutes`` is their state for a meeting."""
+class SearchEntrySource(NamedTuple):
+    """Describe the record that an entry belongs to; ``minutes`` is the state of a meeting's minutes."""
 
     title: str
     subtitle: str = ""
     minutes: MinutesState | None = None
 
 
-class Filed(NamedTuple):
-    """A page, from 1, of a file that is kept; 0 for the file as a whole."""
+class StoredFilePage(NamedTuple):
+    """Identify a page of a stored file, counted from 1; 0 means the whole file."""
 
     digest: str
     name: str
     page: int = 0
 
 
-class Passage(NamedTuple):
-    """One thing that can be found: a tuple, since they are made and compared by tens of thousands.
+class SearchEntry(NamedTuple):
+    """Hold one searchable item. It is a tuple because tens of thousands are built and compared.
 
-    What has a name has a ``title``; a sentence has only its ``text``. ``detail`` is its second line. Searched without
-    being shown are ``names`` (others that it has or had), ``codes`` (its numbers, found when typed whole), ``facts``,
-    and ``about``: what it belongs to, which tells answers apart and finds none alone. ``phones`` are international,
-    each with its sort. ``heading``, ``before`` and ``after`` stand around a paragraph; ``state`` is that of a
-    decision.
+    Attributes:
+        title: Name of the item; empty for a paragraph, which has only ``text``.
+        detail: Second line of the result.
+        names: Other or former names, searched but not shown, like ``facts``.
+        codes: Numbers that match when typed in full.
+        about: Context that narrows results but never matches alone.
+        phones: Pairs of an international number and its kind.
+        heading: Heading above a paragraph; ``before`` and ``after`` are its neighbours.
+        state: State of a decision.
     """
 
-    group: Group
-    place: Place
-    source: Source
+    group: SearchGroup
+    route: Route
+    source: SearchEntrySource
     title: str = ""
     text: str = ""
     detail: str = ""
@@ -61,118 +71,124 @@ class Passage(NamedTuple):
     before: str = ""
     after: str = ""
     state: str = ""
-    file: Filed | None = None
-    standing: Standing = Standing.PRESENT
+    file: StoredFilePage | None = None
+    rank: SearchRank = SearchRank.PRESENT
 
 
 @dataclass(frozen=True)
-class Answer:
-    """A passage that answers a question; what is shown of it is worked out when it is looked at."""
+class SearchResult:
+    """Hold an entry that matches a query; its display texts are computed lazily."""
 
-    passage: Passage
-    question: Question
-    group: Group
-    fit: Fit
+    entry: SearchEntry
+    query: SearchQuery
+    group: SearchGroup
+    quality: MatchQuality
 
     @cached_property
     def _sentences(self) -> tuple[list[str], int]:
-        said = sentences(self.passage.text) or [""]
-        return said, best_sentence(said, self.question)
+        parts = split_sentences(self.entry.text) or [""]
+        return parts, find_best_sentence(parts, self.query)
 
     @property
     def sentence(self) -> str:
-        """The one of its text that answers best."""
-        said, at = self._sentences
-        return said[at]
+        """Return the sentence of the entry that best matches the query."""
+        parts, index = self._sentences
+        return parts[index]
 
     @cached_property
-    def called(self) -> tuple[str, str]:
-        """The telephone that was typed, else the first one, as it is written, and its sort; empty without any."""
-        written = [(phone(number), sort, number) for number, sort in self.passage.phones]
-        typed = self.question.dialled.lstrip("0")
-        return next((each for each in written if typed in each[2]), written[0] if written else ("", "", ""))[:2]
+    def matched_phone(self) -> tuple[str, str]:
+        """Return the (formatted number, kind) of the matching phone, else of the first; empty strings if none."""
+        phones = [(format_phone(number), kind, number) for number, kind in self.entry.phones]
+        digits = self.query.phone_digits.lstrip("0")
+        return next(
+            (candidate for candidate in phones if digits in candidate[2]), phones[0] if phones else ("", "", "")
+        )[:2]
 
     @cached_property
-    def line(self) -> Marked:
-        """Its first line."""
-        if self.group is Group.PHONES:
-            return marked(f"{self.called[0]} · {self.passage.title}", self.question)
-        if self.passage.title:
-            return marked(self.passage.title, self.question)
-        return line_of(self.sentence, self.question)
+    def line(self) -> HighlightedText:
+        """Return the result's first line, with matches highlighted."""
+        if self.group is SearchGroup.PHONES:
+            return highlight_matches(f"{self.matched_phone[0]} · {self.entry.title}", self.query)
+        if self.entry.title:
+            return highlight_matches(self.entry.title, self.query)
+        return build_excerpt(self.sentence, self.query)
 
     @cached_property
-    def detail(self) -> Marked:
-        """Its second line; it says why something is found that is not called so."""
-        passage, question = self.passage, self.question
-        usual = marked(passage.detail, question)
-        if self.line.marks or usual.marks or not passage.title:
-            return usual
-        former = (_("formerly {name}", name=name) for name in passage.names)
-        for other in (*former, passage.email, self.sentence):
-            if (found := line_of(other, question)).marks:
-                return marked(f"{passage.detail} · {found.text}", question)
-        return usual
+    def detail(self) -> HighlightedText:
+        """Return the result's second line, with the matching text added if neither line shows a match."""
+        entry, query = self.entry, self.query
+        default = highlight_matches(entry.detail, query)
+        if self.line.marks or default.marks or not entry.title:
+            return default
+        former = (_("formerly {name}", name=name) for name in entry.names)
+        for other in (*former, entry.email, self.sentence):
+            if (excerpt := build_excerpt(other, query)).marks:
+                return highlight_matches(f"{entry.detail} · {excerpt.text}", query)
+        return default
 
     @property
-    def around(self) -> tuple[Marked, ...]:
-        """The sentence that answers, between the one before and the one after."""
-        (said, at), passage = self._sentences, self.passage
-        if passage.group is Group.OCCASIONS:  # an agenda, a programme
-            return tuple(marked(each[:_LONGEST], self.question) for each in said[max(0, at - 4) :][:8] if each)
-        before = said[at - 1] if at else "".join(sentences(passage.before)[-1:])
-        after = said[at + 1] if at + 1 < len(said) else "".join(sentences(passage.after)[:1])
-        shown = (before[:_LONGEST], said[at], after[:_LONGEST])
-        return tuple(marked(each, self.question) for each in shown if each and each != passage.heading)
+    def context_sentences(self) -> tuple[HighlightedText, ...]:
+        """Return the matching sentence and its neighbours, with matches highlighted."""
+        (parts, index), entry = self._sentences, self.entry
+        if entry.group is SearchGroup.OCCASIONS:  # show more lines of an agenda or programme
+            return tuple(
+                highlight_matches(part[:_MAX_CONTEXT_LENGTH], self.query)
+                for part in parts[max(0, index - 4) :][:8]
+                if part
+            )
+        before = parts[index - 1] if index else "".join(split_sentences(entry.before)[-1:])
+        after = parts[index + 1] if index + 1 < len(parts) else "".join(split_sentences(entry.after)[:1])
+        context = (before[:_MAX_CONTEXT_LENGTH], parts[index], after[:_MAX_CONTEXT_LENGTH])
+        return tuple(highlight_matches(part, self.query) for part in context if part and part != entry.heading)
 
     @property
     def quotation(self) -> str:
-        """The sentence with where it stands, to be pasted elsewhere; of a name, how it is reached."""
-        passage = self.passage
-        if passage.title:
-            return ", ".join(filter(None, (passage.title, passage.detail, self.called[0], passage.email)))
-        where = filter(None, (passage.source.title, passage.source.subtitle, passage.heading))
+        """Return the text to copy: the sentence with its source, or a name with its contact details."""
+        entry = self.entry
+        if entry.title:
+            return ", ".join(filter(None, (entry.title, entry.detail, self.matched_phone[0], entry.email)))
+        where = filter(None, (entry.source.title, entry.source.subtitle, entry.heading))
         return _("“{sentence}” ({source})", sentence=self.sentence, source=", ".join(where))
 
     @property
-    def place(self) -> Place:
-        """Where it is opened: minutes at the sentence."""
-        place = self.passage.place
-        if isinstance(place, OneMeeting) and place.step is MeetingStep.MINUTES:
-            sentence = self.passage.title or self.sentence
-            return replace(place, quoted=Quoted(self.passage.heading, sentence, self.question.text))
-        return place
+    def route(self) -> Route:
+        """Return the route that opens the result; minutes open at the matching sentence."""
+        route = self.entry.route
+        if isinstance(route, MeetingRoute) and route.step is MeetingStep.MINUTES:
+            sentence = self.entry.title or self.sentence
+            return replace(route, quoted=MinutesQuote(self.entry.heading, sentence, self.query.text))
+        return route
 
 
 @dataclass(frozen=True, slots=True)
-class Section:
-    """The best answers of a group, and how many it has in all."""
+class SearchResultSection:
+    """Hold the best results of one group, and the group's total count."""
 
-    group: Group
-    answers: tuple[Answer, ...]
+    group: SearchGroup
+    results: tuple[SearchResult, ...]
     count: int
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Answers:
-    """The groups that have an answer, in the order in which they are shown.
+class SearchResults:
+    """Hold the groups that have results, in display order.
 
-    Where nothing holds what was typed, ``instead`` is what was looked for, and ``question`` is that one.
+    If the typed text had no match, ``corrected_text`` is what was searched instead, and the query is its parse.
     """
 
-    question: Question
-    sections: tuple[Section, ...] = ()
-    instead: str = ""
+    query: SearchQuery
+    sections: tuple[SearchResultSection, ...] = ()
+    corrected_text: str = ""
 
     @property
-    def answers(self) -> list[Answer]:
-        """Those of all groups, one after the other."""
-        return [answer for section in self.sections for answer in section.answers]
+    def results(self) -> list[SearchResult]:
+        """Return the results of all groups as one list."""
+        return [result for section in self.sections for result in section.results]
 
 
 @dataclass(frozen=True, slots=True)
-class ToKnow:
-    """One line of what to know before answering somebody: its pictogram and tone, what, and when."""
+class CallerBriefingLine:
+    """Hold one fact to know about a caller, with its icon, tone and date text."""
 
     icon: str
     tone: str

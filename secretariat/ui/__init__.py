@@ -1,1 +1,1 @@
-"""The window, the only room that knows Qt."""
+"""Provide the graphical interface. No other package imports Qt."""

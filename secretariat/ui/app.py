@@ -1,4 +1,4 @@
-"""Starts Qt, shows the window, then builds what it holds and opens the association behind it."""
+"""Start Qt, show the main window, then build its content and open the database."""
 
 from __future__ import annotations
 
@@ -13,105 +13,106 @@ from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QApplication
 
 from secretariat import __version__
-from secretariat.base.collector import collect_due, keep_collector_still
-from secretariat.base.settings import Settings
-from secretariat.ui.gestures import SecondClicks
+from secretariat.core.gc_control import collect_garbage_if_due, disable_automatic_gc
+from secretariat.core.settings import Settings
+from secretariat.ui.double_click_guard import DoubleClickGuard
+from secretariat.ui.ensure_visible import FocusScroller
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.sight import Sight
 from secretariat.ui.theme import Theme
 
 _COLLECT_MS = 1000
 
 
 def make_application(arguments: list[str] | None = None) -> QApplication:
-    """The one ``QApplication`` of the process; from here on Python's collector runs between its events only."""
-    found = QApplication.instance()
-    if isinstance(found, QApplication):
-        return found
+    """Return the ``QApplication``, creating it if needed. Garbage collection then runs only between events."""
+    existing = QApplication.instance()
+    if isinstance(existing, QApplication):
+        return existing
     app = QApplication(arguments or sys.argv[:1])
     app.setApplicationName("Secrétariat")
     app.setApplicationVersion(__version__)
     app.setDesktopFileName("secretariat")
-    keep_collector_still()
-    clock = QTimer(app)
-    clock.timeout.connect(collect_due)
-    clock.start(_COLLECT_MS)
+    disable_automatic_gc()
+    gc_timer = QTimer(app)
+    gc_timer.timeout.connect(collect_garbage_if_due)
+    gc_timer.start(_COLLECT_MS)
     return app
 
 
 def make_window(settings: Settings, **openers: Callable[..., Any]) -> MainWindow:
-    """The whole main window on its welcome page, not shown yet."""
+    """Build the main window on its welcome page, without showing it."""
     theme = Theme(settings.theme, settings.text_size)
     window = MainWindow(settings, theme, **openers)
-    SecondClicks(window)
-    Sight(window)
-    _dress(theme)
+    DoubleClickGuard(window)
+    FocusScroller(window)
+    _apply_appearance(theme)
     window.build()
     window.show_welcome()
     return window
 
 
 def run_window(settings: Settings, target: str | None, **openers: Callable[..., Any]) -> int:
-    """Show the window and run until it is closed; the exit code. A later start leaves it to the first one's window.
+    """Show the main window, run the event loop and return the exit code.
 
-    When a file is to be opened, its name is painted before the style sheet, the header and the database are loaded.
+    If the program is already running, passes ``target`` to that instance instead. The name of the file being opened is
+    painted before the style sheet, header and database are loaded.
     """
-    _leave_sources_unread()
-    from secretariat.ui.instance import Instance
+    _disable_pyside_source_scan()
+    from secretariat.ui.single_instance import SingleInstance
 
     app = make_application()
-    instance = Instance()
-    if not instance.claim() and instance.hand_over(target):
+    instance = SingleInstance()
+    if not instance.claim() and instance.forward_to_running_instance(target):
         return 0
-    wanted = settings.first_target(target)
-    if wanted:
+    initial_target = settings.choose_startup_target(target)
+    if initial_target:
         theme = Theme(settings.theme, settings.text_size)
-        theme.begin()
+        theme.apply_minimal()
         window = MainWindow(settings, theme, **openers)
-        SecondClicks(window)
-        Sight(window)
+        DoubleClickGuard(window)
+        FocusScroller(window)
 
-        def go_on() -> None:
-            # In two turns, so that the window answers in between.
-            _dress(theme)
+        def on_first_paint() -> None:
+            # Use two event loop iterations, so that the window stays responsive.
+            _apply_appearance(theme)
             QTimer.singleShot(0, window, build)
 
         def build() -> None:
             window.build()
-            _report_bugs(window)
-            window.opening.open_first(target)
+            _install_bug_reporter(window)
+            window.opening.open_at_startup(target)
             instance.listen(window)
 
-        window.wait_for(_spoken(wanted), go_on)
+        window.show_loading_page(_format_target_name(initial_target), on_first_paint)
     else:
         window = make_window(settings, **openers)
-        _report_bugs(window)
+        _install_bug_reporter(window)
         if settings.open_last and settings.last_file:
-            from secretariat.ui.home.rescue import say_gone
+            from secretariat.ui.home.missing_file_recovery import report_missing_file
 
-            say_gone(window, Path(settings.last_file))
+            report_missing_file(window, Path(settings.last_file))
         QTimer.singleShot(0, window, lambda: instance.listen(window))
-    window.restore_place()
+    window.restore_saved_geometry()
     window.show()
     return app.exec()
 
 
-def _dress(theme: Theme) -> None:
+def _apply_appearance(theme: Theme) -> None:
     from PySide6.QtGui import QIcon
 
-    from secretariat.base.resources import resource
-    from secretariat.ui.translator import install_translator
+    from secretariat.core.resources import resource_path
+    from secretariat.ui.qt_translations import install_translator
 
     theme.apply()
     install_translator()
-    QApplication.setWindowIcon(QIcon(str(resource("icons", "app.svg"))))
+    QApplication.setWindowIcon(QIcon(str(resource_path("icons", "app.svg"))))
 
 
-def _leave_sources_unread() -> None:
-    """Spare reading the source of every module imported from now on.
+def _disable_pyside_source_scan() -> None:
+    """Stop PySide from reading the source of every imported module.
 
-    The Qt binding looks in each for its own name, to learn which ones asked for Qt's names written in snake_case;
-    none here does, and the database layer alone has hundreds of modules.
+    It does so to support snake_case Qt names, which no module here uses, and the database layer alone has hundreds of
+    modules.
     """
     with suppress(ImportError):
         feature: Any = importlib.import_module("shibokensupport.feature")
@@ -119,12 +120,12 @@ def _leave_sources_unread() -> None:
             feature._mod_uses_pyside = lambda _module: False
 
 
-def _report_bugs(window: MainWindow) -> None:
-    from secretariat.ui.dialogs.bug import BugReporter
+def _install_bug_reporter(window: MainWindow) -> None:
+    from secretariat.ui.dialogs.bug_report import BugReporter
 
     BugReporter(window).install()
 
 
-def _spoken(target: str) -> str:
-    """The name of a file or of a server's database, never its address: that may hold a password."""
+def _format_target_name(target: str) -> str:
+    """Return the name of a file or server database, never its URL, which may contain a password."""
     return target.partition("?")[0].rpartition("/")[2] if "://" in target else Path(target).stem

@@ -1,4 +1,4 @@
-"""What every screen is given: the application, the runner of jobs, the feed, the theme and the notices."""
+"""Hold the objects shared by all screens: application, job runner, change feed, theme and notices."""
 
 from __future__ import annotations
 
@@ -11,18 +11,18 @@ from typing import TYPE_CHECKING, Any, Literal
 
 from PySide6.QtCore import QObject, Qt, Signal
 
-from secretariat.directory.places import Place
-from secretariat.ui.drafts import Drafts
-from secretariat.ui.jobs import JobRunner
+from secretariat.overview.routes import Route
+from secretariat.ui.background_jobs import JobRunner
+from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.theme import Theme
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.ui.mailing.postman import Postman
+    from secretariat.ui.mailing.background_sender import BackgroundMailSender
 
 
-class Feed(QObject):
-    """``changed`` gives each ``Changes`` (``.tables``: name → ids, ``.label``) in the GUI thread."""
+class UiChangeFeed(QObject):
+    """Emit ``changed`` in the GUI thread for each committed set of database changes."""
 
     changed = Signal(object)
     _posted = Signal(object)
@@ -32,7 +32,7 @@ class Feed(QObject):
         self._posted.connect(self.changed, Qt.ConnectionType.QueuedConnection)
 
     def post(self, changes: object) -> None:
-        """Announce a change; may be called from any thread, so it can be given to the application as listener."""
+        """Queue a ``changed`` signal. Thread-safe, so it can be subscribed to the application's changes."""
         self._posted.emit(changes)
 
 
@@ -41,13 +41,10 @@ NoticeKind = Literal["done", "refused", "warning"]
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Notice:
-    """One sentence for the notice bar; warnings stay until closed, the others leave after ten seconds.
+    """Hold a message for the notice bar. Warnings stay until closed, others for ten seconds.
 
-    ``refused`` is what was asked for and cannot be: there is nothing to answer.
-
-    ``written`` is the file that it speaks of: its folder can be opened.
-
-    One that counts down ``seconds`` says each time ``text_at`` them; until then Ctrl+Z, too, does its action.
+    The kind ``refused`` reports a rejected action. ``written`` is a saved file whose folder can be opened. With
+    ``seconds``, the notice counts down using ``text_at(remaining)``, and Ctrl+Z also triggers its action meanwhile.
     """
 
     text: str
@@ -61,72 +58,72 @@ class Notice:
 
 
 class NoticeBoard(QObject):
-    """Where screens pin notices; the window listens to ``posted``."""
+    """Pass notices from the screens to the window through the ``posted`` signal."""
 
     posted = Signal(object)
 
     def __init__(self) -> None:
         super().__init__()
-        self.quiet: set[str] = set()  # the operations of which nothing is said
-        self.has_entailed = False  # the notice of the last action told what follows from it: no other replaces it
+        self.quiet_operations: set[str] = set()  # operations that show no success notice
+        self.has_side_effect_notice = False  # if set, the last action's notice must not be replaced
 
 
 def _ask_open(*arguments: Any, **options: Any) -> Path | None:
-    # The dialogs are loaded at the first question: the window does not wait for them.
-    from secretariat.ui.dialogs.files import ask_open_file
+    # The dialogs are imported on first use, to keep startup fast.
+    from secretariat.ui.dialogs.file_chooser import ask_open_file
 
     return ask_open_file(*arguments, **options)
 
 
 def _ask_save(*arguments: Any, **options: Any) -> Path | None:
-    from secretariat.ui.dialogs.files import ask_save_file
+    from secretariat.ui.dialogs.file_chooser import ask_save_file
 
     return ask_save_file(*arguments, **options)
 
 
 def _ask(*arguments: Any, **options: Any) -> bool:
-    from secretariat.ui.dialogs.question import ask_question
+    from secretariat.ui.dialogs.prompts import ask_question
 
     return ask_question(*arguments, **options)
 
 
 @dataclass(kw_only=True)
 class UiContext:
-    """Shared by all screens of one window; ``app`` is ``None`` on the welcome page."""
+    """Hold the objects shared by all screens of a window. ``app`` is None on the welcome page."""
 
     app: Application | None = None
     runner: JobRunner
-    feed: Feed
+    feed: UiChangeFeed
     theme: Theme
     settings: Any = None
-    zone: tzinfo | None = None  # the association's, in which every hour is said
-    drafts: Drafts = field(default_factory=Drafts)
+    zone: tzinfo | None = None  # the association's time zone, used for all displayed times
+    drafts: FormDrafts = field(default_factory=FormDrafts)
     notices: NoticeBoard = field(default_factory=NoticeBoard)
     ask_open: Callable[..., Path | None] = _ask_open
     ask_save: Callable[..., Path | None] = _ask_save
     ask: Callable[..., bool] = _ask
-    go_to: Callable[[Place], None] = lambda _place: None
+    go_to: Callable[[Route], None] = lambda _route: None
 
     @property
     def opened(self) -> Application:
-        """The association that is open, for what is only shown on one."""
+        """Return the open association's ``Application``, for screens that cannot exist without one."""
         assert self.app is not None
         return self.app
 
     @cached_property
-    def postman(self) -> Postman:
-        """What sends e-mails while the window is open."""
-        from secretariat.ui.mailing.postman import Postman
+    def postman(self) -> BackgroundMailSender:
+        """Return the background sender of queued e-mails."""
+        from secretariat.ui.mailing.background_sender import BackgroundMailSender
 
-        return Postman(self, self.runner)
+        return BackgroundMailSender(self, self.runner)
 
-    def local(self, at: datetime) -> datetime:
-        """An instant as the clocks of the association show it, whatever those of this computer do."""
-        return at.astimezone(self.zone)
+    def to_local_time(self, instant: datetime) -> datetime:
+        """Convert an instant to the association's time zone, regardless of the computer's."""
+        return instant.astimezone(self.zone)
 
     def today(self) -> date:
-        """The day of the association, whatever the clock of this computer says."""
-        return self.local(self.app.clock.now() if self.app is not None else datetime.now(UTC)).date()
+        """Return the current date in the association's time zone."""
+        return self.to_local_time(self.app.clock.now() if self.app is not None else datetime.now(UTC)).date()
 
     def notify(
         self,
@@ -138,9 +135,12 @@ class UiContext:
         on_action: Callable[[], Any] | None = None,
         written: Path | None = None,
     ) -> None:
-        """Say what was done (with « Annuler » if ``undo``), or warn; ``action`` names one thing to do about it.
+        """Show a message in the notice bar.
 
-        « Ouvrir le dossier » is offered for a file that was ``written``.
+        Args:
+            undo: Add an Undo button.
+            action: Label of a button that calls ``on_action``.
+            written: A saved file; adds a button that opens its folder.
         """
         self.notices.posted.emit(
             Notice(text=text, kind=kind, is_undoable=undo, action=action, on_action=on_action, written=written)
@@ -148,5 +148,5 @@ class UiContext:
 
 
 def make_context(parent: QObject, theme: Theme, app: Application | None = None, settings: Any = None) -> UiContext:
-    """A context whose parts live as long as ``parent``."""
-    return UiContext(app=app, runner=JobRunner(parent), feed=Feed(parent), theme=theme, settings=settings)
+    """Create a UI context whose job runner and change feed are owned by ``parent``."""
+    return UiContext(app=app, runner=JobRunner(parent), feed=UiChangeFeed(parent), theme=theme, settings=settings)

@@ -1,4 +1,4 @@
-"""Small painted parts — pills, avatars, bars, rings — shared by the tables and by the widgets."""
+"""Paint the badges, avatars, bars and gauges shared by tables and widgets."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from PySide6.QtCore import QPointF, QRect, QRectF, QSize, Qt
 from PySide6.QtGui import QColor, QFontMetrics, QPainter, QPainterPath, QPen, QPixmap
 
-from secretariat.base.text import initials
+from secretariat.core.text_normalization import initials
 from secretariat.ui import theme
 
 AVATAR_TONES = ("plum", "ok", "warn", "info", "bad", "neutral")
@@ -18,7 +18,7 @@ _pixmaps: dict[tuple[object, ...], QPixmap] = {}
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PillSpec:
-    """A state in colour, sign and word; ``sign``: done, part, act, wait, none or "" for a kind without state."""
+    """Describe a status badge. ``sign`` is done, part, act, wait, none, or empty for no symbol."""
 
     text: str
     tone: str = "neutral"
@@ -27,25 +27,25 @@ class PillSpec:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BarPart:
-    """One part of a bar or gauge: its share (any unit), a token name and the words of the legend."""
+    """Describe one segment of a bar or gauge: value (any unit), colour token and legend text."""
 
     value: float
     token: str
     text: str = ""
 
 
-def forget_pixmaps() -> None:
-    """Drop every cached drawing, after a change of theme or of screen."""
+def clear_pixmap_cache() -> None:
+    """Clear the cached pixmaps, after a change of theme or screen."""
     _pixmaps.clear()
 
 
-def tone_text(tone: str) -> str:
-    """The token of the text that goes with a tone's soft background."""
+def get_tone_text_token(tone: str) -> str:
+    """Return the colour token for text on a tone's soft background."""
     return "accent_text" if tone == "accent" else tone
 
 
 def pill_size(spec: PillSpec, small: bool = False) -> QSize:
-    """The size of a pill in logical pixels."""
+    """Return the size of a status badge in logical pixels."""
     look = theme.current()
     font = look.font("caption", 600) if small else look.font("small", 600)
     width = QFontMetrics(font).horizontalAdvance(spec.text)
@@ -54,13 +54,13 @@ def pill_size(spec: PillSpec, small: bool = False) -> QSize:
 
 
 def pill_pixmap(spec: PillSpec, ratio: float, small: bool = False) -> QPixmap:
-    """The drawing of a pill, made once per theme and screen ratio."""
+    """Render a status badge, cached per theme and device pixel ratio."""
     key = ("pill", spec, ratio, small)
-    found = _pixmaps.get(key)
-    if found is not None:
-        return found
+    cached = _pixmaps.get(key)
+    if cached is not None:
+        return cached
     size = pill_size(spec, small)
-    pixmap = _blank(size, ratio)
+    pixmap = _create_transparent_pixmap(size, ratio)
     painter = QPainter(pixmap)
     painter.setRenderHint(QPainter.RenderHint.Antialiasing)
     look = theme.current()
@@ -68,7 +68,7 @@ def pill_pixmap(spec: PillSpec, ratio: float, small: bool = False) -> QPixmap:
     painter.setBrush(look.color(f"{spec.tone}_soft"))
     radius = size.height() / 2
     painter.drawRoundedRect(QRectF(0, 0, size.width(), size.height()), radius, radius)
-    colour = look.color(tone_text(spec.tone))
+    colour = look.color(get_tone_text_token(spec.tone))
     left = 8 if small else 9
     if spec.sign:
         draw_sign(painter, spec.sign, QPointF(left + 4, radius), colour)
@@ -83,7 +83,7 @@ def pill_pixmap(spec: PillSpec, ratio: float, small: bool = False) -> QPixmap:
 
 
 def draw_sign(painter: QPainter, sign: str, centre: QPointF, colour: QColor) -> None:
-    """The sign of a state: ✓ done, ◐ in part, ! to act, ○ waiting, – not concerned."""
+    """Draw a status symbol: ✓ done, ◐ partial, ! action needed, ○ waiting, – not applicable."""
     x, y = centre.x(), centre.y()
     pen = QPen(colour, 1.8, Qt.PenStyle.SolidLine, Qt.PenCapStyle.RoundCap, Qt.PenJoinStyle.RoundJoin)
     painter.setPen(pen)
@@ -105,14 +105,14 @@ def draw_sign(painter: QPainter, sign: str, centre: QPointF, colour: QColor) -> 
 
 
 def avatar_pixmap(name: str, size: int, ratio: float, square: bool = False) -> QPixmap:
-    """Initials on a tone drawn from the name: round for a person, square for an organisation."""
+    """Render initials on a colour derived from the name: round for a person, square for an organisation."""
     key = ("avatar", name, size, ratio, square)
-    found = _pixmaps.get(key)
-    if found is not None:
-        return found
+    cached = _pixmaps.get(key)
+    if cached is not None:
+        return cached
     look = theme.current()
     tone = AVATAR_TONES[sum(name.encode()) % len(AVATAR_TONES)]
-    pixmap = _blank(QSize(size, size), ratio)
+    pixmap = _create_transparent_pixmap(QSize(size, size), ratio)
     painter = QPainter(pixmap)
     painter.setRenderHint(QPainter.RenderHint.Antialiasing)
     painter.setPen(Qt.PenStyle.NoPen)
@@ -127,14 +127,14 @@ def avatar_pixmap(name: str, size: int, ratio: float, square: bool = False) -> Q
     return pixmap
 
 
-def tick_pixmap(checked: bool, ratio: float) -> QPixmap:
-    """A check box of 16 pixels as tables show it."""
+def checkbox_pixmap(checked: bool, ratio: float) -> QPixmap:
+    """Render the 16-pixel check box used in tables."""
     key = ("tick", checked, ratio)
-    found = _pixmaps.get(key)
-    if found is not None:
-        return found
+    cached = _pixmaps.get(key)
+    if cached is not None:
+        return cached
     look = theme.current()
-    pixmap = _blank(QSize(16, 16), ratio)
+    pixmap = _create_transparent_pixmap(QSize(16, 16), ratio)
     painter = QPainter(pixmap)
     painter.setRenderHint(QPainter.RenderHint.Antialiasing)
     if checked:
@@ -156,7 +156,7 @@ def tick_pixmap(checked: bool, ratio: float) -> QPixmap:
 def draw_stack_bar(
     painter: QPainter, rect: QRectF, parts: Sequence[BarPart], total: float | None = None, mark: float | None = None
 ) -> None:
-    """A horizontal bar of parts with gaps of 2 pixels; ``mark`` is a value on the same scale as the parts."""
+    """Draw a horizontal stacked bar, with an optional marker at the value ``mark``."""
     look = theme.current()
     painter.setRenderHint(QPainter.RenderHint.Antialiasing)
     full = total if total is not None else sum(part.value for part in parts)
@@ -166,24 +166,24 @@ def draw_stack_bar(
     painter.setClipPath(clip)
     painter.fillRect(rect, look.color("sunken"))
     left = rect.left()
-    for at, part in enumerate(parts):
+    for index, part in enumerate(parts):
         width = rect.width() * part.value / full if full else 0.0
         if width > 0:
-            gap = 2 if at < len(parts) - 1 else 0
+            gap = 2 if index < len(parts) - 1 else 0
             painter.fillRect(QRectF(left, rect.top(), max(1.0, width - gap), rect.height()), look.color(part.token))
             painter.fillRect(QRectF(left + width - gap, rect.top(), gap, rect.height()), look.color("surface"))
         left += width
     painter.restore()
     if mark is not None and full:
-        place = round(rect.left() + rect.width() * min(mark / full, 1.0))
-        painter.fillRect(QRectF(place - 3, rect.top() - 4, 6, rect.height() + 8), look.color("surface"))
-        painter.fillRect(QRectF(place - 1, rect.top() - 4, 2, rect.height() + 8), look.color("text"))
+        mark_x = round(rect.left() + rect.width() * min(mark / full, 1.0))
+        painter.fillRect(QRectF(mark_x - 3, rect.top() - 4, 6, rect.height() + 8), look.color("surface"))
+        painter.fillRect(QRectF(mark_x - 1, rect.top() - 4, 2, rect.height() + 8), look.color("text"))
 
 
 def draw_gauge(
     painter: QPainter, rect: QRectF, parts: Sequence[BarPart], total: float, threshold: float, thickness: float
 ) -> None:
-    """A half ring filled by parts, with a mark at the threshold; ``rect`` is the box of the half circle."""
+    """Draw a semicircular gauge of segments within ``rect``, with a marker at the threshold."""
     look = theme.current()
     painter.setRenderHint(QPainter.RenderHint.Antialiasing)
     radius = min(rect.width() / 2, rect.height()) - thickness / 2
@@ -191,16 +191,16 @@ def draw_gauge(
     ring = QRectF(centre.x() - radius, centre.y() - radius, 2 * radius, 2 * radius)
     painter.setBrush(Qt.BrushStyle.NoBrush)
 
-    def arc(start: float, span: float, token: str) -> None:
+    def draw_arc(start: float, span: float, token: str) -> None:
         painter.setPen(QPen(look.color(token), thickness, Qt.PenStyle.SolidLine, Qt.PenCapStyle.FlatCap))
         painter.drawArc(ring, round((180 - start) * 16), round(-span * 16))
 
-    arc(0, 180, "sunken")
+    draw_arc(0, 180, "sunken")
     start = 0.0
     for part in parts:
         span = min(180 - start, 180 * part.value / total) if total else 0
         if span > 0:
-            arc(start, max(0.5, span - 0.8), part.token)
+            draw_arc(start, max(0.5, span - 0.8), part.token)
         start += span
     if total and threshold > 0:
         painter.save()
@@ -215,17 +215,17 @@ def draw_gauge(
 
 
 def draw_sparkline(painter: QPainter, rect: QRectF, values: Sequence[float]) -> None:
-    """A line with a soft area below it and a dot on the last value."""
+    """Draw a small line chart with a shaded area and a dot on the last value."""
     if len(values) < 2:
         return
     look = theme.current()
     painter.setRenderHint(QPainter.RenderHint.Antialiasing)
     low, high = min(values), max(values)
-    reach = (high - low) or 1.0
+    value_range = (high - low) or 1.0
     inner = rect.adjusted(1, 5, -5, -3)
     step = inner.width() / (len(values) - 1)
     points = [
-        QPointF(inner.left() + i * step, inner.bottom() - inner.height() * (v - low) / reach)
+        QPointF(inner.left() + i * step, inner.bottom() - inner.height() * (v - low) / value_range)
         for i, v in enumerate(values)
     ]
     area = [*points, QPointF(inner.right(), rect.bottom()), QPointF(inner.left(), rect.bottom())]
@@ -240,7 +240,7 @@ def draw_sparkline(painter: QPainter, rect: QRectF, values: Sequence[float]) -> 
 
 
 def draw_mini_bars(painter: QPainter, rect: QRectF, values: Sequence[float], labels: Sequence[str], past: int) -> None:
-    """Small columns, the first ``past`` of them in the accent colour, each with its letter below."""
+    """Draw a small labelled column chart, with the first ``past`` columns in the accent colour."""
     if not values:
         return
     look = theme.current()
@@ -248,23 +248,23 @@ def draw_mini_bars(painter: QPainter, rect: QRectF, values: Sequence[float], lab
     painter.setFont(look.font("caption"))
     high = max(values) or 1.0
     step = rect.width() / len(values)
-    room = rect.height() - 16
-    for at, value in enumerate(values):
-        height = max(2.0, room * value / high)
-        column = QRectF(rect.left() + at * step, rect.top() + room - height, step - 4, height)
+    chart_height = rect.height() - 16
+    for index, value in enumerate(values):
+        height = max(2.0, chart_height * value / high)
+        column = QRectF(rect.left() + index * step, rect.top() + chart_height - height, step - 4, height)
         painter.setPen(Qt.PenStyle.NoPen)
-        painter.setBrush(look.color("accent" if at < past else "border"))
+        painter.setBrush(look.color("accent" if index < past else "border"))
         painter.drawRoundedRect(column, 2, 2)
-        if at < len(labels):
+        if index < len(labels):
             painter.setPen(look.color("text2"))
             painter.drawText(
                 QRectF(column.left() - 4, rect.bottom() - 14, column.width() + 8, 14),
                 int(Qt.AlignmentFlag.AlignCenter),
-                labels[at],
+                labels[index],
             )
 
 
-def _blank(size: QSize, ratio: float) -> QPixmap:
+def _create_transparent_pixmap(size: QSize, ratio: float) -> QPixmap:
     pixmap = QPixmap(size * ratio)
     pixmap.setDevicePixelRatio(ratio)
     pixmap.fill(Qt.GlobalColor.transparent)

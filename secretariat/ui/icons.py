@@ -1,4 +1,4 @@
-"""The pictograms in the colours of the theme, sharp at every screen ratio."""
+"""Render SVG icons in the theme's colours, at any device pixel ratio."""
 
 from __future__ import annotations
 
@@ -9,12 +9,12 @@ from PySide6.QtGui import QGuiApplication, QIcon, QPainter, QPixmap
 from PySide6.QtSvg import QSvgRenderer
 from PySide6.QtWidgets import QAbstractButton, QWidget
 
-from secretariat.base.resources import resource
+from secretariat.core.resources import resource_path
 from secretariat.ui import theme
 
 _STROKES = {16: "1.6", 18: "1.55"}
 _NO_GAPS = (0, 0)
-_FINE = 2.0
+_HIGH_DPI_RATIO = 2.0
 _KIND_COLOURS = {
     "primary": "on_accent",
     "danger": "bad",
@@ -27,30 +27,30 @@ _KIND_COLOURS = {
 
 
 @cache
-def svg(name: str) -> str:
-    """The drawing of one pictogram, with its black stroke."""
-    return resource("icons", f"{name}.svg").read_text(encoding="utf-8")
+def read_icon_svg(name: str) -> str:
+    """Read the SVG source of an icon, whose stroke is black."""
+    return resource_path("icons", f"{name}.svg").read_text(encoding="utf-8")
 
 
 def icon_pixmap(name: str, token: str, size: int = 16, ratio: float = 1.0) -> QPixmap:
-    """One pictogram in the colour ``token``, ``size`` logical pixels wide, for a screen of that ``ratio``."""
+    """Render an icon in the colour ``token``, ``size`` logical pixels wide, for a device pixel ratio."""
     return _render(name, theme.current().hex(token), size, ratio, _NO_GAPS)
 
 
 def icon(
     name: str, token: str = "text2", size: int = 16, on_token: str | None = None, gaps: tuple[int, int] = _NO_GAPS
 ) -> QIcon:
-    """A pictogram as icon for the screens that there are; faint when inactive, ``on_token`` when checked.
+    """Return a themed ``QIcon`` for all screens: faint when disabled, in ``on_token`` when checked.
 
-    ``gaps`` are logical pixels left empty at its left and at its right.
+    ``gaps`` is the (left, right) padding in logical pixels.
     """
     colour = theme.current().hex
     ratios = frozenset(screen.devicePixelRatio() for screen in QGuiApplication.screens())
-    return _icon(name, colour(token), colour("text3"), colour(on_token or token), size, gaps, ratios)
+    return _build_icon(name, colour(token), colour("text3"), colour(on_token or token), size, gaps, ratios)
 
 
 def set_icon(button: QAbstractButton, name: str, token: str = "", size: int = 16, on_token: str = "") -> None:
-    """Put a pictogram on a button and keep it in the theme's colours; ``token`` "" follows the button's kind."""
+    """Give a button an icon that follows the theme. An empty ``token`` uses the colour of the button's kind."""
     button.setProperty("icon_name", name)
     button.setProperty("icon_token", token)
     button.setProperty("icon_on", on_token)
@@ -59,13 +59,13 @@ def set_icon(button: QAbstractButton, name: str, token: str = "", size: int = 16
 
 
 def refresh_icon(widget: QWidget) -> None:
-    """Draw a widget's declared pictogram again, after a change of theme or of kind."""
+    """Redraw a button's icon after the theme or the button's kind changed."""
     name = widget.property("icon_name")
     if not name or not isinstance(widget, QAbstractButton):
         return
     token = widget.property("icon_token") or _KIND_COLOURS.get(widget.property("kind") or "", "text2")
     size = int(widget.property("icon_size") or 16)
-    # Styles put four pixels between pictogram and words; the design wants eight.
+    # Qt styles leave four pixels between icon and text; the design requires eight.
     gap = 4 if widget.text() else 0
     at_right = widget.layoutDirection() == Qt.LayoutDirection.RightToLeft
     widget.setIcon(icon(name, token, size, widget.property("icon_on") or None, (gap, 0) if at_right else (0, gap)))
@@ -73,22 +73,22 @@ def refresh_icon(widget: QWidget) -> None:
 
 
 @cache
-def _icon(
+def _build_icon(
     name: str, usual: str, faint: str, checked: str, size: int, gaps: tuple[int, int], ratios: frozenset[float]
 ) -> QIcon:
-    made = QIcon()
-    made.addPixmap(_render(name, usual, size, _FINE, gaps))  # for a screen that is plugged in later
+    result = QIcon()
+    result.addPixmap(_render(name, usual, size, _HIGH_DPI_RATIO, gaps))  # for a screen that is plugged in later
     for ratio in ratios:
-        made.addPixmap(_render(name, usual, size, ratio, gaps), QIcon.Mode.Normal, QIcon.State.Off)
-        made.addPixmap(_render(name, faint, size, ratio, gaps), QIcon.Mode.Disabled, QIcon.State.Off)
-        made.addPixmap(_render(name, checked, size, ratio, gaps), QIcon.Mode.Normal, QIcon.State.On)
-    return made
+        result.addPixmap(_render(name, usual, size, ratio, gaps), QIcon.Mode.Normal, QIcon.State.Off)
+        result.addPixmap(_render(name, faint, size, ratio, gaps), QIcon.Mode.Disabled, QIcon.State.Off)
+        result.addPixmap(_render(name, checked, size, ratio, gaps), QIcon.Mode.Normal, QIcon.State.On)
+    return result
 
 
 @cache
 def _render(name: str, colour: str, size: int, ratio: float, gaps: tuple[int, int]) -> QPixmap:
     drawing = (
-        svg(name)
+        read_icon_svg(name)
         .replace("#000000", colour)
         .replace('stroke-width="1.5"', f'stroke-width="{_STROKES.get(size, "1.5")}"')
     )

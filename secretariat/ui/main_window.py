@@ -1,4 +1,4 @@
-"""The main window: header, tabs, notices; it opens and closes associations and passes keys to the page shown."""
+"""Provide the main window, which opens and closes associations and passes keys to the current page."""
 
 from __future__ import annotations
 
@@ -11,32 +11,32 @@ from PySide6.QtCore import QEvent, Qt, QTimer
 from PySide6.QtGui import QCloseEvent, QDragEnterEvent, QDropEvent, QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QMainWindow, QStackedWidget, QTextEdit, QVBoxLayout, QWidget
 
-from secretariat.base.i18n import _, set_language
-from secretariat.base.settings import Settings
-from secretariat.ui.page import Page
-from secretariat.ui.scans import TakesScans, watch_scans
-from secretariat.ui.waiting import WaitingPage
-from secretariat.ui.widgets.basics import fill
-from secretariat.ui.widgets.plain import opening_line
-from secretariat.ui.widgets.tabbing import TabKey, tab_on
-from secretariat.ui.window_changes import WindowChanges
-from secretariat.ui.window_dialogs import WindowDialogs
-from secretariat.ui.window_pages import WindowPages
+from secretariat.core.i18n import _, set_language
+from secretariat.core.settings import Settings
+from secretariat.ui.barcode_scanner import ScanHandler, install_scan_filter
+from secretariat.ui.loading_page import LoadingPage
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.basic_controls import fill_layout
+from secretariat.ui.widgets.literal_text_controls import as_navigation_button
+from secretariat.ui.widgets.tab_order import TabKeyWatcher, focus_next_tab_stop
+from secretariat.ui.window_dialogs import WindowDialogsMixin
+from secretariat.ui.window_navigation import WindowPagesMixin
+from secretariat.ui.window_undo_and_polling import WindowChangesMixin
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.ui.jobs import Job
+    from secretariat.ui.background_jobs import Job
     from secretariat.ui.theme import Theme
 
-SMALLEST = (900, 500)
-WATCH_MS = 3_000
+MIN_WINDOW_SIZE = (900, 500)
+POLL_INTERVAL_MS = 3_000
 
 
-class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesScans):
-    """``openers`` open and create associations; they are called away from the GUI thread.
+class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChangesMixin, ScanHandler):
+    """Show the header, pages and notices. The functions that open and create associations run in a worker.
 
-    :meth:`wait_for` shows an empty window at once, :meth:`build` makes everything else: what it imports and creates
-    takes longer than the first paint.
+    :meth:`show_loading_page` shows an empty window at once. :meth:`build` creates the rest, which takes longer than the
+    first paint.
     """
 
     def __init__(
@@ -48,7 +48,7 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
         new_association: Callable[..., Application],
     ) -> None:
         super().__init__()
-        self._tab_key = TabKey(self)
+        self._tab_key = TabKeyWatcher(self)
         self.settings = settings
         self.theme = theme
         self._openers = (open_association, new_association)
@@ -59,68 +59,68 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
         self._is_closing = False
         self._is_alt_alone = False
         self.looks: list[MainWindow] = []
-        self.setMinimumSize(*SMALLEST)
+        self.setMinimumSize(*MIN_WINDOW_SIZE)
 
-    def wait_for(self, name: str, then: Callable[[], Any]) -> None:
-        """Say that ``name`` is being opened; ``then`` is called once that was painted."""
-        page = WaitingPage(name)
-        page.painted.connect(then)
+    def show_loading_page(self, name: str, on_painted: Callable[[], Any]) -> None:
+        """Show a page saying that ``name`` is being opened, and call ``on_painted`` once it is visible."""
+        page = LoadingPage(name)
+        page.painted.connect(on_painted)
         self.setCentralWidget(page)
         self.setWindowTitle("Secrétariat")
 
     def build(self) -> None:
-        """Make the header, the menus and all that answers; the window then shows what :meth:`wait_for` did."""
+        """Create the context, header and menus. The loading page stays visible."""
+        from secretariat.ui.association_opener import AssociationOpener
         from secretariat.ui.context import make_context
-        from secretariat.ui.opening import Opening
-        from secretariat.ui.taking_back import LastTyped
+        from secretariat.ui.field_undo import UndoKeyRouter
 
         self.context = make_context(self, self.theme, None, self.settings)
         self.context.go_to = self.go_to
-        self.opening = Opening(self, *self._openers)
+        self.opening = AssociationOpener(self, *self._openers)
         self.setAcceptDrops(True)
         self._watch = QTimer(self)
-        self._watch.setInterval(WATCH_MS)
-        self._watch.timeout.connect(self._look_around)
+        self._watch.setInterval(POLL_INTERVAL_MS)
+        self._watch.timeout.connect(self._poll_changes)
         self._build()
-        self._last_typed = LastTyped(self)
-        watch_scans()
-        self.context.feed.changed.connect(self._changed)
-        self.context.notices.posted.connect(self._notice)
+        self._last_typed = UndoKeyRouter(self)
+        install_scan_filter()
+        self.context.feed.changed.connect(self._on_changed)
+        self.context.notices.posted.connect(self._on_notice)
         self._is_built = True
 
     def _build(self) -> None:
-        from secretariat.ui.header import Header
         from secretariat.ui.menus import Menus
-        from secretariat.ui.overlay import Overlay
-        from secretariat.ui.widgets.basics import line
+        from secretariat.ui.notice_overlay import NoticeOverlay
+        from secretariat.ui.widgets.basic_controls import divider_line
+        from secretariat.ui.window_header import WindowHeader
 
         waiting = self.takeCentralWidget()
-        middle = QWidget()
-        layout = self._whole = QVBoxLayout(middle)
+        central = QWidget()
+        layout = self._central_layout = QVBoxLayout(central)
         layout.setContentsMargins(0, 0, 0, 0)
         layout.setSpacing(0)
-        self.header = Header()
+        self.header = WindowHeader()
         self.stack = QStackedWidget()
         layout.addWidget(self.header)
-        self._rule = line()
-        fill(layout, self._rule, (self.stack, 1))
+        self._rule = divider_line()
+        fill_layout(layout, self._rule, (self.stack, 1))
         self.header.hide()
         self._rule.hide()
-        if isinstance(waiting, WaitingPage):
+        if isinstance(waiting, LoadingPage):
             self._pages["waiting"] = waiting
             self.stack.addWidget(waiting)
-        self.setCentralWidget(middle)
-        self.overlay = Overlay(self.stack, self.context.runner)
-        self.stack.currentChanged.connect(self.overlay.place)
+        self.setCentralWidget(central)
+        self.overlay = NoticeOverlay(self.stack, self.context.runner)
+        self.stack.currentChanged.connect(self.overlay.reposition)
         header = self.header
         header.tab_chosen.connect(self.show_tab)
         header.undo_pressed.connect(self.undo)
         header.settings_pressed.connect(self.show_settings)
-        header.menus_pressed.connect(self.show_menus)
+        header.menus_pressed.connect(self.toggle_menu_bar)
         header.association_pressed.connect(self.show_association)
         header.actor_pressed.connect(self.show_settings)
         header.notices_pressed.connect(self.show_history)
-        header.search_asked.connect(self.find_everywhere)
+        header.search_requested.connect(self.find_everywhere)
         header.show_actor(self.settings.actor)
         self.menus = Menus(self)
         self.menuBar().hide()
@@ -129,19 +129,19 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
     # The association
 
     def show_welcome(self) -> None:
-        """The page without an association."""
+        """Show the welcome page, used when no association is open."""
         from secretariat.ui.home.welcome import WelcomePage
 
-        self._forget_pages()
+        self._destroy_pages()
         self.header.hide()
         self._rule.hide()
         page = WelcomePage(self.context)
-        page.create_asked.connect(self.create_association)
-        page.open_asked.connect(self.choose_file)
-        page.demonstration_asked.connect(self.opening.make_demonstration)
-        page.file_asked.connect(self.open_target)
-        page.language_asked.connect(self.choose_language)
-        page.help_asked.connect(self.show_help)
+        page.create_requested.connect(self.create_association)
+        page.open_requested.connect(self.choose_file)
+        page.demonstration_requested.connect(self.opening.make_demonstration)
+        page.file_requested.connect(self.open_target)
+        page.language_requested.connect(self.choose_language)
+        page.help_requested.connect(self.show_help)
         self._pages["welcome"] = page
         self.stack.addWidget(page)
         self.stack.setCurrentWidget(page)
@@ -150,17 +150,18 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
         self.menus.show_recent(self.settings.recent_files, self.open_target)
 
     def show_opened(self, app: Application, name: str, year: str, *, is_demonstration: bool) -> None:
-        """An association was opened: show it."""
-        from secretariat.ui.drafts import drafts_file
-        from secretariat.ui.pages import load_ahead
+        """Switch the window to a newly opened association and show its dashboard."""
+        from secretariat.ui.form_drafts import drafts_file
+        from secretariat.ui.page_registry import preload_pages
 
-        self._keep_typed()
+        self._save_drafts()
         if self.context.app is not None:
-            self.overlay.notice.dismiss()  # it speaks of the file that was open, and would act on this one
+            # it concerns the previous file, but its action would affect this one
+            self.overlay.notice.dismiss()
         self.context.app = app
-        self.context.drafts.keep_in(drafts_file(app.store.target))
+        self.context.drafts.use_file(drafts_file(app.store.target))
         app.changes.subscribe(self.context.feed.post)
-        self._forget_pages()
+        self._destroy_pages()
         self.header.show()
         self._rule.show()
         self._day = None
@@ -172,21 +173,21 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
         self.menus.enable(has_association=True)
         self.menus.show_recent(self.settings.recent_files, self.open_target)
         self.show_tab("home")
-        self.context.runner.after_reading(lambda: load_ahead(self, self.context, app))
-        self.context.runner.after_reading(self.context.postman.begin)
+        self.context.runner.call_when_database_idle(lambda: preload_pages(self, self.context, app))
+        self.context.runner.call_when_database_idle(self.context.postman.start)
 
-    def take_scan(self, code: str) -> bool:
-        """No part of the window took it: say where codes are read."""
-        said = _("Nothing was recorded of this scan: codes are read at the door of an event or of a meeting.")
-        self.context.notify(said, kind="warning")
+    def handle_scan(self, code: str) -> bool:
+        """Warn that a barcode scan was not handled, and explain where scans are accepted."""
+        message = _("Nothing was recorded of this scan: codes are read at the door of an event or of a meeting.")
+        self.context.notify(message, kind="warning")
         return True
 
     def show_banner(self, banner: QWidget) -> None:
-        """Say something above every page of this window."""
-        self._whole.insertWidget(0, banner)
+        """Add a banner above every page of this window."""
+        self._central_layout.insertWidget(0, banner)
 
     def open_target(self, target: str) -> Job:
-        """Open a file or a server's database by its name."""
+        """Open a database by file path or server URL."""
         return self.opening.open_target(target)
 
     def choose_file(self) -> None:
@@ -199,44 +200,44 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
         self.opening.close_current(then=self.show_welcome)
 
     def import_members(self, source: Path | None = None, payers: tuple[str, ...] = ()) -> None:
-        """Open the import of members, on a file that was dropped or on none yet."""
+        """Open the member import dialog, optionally with a file already chosen."""
         if self.context.app is None:
             return
-        from secretariat.ui.members.import_wizard import open_import
+        from secretariat.ui.members.import_wizard import open_member_import
 
-        open_import(self, self.context, source, payers)
+        open_member_import(self, self.context, source, payers)
 
-    # Look and language
+    # Appearance and language
 
     def choose_language(self, code: str) -> None:
-        """Change the language at once: everything that is shown is built again."""
+        """Save the interface language and rebuild the window in it."""
         self.settings.language = code
         self.settings.save()
-        from secretariat.ui.translator import install_translator
+        from secretariat.ui.qt_translations import install_translator
 
         set_language(code)
         install_translator()
         app, tab = self.context.app, self._tab
-        self._forget_pages()
+        self._destroy_pages()
         self.overlay.notice.hide()
         for action in self.actions():
             self.removeAction(action)
         self._build()
         self.show_welcome()
         if app is not None:
-            self.opening.show_again(app, tab)
+            self.opening.rebuild_pages(app, tab)
 
     def show_actor(self) -> None:
-        """Show the name of who works here, after it was changed."""
+        """Refresh the current user's name in the header."""
         self.header.show_actor(self.settings.actor)
 
     # The window itself
 
-    def restore_place(self) -> None:
-        """Come back where the window was, on a screen that is still there."""
-        from secretariat.ui.window_place import restore_place
+    def restore_saved_geometry(self) -> None:
+        """Restore the window's saved position and size, on a screen that is still connected."""
+        from secretariat.ui.window_geometry import restore_window_geometry
 
-        restore_place(self, str(self.settings.ui.get("window") or ""))
+        restore_window_geometry(self, str(self.settings.ui.get("window") or ""))
 
     def closeEvent(self, event: QCloseEvent) -> None:
         if not self._is_built:
@@ -250,47 +251,48 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
         event.ignore()
         self._is_closing = True
         self._watch.stop()
-        from secretariat.ui.window_place import place_kept
+        from secretariat.ui.window_geometry import encode_window_geometry
 
-        self.settings.ui["window"] = place_kept(self)
+        self.settings.ui["window"] = encode_window_geometry(self)
         self.settings.save()
         if self.context.app is None:
             self.context.runner.close()
-            event.accept()  # nothing to wait for, and Qt refuses to close a window from inside its closing
+            event.accept()  # nothing to wait for, and Qt ignores close() inside closeEvent
         else:
             self.opening.close_current(then=self.close, failed=self._stay_open)
 
     @property
     def is_closing(self) -> bool:
-        """Whether the window is going away; nothing is opened in it any more."""
+        """Return whether the window is closing, in which case it opens nothing more."""
         return self._is_closing
 
     def _stay_open(self) -> None:
         self._is_closing = False
 
     def event(self, event: QEvent) -> bool:
-        # Sent before every key that is pressed, wherever the cursor is, and before what the key means is done.
+        # ShortcutOverride precedes every key press and its shortcut, wherever the focus is.
         if event.type() == QEvent.Type.ShortcutOverride and isinstance(event, QKeyEvent):
             self._is_alt_alone = event.key() == Qt.Key.Key_Alt
             if event.matches(QKeySequence.StandardKey.Italic) and isinstance(self.focusWidget(), QTextEdit):
-                event.accept()  # who writes means italics by it, not an import
+                event.accept()  # in a text editor, Ctrl+I means italic, not import
                 return True
         elif event.type() == QEvent.Type.Show:
             self.windowHandle().installEventFilter(self._tab_key)
         return super().event(event)
 
     def focusNextPrevChild(self, is_forward: bool) -> bool:
-        return (self._tab_key.take() and tab_on(self, is_forward)) or super().focusNextPrevChild(is_forward)
+        return (self._tab_key.consume_press() and focus_next_tab_stop(self, is_forward)) or super().focusNextPrevChild(
+            is_forward
+        )
 
-    def show_menus(self) -> None:
-        """Show the menus, or put them away again."""
+    def toggle_menu_bar(self) -> None:
         self.menuBar().setVisible(not self.menuBar().isVisible())
 
     def keyReleaseEvent(self, event: QKeyEvent) -> None:
-        # With another key, as in Alt+↓ and Alt+Tab, Alt does not ask for the menus.
+        # Alt combined with another key, as in Alt+↓ or Alt+Tab, does not toggle the menu bar.
         if self._is_built and event.key() == Qt.Key.Key_Alt and self._is_alt_alone and not event.isAutoRepeat():
             self._is_alt_alone = False
-            self.show_menus()
+            self.toggle_menu_bar()
         else:
             super().keyReleaseEvent(event)
 
@@ -308,8 +310,10 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
             elif self.overlay.notice.isVisible():
                 self.overlay.notice.dismiss()
             else:
-                self.current_page().step_back()
-        elif event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and (line := opening_line(self.focusWidget())):
+                self.current_page().on_escape()
+        elif event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and (
+            line := as_navigation_button(self.focusWidget())
+        ):
             if not event.isAutoRepeat():
                 line.click()
         else:
@@ -320,4 +324,4 @@ class MainWindow(QMainWindow, WindowDialogs, WindowPages, WindowChanges, TakesSc
             event.acceptProposedAction()
 
     def dropEvent(self, event: QDropEvent) -> None:
-        self.opening.take(Path(event.mimeData().urls()[0].toLocalFile()))
+        self.opening.open_or_import(Path(event.mimeData().urls()[0].toLocalFile()))

@@ -1,4 +1,4 @@
-"""Paper: a PDF looked at inside the program, saved under a name, and sent to a printer of the system."""
+"""Preview, save and print PDF documents."""
 
 from __future__ import annotations
 
@@ -13,28 +13,28 @@ from PySide6.QtGui import QPageLayout, QPageSize, QPainter
 from PySide6.QtPrintSupport import QPrintDialog, QPrinter, QPrinterInfo
 from PySide6.QtWidgets import QWidget
 
-from secretariat.base.errors import Cancelled, EnvironmentFault, Refusal
-from secretariat.base.i18n import N_, _, ngettext
-from secretariat.base.paths import safe_file_name
-from secretariat.base.progress import Progress
-from secretariat.base.writing import replacing
-from secretariat.documents.rendering import Rendered, rendered
-from secretariat.ui.act import act
+from secretariat.core.atomic_write import write_atomically
+from secretariat.core.errors import InfrastructureError, OperationCancelledError, UserError
+from secretariat.core.file_names import safe_file_name
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.progress import Progress
+from secretariat.pdf.page_rasterizer import RenderedPdfPage, render_pdf_page
+from secretariat.ui.actions import act
+from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
-from secretariat.ui.dialogs.base import SheetDialog
-from secretariat.ui.jobs import Job
-from secretariat.ui.widgets.pdf_preview import PdfPreview, image_of
-from secretariat.ui.widgets.progress import JobBar
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.widgets.job_progress_bar import JobBar
+from secretariat.ui.widgets.pdf_preview import PdfPreview, rendered_page_to_image
 
 _DPI = 300
 _SIZE = QSize(980, 760)
 
 # Writes the whole document to a file.
-Writer = Callable[[Path, Progress], object]
+PdfWriteFunction = Callable[[Path, Progress], object]
 
 
-class PrintPreview(SheetDialog):
-    """What is to be printed, page by page; « Imprimer » asks the system, « Enregistrer sous » where to keep it."""
+class PrintPreview(ModalDialog):
+    """Preview a PDF page by page, with buttons to print and save it."""
 
     def __init__(self, window: QWidget, context: UiContext, title: str, file_name: str, content: bytes) -> None:
         super().__init__(window, title, size=_SIZE)
@@ -48,29 +48,29 @@ class PrintPreview(SheetDialog):
         self.print_button = self.add_button(
             _("Print…"), "primary", icon="printer", on=self.print_pages, is_default=True
         )
-        self.preview.page_changed.connect(lambda _page, count: self._say_count(count))
+        self.preview.page_changed.connect(lambda _page, count: self._show_page_count(count))
 
-    def _say_count(self, count: int) -> None:
+    def _show_page_count(self, count: int) -> None:
         self.set_subtitle(ngettext("{count} page", "{count} pages", count))
 
     def save_as(self) -> None:
-        """Keep the document as a file."""
+        """Ask for a file name and save the PDF."""
         save_pdf(self._context, self, self._file_name, self._content)
 
     def print_pages(self) -> None:
-        """Ask for the printer and print; the preview stays until the pages are sent."""
+        """Ask for a printer and print the PDF. The preview closes once the pages are sent."""
         job = send_to_printer(self._context, self, self._content, self.preview.page_count, on_done=self.accept)
         if job is not None:
             self.progress.follow(job)
 
 
 def save_pdf(context: UiContext, parent: QWidget, file_name: str, content: bytes) -> None:
-    """Ask where to keep a PDF, and write it there."""
+    """Ask for a file name and write a PDF to it."""
     target = context.ask_save(parent, _("Save as"), file_name, [(_("PDF document"), "*.pdf")])
     if target is not None:
         act(
             context,
-            lambda _progress: _keep(content, target),
+            lambda _progress: _write(content, target),
             lane="files",
             owner=parent,
             on_done=lambda _done: context.notify(_("“{name}” saved", name=target.name), written=target),
@@ -78,10 +78,10 @@ def save_pdf(context: UiContext, parent: QWidget, file_name: str, content: bytes
 
 
 def preview_print(
-    context: UiContext, owner: QObject, work: Writer, *, title: str, file_name: str, waiting: str = ""
+    context: UiContext, owner: QObject, work: PdfWriteFunction, *, title: str, file_name: str, progress_title: str = ""
 ) -> None:
-    """Let ``work`` write a document, then show it before it is printed; ``waiting`` says what is being done."""
-    window = window_over(owner)
+    """Run ``work`` in the background to write a PDF, then open the print preview."""
+    window = find_parent_window(owner)
 
     def write(progress: Progress) -> bytes:
         with TemporaryDirectory() as folder:
@@ -93,14 +93,14 @@ def preview_print(
         context,
         write,
         lane="files",
-        title=waiting or _("Writing the list"),
+        title=progress_title or _("Writing the list"),
         owner=owner,
         on_done=lambda content: show_pdf(context, window, title, file_name, content),
     )
 
 
 def open_pdf(context: UiContext, window: QWidget, path: Path) -> None:
-    """Show a PDF that was written, in the program."""
+    """Open a PDF file in the built-in print preview."""
     act(
         context,
         lambda _progress: _read(path),
@@ -113,15 +113,15 @@ def open_pdf(context: UiContext, window: QWidget, path: Path) -> None:
 def show_pdf(
     context: UiContext, window: QWidget, title: str, file_name: str, content: bytes, page: int = 1
 ) -> PrintPreview:
-    """Open the preview over a window."""
+    """Open the print preview of a PDF's bytes over a window, and return the dialog."""
     dialog = PrintPreview(window, context, title, safe_file_name(file_name), content)
     dialog.preview.show_pdf(content, page)
     dialog.open()
     return dialog
 
 
-def window_over(owner: QObject) -> QWidget:
-    """The window under what belongs to a page or a dialog: it is still there when the dialog is closed."""
+def find_parent_window(owner: QObject) -> QWidget:
+    """Return the window that contains ``owner``; for a dialog, the window behind it, which outlives it."""
     part: QObject | None = owner
     while part is not None and not isinstance(part, QWidget):
         part = part.parent()
@@ -134,7 +134,7 @@ def window_over(owner: QObject) -> QWidget:
 def send_to_printer(
     context: UiContext, parent: QWidget, content: bytes, page_count: int, *, on_done: Callable[[], Any]
 ) -> Job | None:
-    """Ask for a printer and print the range chosen, away from the window; the job, or None when nothing is printed."""
+    """Ask for a printer and print the chosen pages in the background. Return the job, or None if cancelled."""
     printer = ask_printer(context, parent, page_count)
     if printer is None:
         return None
@@ -150,7 +150,7 @@ def send_to_printer(
 
 
 def ask_printer(context: UiContext, parent: QWidget, page_count: int) -> QPrinter | None:
-    """The system's own dialog, on the printer that served last; None when the user thought better of it."""
+    """Run the system print dialog, preselecting the last printer; return None if cancelled."""
     printer = QPrinter(QPrinter.PrinterMode.HighResolution)
     printer.setResolution(_DPI)
     last = context.settings.last_printer if context.settings is not None else ""
@@ -158,7 +158,8 @@ def ask_printer(context: UiContext, parent: QWidget, page_count: int) -> QPrinte
         printer.setPrinterName(last)
     dialog = QPrintDialog(printer, parent)
     dialog.setMinMax(1, max(1, page_count))
-    if sys.platform.startswith("linux"):  # it would look into the files beside the PDF, as « Save as » does not
+    # its file dialog would read nearby files and drop the database locks
+    if sys.platform.startswith("linux"):
         dialog.setOption(QPrintDialog.PrintDialogOption.PrintToFile, False)
     if dialog.exec() != QPrintDialog.DialogCode.Accepted:
         return None
@@ -185,30 +186,30 @@ def print_pdf(content: bytes, printer: QPrinter, progress: Progress) -> int:
             QPageLayout.Orientation.Landscape if width > height else QPageLayout.Orientation.Portrait
         )
 
-    def drawn(number: int) -> Rendered:
-        page = rendered(content, number - 1, _DPI / 72, progress)
+    def render_print_page(number: int) -> RenderedPdfPage:
+        page = render_pdf_page(content, number - 1, _DPI / 72, progress)
         if not page.pixels:
-            said = N_("Page {page} is damaged or too heavy: printing was stopped. Ask for another copy of this PDF.")
-            raise Refusal(said, page=number)
+            message = N_("Page {page} is damaged or too heavy: printing was stopped. Ask for another copy of this PDF.")
+            raise UserError(message, page=number)
         return page
 
     first = printer.fromPage() or 1
-    page = drawn(first)
+    page = render_print_page(first)
     count = min(printer.toPage() or page.page_count, page.page_count) - first + 1
     printer.setFullPage(True)
     set_paper(*page.points)
     painter = QPainter()
     if not painter.begin(printer):
-        raise EnvironmentFault(N_("The printer does not answer. Check that it is on, or choose another one."))
+        raise InfrastructureError(N_("The printer does not answer. Check that it is on, or choose another one."))
     try:
-        for at in range(count):
-            progress.update(at, count)
-            if at:
-                page = drawn(first + at)
+        for index in range(count):
+            progress.update(index, count)
+            if index:
+                page = render_print_page(first + index)
                 set_paper(*page.points)
                 printer.newPage()
-            painter.drawImage(_fit_to_paper(printer, *page.points), image_of(page))
-    except (Cancelled, Refusal):
+            painter.drawImage(_fit_to_paper(printer, *page.points), rendered_page_to_image(page))
+    except (OperationCancelledError, UserError):
         printer.abort()
         raise
     finally:
@@ -224,8 +225,8 @@ def _fit_to_paper(printer: QPrinter, width: float, height: float) -> QRectF:
     return QRectF(0, 0, width * scale, height * scale)
 
 
-def _keep(content: bytes, target: Path) -> None:
-    with replacing(target) as partial:
+def _write(content: bytes, target: Path) -> None:
+    with write_atomically(target) as partial:
         partial.write_bytes(content)
 
 
@@ -233,4 +234,4 @@ def _read(path: Path) -> bytes:
     try:
         return path.read_bytes()
     except OSError as error:
-        raise Refusal(N_("“{name}” is no longer there: it was moved or deleted."), name=path.name) from error
+        raise UserError(N_("“{name}” is no longer there: it was moved or deleted."), name=path.name) from error

@@ -1,4 +1,4 @@
-"""The one look of the program: light, dark or the system's, three text sizes, more contrast on request."""
+"""Manage the theme: light, dark or system colours, three text sizes and high contrast."""
 
 from __future__ import annotations
 
@@ -9,8 +9,8 @@ from PySide6.QtCore import QObject, QStandardPaths, Qt, Signal
 from PySide6.QtGui import QColor, QFont, QFontDatabase, QPalette
 from PySide6.QtWidgets import QApplication, QWidget
 
-from secretariat.base.resources import resource
-from secretariat.ui.stylesheet import high_contrast, tokens
+from secretariat.core.resources import resource_path
+from secretariat.ui.stylesheet import high_contrast, load_design_tokens
 
 FAMILY = "Inter"
 FALLBACKS = ["Segoe UI Variable", "Segoe UI", "Noto Sans", "DejaVu Sans"]
@@ -19,14 +19,14 @@ _loaded: set[str] = set()
 
 
 def load_first_font() -> None:
-    """Give Qt the ordinary face alone, for what is painted before the rest is loaded."""
-    _load(resource("fonts", "inter", "Inter-Regular.ttf"))
+    """Load only the regular font face, for the first paint at startup."""
+    _load(resource_path("fonts", "inter", "Inter-Regular.ttf"))
 
 
 @cache
 def load_fonts() -> None:
-    """Give Qt every bundled font file, once per process; a missing folder leaves the fallbacks."""
-    for file in sorted(resource("fonts").rglob("*.ttf")):
+    """Register all bundled fonts with Qt, once per process. Without them the fallback fonts are used."""
+    for file in sorted(resource_path("fonts").rglob("*.ttf")):
         _load(file)
 
 
@@ -37,21 +37,21 @@ def _load(file: Path) -> None:
 
 
 def make_font(pixels: int, weight: int = 400) -> QFont:
-    """A font of the program: ``pixels`` high, CSS ``weight``."""
+    """Create the application font with a pixel size and a CSS weight."""
     font = QFont()
     font.setFamilies([FAMILY, *FALLBACKS])
     font.setPixelSize(pixels)
     font.setWeight(QFont.Weight(weight))
-    # Words are as wide on every system: left to itself, Windows fits each letter to whole pixels.
+    # Keep text widths equal on all systems: by default Windows snaps each letter to whole pixels.
     font.setHintingPreference(QFont.HintingPreference.PreferVerticalHinting)
     return font
 
 
-def with_equal_figures(font: QFont) -> QFont:
-    """The same font for a column of figures. Its hyphen is as wide as a figure: it tears words apart."""
-    made = QFont(font)
-    made.setFeature(QFont.Tag("tnum"), 1)
-    return made
+def with_tabular_figures(font: QFont) -> QFont:
+    """Return a copy of a font with equal-width digits. Use it for numbers only: it also widens hyphens."""
+    tabular = QFont(font)
+    tabular.setFeature(QFont.Tag("tnum"), 1)
+    return tabular
 
 
 SCHEMES = ("system", "light", "dark")
@@ -61,7 +61,7 @@ _current: Theme | None = None
 
 
 def current() -> Theme:
-    """The theme in force; a plain light one before :meth:`Theme.apply` was called."""
+    """Return the active theme, or a default light one before :meth:`Theme.apply` is called."""
     global _current
     if _current is None:
         _current = Theme()
@@ -69,7 +69,7 @@ def current() -> Theme:
 
 
 class Theme(QObject):
-    """Colours, fonts and heights in force; ``changed`` is emitted after everything has been restyled."""
+    """Provide the active colours, fonts and sizes. Emits ``changed`` after restyling."""
 
     changed = Signal()
 
@@ -87,7 +87,7 @@ class Theme(QObject):
 
     @property
     def scheme(self) -> str:
-        """``system``, ``light`` or ``dark``, as chosen."""
+        """Return the chosen colour scheme: ``system``, ``light`` or ``dark``."""
         return self._scheme
 
     @property
@@ -96,41 +96,41 @@ class Theme(QObject):
 
     @property
     def size(self) -> int:
-        """The text size in percent: 100, 112 or 125."""
+        """Return the text size in percent: 100, 112 or 125."""
         return self._size
 
     def hex(self, name: str) -> str:
-        """One colour of the tokens as ``#RRGGBB``."""
+        """Return the colour of a token as ``#RRGGBB``."""
         return self._colours[name]
 
     def color(self, name: str) -> QColor:
-        """One colour of the tokens; the same object each time, never to be changed."""
-        found = self._cache.get(name)
-        if found is None:
-            found = self._cache[name] = QColor(self._colours[name])
-        return found
+        """Return the colour of a token. The object is shared and must not be modified."""
+        colour = self._cache.get(name)
+        if colour is None:
+            colour = self._cache[name] = QColor(self._colours[name])
+        return colour
 
     def px(self, pixels: int) -> int:
-        """A height or a text size at the chosen text size."""
+        """Scale a pixel length by the chosen text size."""
         return round(pixels * self._size / 100)
 
     def font(self, step: str, weight: int = 0) -> QFont:
-        """The font of one step of the type scale (``body``, ``bodym``, ``small`` …), in another weight if given."""
-        found = self._fonts.get((step, weight))
-        if found is None:
-            declared = tokens().steps[step]
-            found = self._fonts[(step, weight)] = make_font(self.px(declared.px), weight or declared.weight)
-        return found
+        """Return the font of a type scale step (``body``, ``small``…), optionally with another weight."""
+        font = self._fonts.get((step, weight))
+        if font is None:
+            font_step = load_design_tokens().steps[step]
+            font = self._fonts[(step, weight)] = make_font(self.px(font_step.px), weight or font_step.weight)
+        return font
 
-    def begin(self) -> None:
-        """Make the colours and the ordinary font those of what is painted first; :meth:`apply` then does the rest."""
+    def apply_minimal(self) -> None:
+        """Activate only the colours and the regular font, for the first paint. :meth:`apply` does the rest."""
         global _current
         _current = self
         load_first_font()
         self._choose_scheme()
 
     def apply(self) -> None:
-        """Make this the look of the application and follow the system from now on."""
+        """Apply this theme to the application, and follow later changes of the system's colour scheme."""
         global _current
         app = _application()
         load_fonts()
@@ -139,7 +139,7 @@ class Theme(QObject):
         _current = self
         self._fonts.clear()
         self.restyle()
-        app.styleHints().colorSchemeChanged.connect(self._follow_system, Qt.ConnectionType.UniqueConnection)
+        app.styleHints().colorSchemeChanged.connect(self._on_system_scheme_changed, Qt.ConnectionType.UniqueConnection)
 
     def choose(self, *, scheme: str | None = None, text_size: int | None = None) -> None:
         """Change the scheme or the text size of the running program."""
@@ -150,52 +150,52 @@ class Theme(QObject):
         self.restyle()
 
     def restyle(self) -> None:
-        """Set palette, fonts and style sheet once for all widgets, then announce it."""
+        """Apply the palette, fonts and style sheet to all widgets, then emit ``changed``."""
         from secretariat.ui import draw, icons
-        from secretariat.ui.stylesheet import style_sheet
+        from secretariat.ui.stylesheet import build_stylesheet
 
         app = _application()
         self._is_applying = True
         self._choose_scheme()
         app.setFont(self.font("body"))
-        app.setPalette(self._palette())
-        sheet = style_sheet(self, self._signs())
-        if sheet != app.styleSheet():  # Qt walks every widget there is, whatever changed
-            app.setStyleSheet(sheet)
-        draw.forget_pixmaps()
+        app.setPalette(self._build_palette())
+        qss = build_stylesheet(self, self._write_icon_files())
+        if qss != app.styleSheet():  # setting it restyles every widget, even if it is unchanged
+            app.setStyleSheet(qss)
+        draw.clear_pixmap_cache()
         for widget in app.allWidgets():
             icons.refresh_icon(widget)
             widget.update()
         self._is_applying = False
         self.changed.emit()
 
-    def _follow_system(self) -> None:
+    def _on_system_scheme_changed(self) -> None:
         if not self._is_applying and self._scheme == "system":
             self.restyle()
 
     def _choose_scheme(self) -> None:
-        wanted = {"light": Qt.ColorScheme.Light, "dark": Qt.ColorScheme.Dark}
-        _application().styleHints().setColorScheme(wanted.get(self._scheme, Qt.ColorScheme.Unknown))
+        qt_schemes = {"light": Qt.ColorScheme.Light, "dark": Qt.ColorScheme.Dark}
+        _application().styleHints().setColorScheme(qt_schemes.get(self._scheme, Qt.ColorScheme.Unknown))
         self._choose_colours()
 
     def _choose_colours(self) -> None:
         self._is_dark = self._scheme == "dark"
-        colours = tokens().dark if self._is_dark else tokens().light
+        colours = load_design_tokens().dark if self._is_dark else load_design_tokens().light
         app = QApplication.instance()
         if isinstance(app, QApplication):
             hints = app.styleHints()
             if self._scheme == "system":
                 self._is_dark = hints.colorScheme() == Qt.ColorScheme.Dark
-                colours = tokens().dark if self._is_dark else tokens().light
+                colours = load_design_tokens().dark if self._is_dark else load_design_tokens().light
             if hints.accessibility().contrastPreference() == Qt.ContrastPreference.HighContrast:
                 colours = high_contrast(colours)
         self._colours = colours
         self._cache.clear()
         self._fonts.clear()
 
-    def _palette(self) -> QPalette:
+    def _build_palette(self) -> QPalette:
         role, group = QPalette.ColorRole, QPalette.ColorGroup
-        shown = {
+        role_tokens = {
             role.Window: "window",
             role.WindowText: "text",
             role.Base: "surface",
@@ -220,20 +220,20 @@ class Theme(QObject):
         }
         faint = {role.WindowText, role.Text, role.ButtonText, role.PlaceholderText, role.Link, role.LinkVisited}
         palette = QPalette()
-        for which, name in shown.items():
-            palette.setColor(group.Active, which, self.color(name))
-            palette.setColor(group.Inactive, which, self.color(name))
-            palette.setColor(group.Disabled, which, self.color("text3" if which in faint else name))
+        for colour_role, name in role_tokens.items():
+            palette.setColor(group.Active, colour_role, self.color(name))
+            palette.setColor(group.Inactive, colour_role, self.color(name))
+            palette.setColor(group.Disabled, colour_role, self.color("text3" if colour_role in faint else name))
         palette.setColor(group.Disabled, role.Base, self.color("window"))
         palette.setColor(group.Disabled, role.Highlight, self.color("sunken"))
         palette.setColor(group.Disabled, role.HighlightedText, self.color("text3"))
         return palette
 
-    def _signs(self) -> dict[str, str]:
-        """The paths of the pictograms that a style sheet can only take from files, drawn in the theme's colours."""
-        from secretariat.ui.icons import svg
+    def _write_icon_files(self) -> dict[str, str]:
+        """Write the themed icons that a style sheet can only read from files; return their paths by name."""
+        from secretariat.ui.icons import read_icon_svg
 
-        wanted = {
+        specs = {
             "tick": ("check", "on_accent"),
             "dash": ("minus", "on_accent"),
             "down": ("down", "text2"),
@@ -243,25 +243,25 @@ class Theme(QObject):
             "right": ("right", "text2"),
             "calendar": ("calendar", "text2"),
         }
-        folder = self._sign_folder()
+        folder = self._get_icon_folder()
         paths: dict[str, str] = {}
-        for sign, (name, token) in wanted.items():
+        for sign, (name, token) in specs.items():
             colour = self.hex(token)
             file = folder / f"{name}-{colour.lstrip('#')}-{'bold' if token == 'on_accent' else 'line'}.svg"
             if not file.is_file():
-                drawing = svg(name).replace("#000000", colour)
+                drawing = read_icon_svg(name).replace("#000000", colour)
                 if token == "on_accent":
                     drawing = drawing.replace('stroke-width="1.5"', 'stroke-width="2.4"')
                 file.write_text(drawing, encoding="utf-8")
             paths[sign] = file.as_posix()
         return paths
 
-    def _sign_folder(self) -> Path:
+    def _get_icon_folder(self) -> Path:
         import tempfile
 
         if self._folder is None or not self._folder.is_dir():
-            place = QStandardPaths.writableLocation(QStandardPaths.StandardLocation.CacheLocation)
-            folder = Path(place or tempfile.gettempdir()) / "theme"
+            cache_location = QStandardPaths.writableLocation(QStandardPaths.StandardLocation.CacheLocation)
+            folder = Path(cache_location or tempfile.gettempdir()) / "theme"
             try:
                 folder.mkdir(parents=True, exist_ok=True)
                 (folder / ".written").touch()

@@ -1,91 +1,92 @@
-"""What the main window opens over itself: the settings, the history, the help; and the choice of its look."""
+"""Open the main window's dialogs (settings, history, help) and change its theme."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:  # loaded once the window is painted
-    from secretariat.directory.places import Program
+    from secretariat.overview.routes import WindowRoute
 
 
-class WindowDialogs:
-    """Mixed into the main window; each dialog is loaded at its first use."""
+class WindowDialogsMixin:
+    """Add the dialog actions to the main window. Each dialog is imported on first use."""
 
     def show_association(self: Any) -> None:
-        self._settings("association")
+        """Open the settings at the association's identity."""
+        self._open_settings("association")
 
     def show_statutes(self: Any) -> None:
-        from secretariat.directory.places import YourStatutes
+        from secretariat.overview.routes import StatutesRoute
 
         if self.context.app is not None:
-            self.open_place(YourStatutes())
+            self.open_global_route(StatutesRoute())
 
     def show_settings(self: Any) -> None:
-        self._settings("seat")
+        self._open_settings("seat")
 
     def show_backups(self: Any) -> None:
-        self._settings("backups")
+        self._open_settings("backups")
 
     def show_history(self: Any) -> None:
-        self._settings("history")
+        self._open_settings("history")
 
     def show_personal_data(self: Any) -> None:
-        from secretariat.directory.places import PersonalData
+        from secretariat.overview.routes import PersonalDataRoute
 
-        self.open_place(PersonalData())
+        self.open_global_route(PersonalDataRoute())
 
-    def open_place(self: Any, place: Program) -> None:
-        """Open what lies over every page."""
-        from secretariat.directory.places import (
-            Backups,
-            DataRequests,
-            EventSettings,
-            History,
-            Identity,
-            MembersImport,
-            OwnFields,
-            PageBefore,
-            PeopleToErase,
-            PersonalData,
-            SameFile,
-            SendingAccount,
-            Signatories,
-            YourStatutes,
+    def open_global_route(self: Any, route: WindowRoute) -> None:
+        """Handle a route that belongs to no page, such as a settings dialog or the member import."""
+        from secretariat.overview.routes import (
+            BackupsRoute,
+            CustomFieldsRoute,
+            DataRequestsRoute,
+            EventSettingsRoute,
+            HistoryRoute,
+            IdentitySettingsRoute,
+            MailAccountRoute,
+            MembersImportRoute,
+            PeopleToEraseRoute,
+            PersonalDataRoute,
+            PreviousPageRoute,
+            ReopenFileRoute,
+            SignatoriesRoute,
+            StatutesRoute,
         )
 
-        match place:
-            case MembersImport(file, payers):
+        match route:
+            case MembersImportRoute(file, payers):
                 self.import_members(file, payers)
-            case Identity():
+            case IdentitySettingsRoute():
                 self.show_association()
-            case Signatories():
-                self._settings("signatories")
-            case YourStatutes():
+            case SignatoriesRoute():
+                self._open_settings("signatories")
+            case StatutesRoute():
                 from secretariat.ui.statutes.dialog import open_statutes
 
-                open_statutes(self, self.context, place)
-            case SendingAccount():
-                from secretariat.ui.mailing.account import open_kept_account
+                open_statutes(self, self.context, route)
+            case MailAccountRoute():
+                from secretariat.ui.mailing.account_dialog import open_saved_account_dialog
 
-                open_kept_account(self, self.context)
-            case EventSettings():
-                self._settings("events")
-            case OwnFields():
-                self._settings("own_fields")
-            case Backups():
+                open_saved_account_dialog(self, self.context)
+            case EventSettingsRoute():
+                self._open_settings("events")
+            case CustomFieldsRoute():
+                self._open_settings("own_fields")
+            case BackupsRoute():
                 self.show_backups()
-            case History():
+            case HistoryRoute():
                 self.show_history()
-            case PersonalData() | DataRequests() | PeopleToErase():
+            case PersonalDataRoute() | DataRequestsRoute() | PeopleToEraseRoute():
                 from secretariat.ui.privacy.dialog import open_privacy
 
-                open_privacy(self, self.context, place)
-            case PageBefore():
-                self.show_before()
-            case SameFile():
+                open_privacy(self, self.context, route)
+            case PreviousPageRoute():
+                self.show_previous_page()
+            case ReopenFileRoute():
                 self.open_target(self.context.app.store.target)
 
-    def _settings(self: Any, section: str) -> None:
+    def _open_settings(self: Any, section: str) -> None:
         if self.context.app is None and section != "seat":
             return
         from secretariat.ui.settings.dialog import open_settings
@@ -96,7 +97,7 @@ class WindowDialogs:
         from secretariat.ui.home.help import open_help
 
         heading = getattr(self.current_page() if self._tab else None, "help_heading", "")
-        open_help(self, self.context, self._tab or "welcome").reader.show_heading(heading)
+        open_help(self, self.context, self._tab or "welcome").reader.scroll_to_heading(heading)
 
     def show_about(self: Any) -> None:
         from secretariat.ui.home.help import open_about

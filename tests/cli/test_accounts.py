@@ -10,45 +10,45 @@ from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
-from secretariat.base.formats import money
-from tests.cli.conftest import Run
-from tests.helpers.reading import pages_of
+from secretariat.core.formatting import format_money
+from tests.helpers.cli.runner import Run
+from tests.helpers.proofreading import extract_pdf_text
 
 
 def test_a_year_is_shown_given_locked_and_unlocked(run: Run, demo: Path, tmp_path: Path) -> None:
-    def told(*words: object) -> Any:
-        ran = run("--db", demo, *words, "--json")
+    def run_json(*arguments: object) -> Any:
+        ran = run("--db", demo, *arguments, "--json")
         assert ran.code == 0, ran.err
         return json.loads(ran.out)
 
-    year = max(row["year"] for row in told("debts")) - 1
-    shown, lines = told("accounts", "show", "--year", year), told("accounts", "journal", "--year", year)
-    owed = sum(Decimal(row["balance"]) for row in told("debts", "--on", f"31/12/{year}"))
+    year = max(row["year"] for row in run_json("debts")) - 1
+    shown, lines = run_json("accounts", "show", "--year", year), run_json("accounts", "journal", "--year", year)
+    owed = sum(Decimal(row["balance"]) for row in run_json("debts", "--on", f"31/12/{year}"))
     assert (shown["last_on"], shown["lock"], Decimal(shown["totals"][-1]["amount"])) == (f"{year}-12-31", None, owed)
     assert sum(Decimal(row["debit"]) - Decimal(row["credit"]) for row in lines if row["account"] == "411000") == owed
-    made = told("accounts", "file", tmp_path / "a.zip", "--year", year, "--without", "dues")
-    assert made["sha256"] == hashlib.sha256((tmp_path / "a.zip").read_bytes()).hexdigest()
-    assert made["holds"][1].endswith(f"FEC{year}1231.txt")
-    assert told("accounts", "lock", f"31/12/{year}") == {"locked_until": f"{year}-12-31"}
+    export = run_json("accounts", "file", tmp_path / "a.zip", "--year", year, "--without", "dues")
+    assert export["sha256"] == hashlib.sha256((tmp_path / "a.zip").read_bytes()).hexdigest()
+    assert export["holds"][1].endswith(f"FEC{year}1231.txt")
+    assert run_json("accounts", "lock", f"31/12/{year}") == {"locked_until": f"{year}-12-31"}
     assert "Verrouillé le" in run("--db", demo, "accounts", "show", "--from", f"1/1/{year}", "--to", f"31/3/{year}").out
-    assert told("accounts", "unlock", f"1/1/{year}", "--reason", "Oubli") == {"locked_until": f"{year - 1}-12-31"}
+    assert run_json("accounts", "unlock", f"1/1/{year}", "--reason", "Oubli") == {"locked_until": f"{year - 1}-12-31"}
     for wrong in (("show", "--from", "1/1/2020"), ("file", tmp_path / "a.pdf"), ("lock", f"31/12/{year + 2}")):
         refused = run("--db", demo, "accounts", *wrong)
         assert (refused.code, len(refused.err.splitlines())) == (1, 1)
 
 
 def test_an_invoice_is_issued_once_printed_and_cancelled(run: Run, demo: Path, tmp_path: Path) -> None:
-    def told(*words: object) -> Any:
-        return json.loads(run("--db", demo, *words, "--json").out)
+    def run_json(*arguments: object) -> Any:
+        return json.loads(run("--db", demo, *arguments, "--json").out)
 
-    due = told("debts")[-1]
+    due = run_json("debts")[-1]
     assert "--tax" in run("--db", demo, "invoices", "issue", due["reference"]).err
-    (invoice,) = told("invoices", "issue", due["reference"], "--tax", "vat-20", "--order", "BC-12")
-    assert told("invoices", "issue", due["reference"]) == [invoice]
+    (invoice,) = run_json("invoices", "issue", due["reference"], "--tax", "vat-20", "--order", "BC-12")
+    assert run_json("invoices", "issue", due["reference"]) == [invoice]
     assert run("--db", demo, "invoices", "print", invoice["number"], tmp_path / "f.pdf").code == 0
-    assert invoice["number"] in pages_of((tmp_path / "f.pdf").read_bytes())
-    (note,) = told("invoices", "credit", invoice["number"], "--reason", "Erreur")
-    assert [row["cancelled_by"] for row in told("invoices", "list")] == [note["number"], ""]
+    assert invoice["number"] in extract_pdf_text((tmp_path / "f.pdf").read_bytes())
+    (note,) = run_json("invoices", "credit", invoice["number"], "--reason", "Erreur")
+    assert [row["cancelled_by"] for row in run_json("invoices", "list")] == [note["number"], ""]
     assert run("--db", demo, "invoices", "credit", "FAC-1", "--reason", "?").code == 1
 
 
@@ -60,4 +60,4 @@ def test_the_penalty_of_an_invoice_is_told_once_it_is_late(run: Run, demo: Path)
     assert "en retard" in run(*asked, "10").err
     with closing(sqlite3.connect(demo)) as file, file:
         file.execute("UPDATE invoice SET due_on = date(due_on, '-365 days')")
-    assert money(Decimal(due["balance"]) / 10, "EUR") in run(*asked, "10,0").out
+    assert format_money(Decimal(due["balance"]) / 10, "EUR") in run(*asked, "10,0").out

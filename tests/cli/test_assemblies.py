@@ -8,11 +8,11 @@ from typing import Any
 
 import pytest
 
-from tests.cli.conftest import Run
+from tests.helpers.cli.runner import Run
 
 
 def coming(run: Run, demo: Path) -> str:
-    """The assembly that is still to convene."""
+    """Return the reference of the draft assembly."""
     return reference(run, demo, status="draft")
 
 
@@ -28,9 +28,9 @@ def test_the_planning_tells_each_day_and_where_it_stands(run: Run, demo: Path) -
     steps = [deadline["step"] for deadline in plan["deadlines"]]
     assert {"sending", "documents", "candidacies", "proxies", "meeting"} <= set(steps)
     assert steps[-1] == "meeting"
-    said = run("--db", demo, "meetings", "planning", assembly)
-    assert said.code == 0
-    assert "Dernier jour d’envoi" in said.out
+    result = run("--db", demo, "meetings", "planning", assembly)
+    assert result.code == 0
+    assert "Dernier jour d’envoi" in result.out
 
 
 def test_a_meeting_goes_to_a_calendar(run: Run, demo: Path, tmp_path: Path) -> None:
@@ -134,8 +134,12 @@ def test_the_way_of_voting_is_set_listed_and_printed(run: Run, demo: Path, tmp_p
     asking = ("--db", demo, "resolutions", assembly, "way")
     assert run(*asking, "99", "versions").code == run(*asking, "1", "versions", "--text", "Seule").code == 1
     assert run(*asking, "1", "versions", "--text", "Ici", "--text", "Là").code == 0
-    told = json.loads(run("--db", demo, "resolutions", assembly, "list", "--json").out)[0]
-    assert (told["way"], told["proposals"], told["retained"]) == ("versions", {"A": "Ici", "B": "Là"}, None)
+    resolution = json.loads(run("--db", demo, "resolutions", assembly, "list", "--json").out)[0]
+    assert (resolution["way"], resolution["proposals"], resolution["retained"]) == (
+        "versions",
+        {"A": "Ici", "B": "Là"},
+        None,
+    )
     assert run("--db", demo, "resolutions", assembly, "ballots", "--resolutions", "1", tmp_path / "a.pdf").code == 0
     assert run("--db", demo, "elections", assembly, "way", "1", "approval").code == 0
     assert run("--db", demo, "elections", assembly, "ballots", "1", tmp_path / "b.pdf").code == 0

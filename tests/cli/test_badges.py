@@ -8,11 +8,11 @@ from pathlib import Path
 
 from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation
+from secretariat.db.store import Store
 from secretariat.events.commands import BulkEvent, BulkRegistration
 from secretariat.events.rules import EventKind, RegistrationState
-from secretariat.store.store import Store
-from tests.cli.conftest import Run
-from tests.services.test_events import PARIS, draft
+from tests.helpers.cli.runner import Run
+from tests.helpers.services.events import PARIS, draft
 
 
 def test_badges_and_certificates_are_written_or_refused_in_one_sentence(run: Run, tmp_path: Path) -> None:
@@ -24,10 +24,10 @@ def test_badges_and_certificates_are_written_or_refused_in_one_sentence(run: Run
     held, empty = app.events.add_events_in_bulk(
         [BulkEvent(details=details, registrations=(came,)), BulkEvent(details=details)]
     )
-    app.let_go()
+    app.close_without_backup()
     for command, event in (("badges", empty), ("certificates", empty), ("badges", 99)):
         refused = run("--db", file, command, event, target)
         assert (refused.code, len(refused.err.splitlines()), target.exists()) == (1, 1, False)
-    said = json.loads(run("--db", file, "badges", held, target, "--blank", 2, "--start", 7, "--json").out)
-    assert said == {"file": str(target), "badges": 3, "pages": 2}
+    output = json.loads(run("--db", file, "badges", held, target, "--blank", 2, "--start", 7, "--json").out)
+    assert output == {"file": str(target), "badges": 3, "pages": 2}
     assert json.loads(run("--db", file, "certificates", held, target, "--json").out)["certificates"] == 1

@@ -6,9 +6,9 @@ import json
 from pathlib import Path
 from typing import Any
 
-from tests.cli.conftest import Run
-from tests.interchange.statement_samples import LISTS
-from tests.services.bank_sample import statement
+from tests.helpers.cli.runner import Run
+from tests.helpers.formats.statement_samples import LISTS
+from tests.helpers.services.bank_sample import statement
 
 
 def test_statements_are_imported_listed_and_checked(run: Run, demo: Path, tmp_path: Path) -> None:
@@ -30,7 +30,7 @@ def test_statements_are_imported_listed_and_checked(run: Run, demo: Path, tmp_pa
 
 def test_lines_are_accepted_matched_classed_and_ignored(run: Run, demo: Path, tmp_path: Path) -> None:
     first, second = json.loads(run("--db", demo, "debts", "--json").out)[:2]
-    amounts = [each["balance"].replace(".", ",") for each in (first, second)]
+    amounts = [row["balance"].replace(".", ",") for row in (first, second)]
     file = tmp_path / "mai.csv"
     file.write_bytes(
         statement(
@@ -42,8 +42,8 @@ def test_lines_are_accepted_matched_classed_and_ignored(run: Run, demo: Path, tm
         )
     )
 
-    def bank(*words: object) -> Any:
-        return json.loads(run("--db", demo, "bank", *words, "--json").out)
+    def bank(*arguments: object) -> Any:
+        return json.loads(run("--db", demo, "bank", *arguments, "--json").out)
 
     bank("import", file)
     sure, other, fees, rent, trial = bank("waiting")

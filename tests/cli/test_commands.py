@@ -14,14 +14,14 @@ from xlsxwriter import Workbook
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.association.rules import Territory
-from secretariat.base.settings import Settings
+from secretariat.core.settings import Settings
+from secretariat.db.engine import create_database_file
+from secretariat.db.store import Store
 from secretariat.dues.commands import SaveScale
-from secretariat.dues.rules.scales import ScaleLineRow
+from secretariat.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.members.commands import AddMember, SaveCategory
 from secretariat.members.rules import ENDED, PartyKind
-from secretariat.store.engine import new_file
-from secretariat.store.store import Store
-from tests.cli.conftest import Run
+from tests.helpers.cli.runner import Run
 
 
 def test_check_gives_the_key_figures_of_the_demonstration(run: Run, demo: Path) -> None:
@@ -102,10 +102,10 @@ def test_what_an_interrupted_start_left_is_made_anew_the_same_for_the_same_day(
     run: Run, demo: Path, tmp_path: Path
 ) -> None:
     file = tmp_path / "half.secretariat"
-    new_file(file)
+    create_database_file(file)
     assert run("demo", file, "--keep", "--no-window").code == 0
     assert json.loads(run("--db", file, "check", "--json").out)["members"] == 184
-    lists = [run("--db", each, "members", "list", "--json").out for each in (demo, file)]
+    lists = [run("--db", database, "members", "list", "--json").out for database in (demo, file)]
     assert lists[0] == lists[1]
 
 
@@ -127,10 +127,10 @@ def test_members_are_listed_and_searched(run: Run, demo: Path) -> None:
     rows = json.loads(run("--db", demo, "members", "list", "--json").out)
     assert {"number", "name", "status", "up_to_date"} <= rows[0].keys()
     assert sum(row["status"] == "active" for row in rows) == 184
-    found = json.loads(run("--db", demo, "members", "list", "--search", "NIORT etudes", "--json").out)
-    assert found
-    assert all("Niort" in row["city"] for row in found)
-    assert len(found) < len(rows)
+    matches = json.loads(run("--db", demo, "members", "list", "--search", "NIORT etudes", "--json").out)
+    assert matches
+    assert all("Niort" in row["city"] for row in matches)
+    assert len(matches) < len(rows)
 
 
 def test_a_mistyped_name_is_answered_with_the_nearest(run: Run, demo: Path) -> None:
@@ -265,9 +265,9 @@ def test_the_usage_is_said_in_french(run: Run) -> None:
 
 
 def test_the_help_of_the_version_is_said_in_french(run: Run) -> None:
-    said = run("--help").out
-    assert "afficher la version" in said
-    assert "exit" not in said
+    output = run("--help").out
+    assert "afficher la version" in output
+    assert "exit" not in output
 
 
 @pytest.mark.parametrize(
@@ -327,14 +327,14 @@ def test_an_association_in_francs_lives_by_the_clock_of_noumea(run: Run, tmp_pat
     file = tmp_path / "nc.secretariat"
     assert run("new", file, "--name", "Caillou", "--currency", "XPF").code == 0
     app = Application(Store.open(file))
-    sheet = app.association.sheet()
-    assert (sheet.currency, sheet.time_zone, sheet.territory) == ("XPF", "Pacific/Noumea", Territory.CALEDONIE)
+    detail = app.association.detail()
+    assert (detail.currency, detail.time_zone, detail.territory) == ("XPF", "Pacific/Noumea", Territory.CALEDONIE)
     app.close()
 
 
 def test_check_names_its_figures_in_french(run: Run, demo: Path) -> None:
-    assert "integrity" not in (said := run("--db", demo, "check").out)
-    assert "Emplois représentés" in said
+    assert "integrity" not in (output := run("--db", demo, "check").out)
+    assert "Emplois représentés" in output
 
 
 def test_a_server_is_no_place_for_a_file(run: Run, demo: Path) -> None:
@@ -401,10 +401,10 @@ def test_the_ending_of_a_paper_may_be_written_in_capitals(run: Run, demo: Path, 
 def test_a_backup_replaces_an_earlier_copy_of_the_same_association_and_nothing_else(
     run: Run, demo: Path, tmp_path: Path
 ) -> None:
-    copy, other, paper = tmp_path / "copie.secretariat", tmp_path / "other.secretariat", tmp_path / "papier.pdf"
+    copy, other, document = tmp_path / "copie.secretariat", tmp_path / "other.secretariat", tmp_path / "papier.pdf"
     assert run("new", other, "--name", "Une autre").code == 0
-    paper.write_bytes(b"%PDF")
-    for target in (other, paper, demo):
+    document.write_bytes(b"%PDF")
+    for target in (other, document, demo):
         before = target.read_bytes()
         ran = run("--db", demo, "backup", target)
         assert (ran.code, target.read_bytes(), len(ran.err.strip().splitlines())) == (1, before, 1)
@@ -519,8 +519,8 @@ def test_an_import_says_what_changes_field_by_field(run: Run, demo: Path, tmp_pa
 def test_an_import_reads_the_sheet_that_is_named(run: Run, demo: Path, tmp_path: Path) -> None:
     source = tmp_path / "classeur.xlsx"
     book = Workbook(str(source))
-    for sheet, name in (("Lisez-moi", "Rien d’utile"), ("Adhérents", "Épicerie d’essai")):
-        page = book.add_worksheet(sheet)
+    for worksheet_name, name in (("Lisez-moi", "Rien d’utile"), ("Adhérents", "Épicerie d’essai")):
+        page = book.add_worksheet(worksheet_name)
         page.write_row(0, 0, ("Nom", "CP", "Ville"))
         page.write_row(1, 0, (name, "79000", "Niort"))
     book.close()

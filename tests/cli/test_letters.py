@@ -8,7 +8,7 @@ from pathlib import Path
 import pypdf
 import pytest
 
-from tests.cli.conftest import Run
+from tests.helpers.cli.runner import Run
 
 
 def test_reminders_tell_who_gets_one_and_who_is_left_out(run: Run, demo: Path, tmp_path: Path) -> None:
@@ -18,11 +18,11 @@ def test_reminders_tell_who_gets_one_and_who_is_left_out(run: Run, demo: Path, t
     assert chosen
     assert all(row["owes"].endswith("€") for row in rows)
     target = tmp_path / "relances.pdf"
-    made = run("--db", demo, "reminders", target)
-    assert made.code == 0
-    assert f"{len(chosen)} lettre" in made.out
+    result = run("--db", demo, "reminders", target)
+    assert result.code == 0
+    assert f"{len(chosen)} lettre" in result.out
     assert len(pypdf.PdfReader(target).pages) >= len(chosen)
-    assert made.err.count("Sans lettre") == len(rows) - len(chosen)
+    assert result.err.count("Sans lettre") == len(rows) - len(chosen)
 
 
 def test_calls_and_receipts_are_written_for_one_member(run: Run, demo: Path, tmp_path: Path) -> None:
@@ -30,9 +30,9 @@ def test_calls_and_receipts_are_written_for_one_member(run: Run, demo: Path, tmp
         rows = json.loads(run("--db", demo, command, "--dry-run", "--json").out)
         number = next(row["number"] for row in rows if not row["left_out"])
         target = tmp_path / f"{command}.pdf"
-        made = run("--db", demo, command, target, "--member", number)
-        assert (made.code, made.err) == (0, "")
-        assert "1 lettre" in made.out
+        result = run("--db", demo, command, target, "--member", number)
+        assert (result.code, result.err) == (0, "")
+        assert "1 lettre" in result.out
         assert target.exists()
 
 
@@ -42,9 +42,9 @@ def test_reminders_are_sent_by_the_way_of_each_and_never_twice(run: Run, demo: P
         return [row["channel"] for row in rows if not row["left_out"]]
 
     ways = chosen()
-    made = run("--db", demo, "reminders", "--send", tmp_path / "relances.pdf")
-    assert made.code == 0, made.err
-    assert f"{ways.count('email')} e-mail" in made.out
+    result = run("--db", demo, "reminders", "--send", tmp_path / "relances.pdf")
+    assert result.code == 0, result.err
+    assert f"{ways.count('email')} e-mail" in result.out
     assert len(list(tmp_path.glob("*/*.eml"))) == ways.count("email")
     mailings = json.loads(run("--db", demo, "mail", "list", "--json").out)
     assert [row["kind"] for row in mailings if row["kind"] == "reminder"] == ["reminder"]
@@ -58,18 +58,18 @@ def test_a_letter_needs_a_file_a_member_and_dues(run: Run, demo: Path, tmp_path:
     assert run("--db", demo, "receipts", tmp_path / "liste.txt").code == 1
 
 
-@pytest.mark.parametrize("words", [("calls",), ("reminders",), ("receipts",), ("receipts", "--certificate")])
+@pytest.mark.parametrize("arguments", [("calls",), ("reminders",), ("receipts",), ("receipts", "--certificate")])
 def test_a_command_that_is_given_twice_writes_to_nobody_twice(
-    run: Run, demo: Path, tmp_path: Path, words: tuple[str, ...]
+    run: Run, demo: Path, tmp_path: Path, arguments: tuple[str, ...]
 ) -> None:
     def waiting() -> list[str]:
-        rows = json.loads(run("--db", demo, *words, "--dry-run", "--json").out)
+        rows = json.loads(run("--db", demo, *arguments, "--dry-run", "--json").out)
         return [row["number"] for row in rows if not row["left_out"]]
 
     first, *others = waiting()
-    assert run("--db", demo, *words, "--send", "--member", first, tmp_path / "lettres.pdf").code == 0
+    assert run("--db", demo, *arguments, "--send", "--member", first, tmp_path / "lettres.pdf").code == 0
     assert waiting() == others
-    again = run("--db", demo, *words, "--send", "--member", first, tmp_path / "lettres.pdf")
+    again = run("--db", demo, *arguments, "--send", "--member", first, tmp_path / "lettres.pdf")
     assert again.code == 1
     assert "(" in again.err, "the reason is told"
     assert len([*tmp_path.glob("*/*.eml"), *tmp_path.glob("*.pdf")]) == 1, "what is written lies where it was asked"

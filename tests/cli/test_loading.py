@@ -10,7 +10,7 @@ from secretariat.cli.main import build_parser
 
 
 def _below(parser: Any) -> dict[str, Any]:
-    return next((each.choices for each in parser._actions if each.nargs == "A..."), {})
+    return next((action.choices for action in parser._actions if action.nargs == "A..."), {})
 
 
 def _helps(parser: Any) -> list[Any]:

@@ -5,25 +5,27 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-from tests.cli.conftest import Run
+from tests.helpers.cli.runner import Run
 
 
 def test_two_records_are_compared_merged_and_separated_by_their_numbers(run: Run, demo: Path) -> None:
-    def told(*arguments: str) -> object:
+    def run_json(*arguments: str) -> object:
         return json.loads(run("--db", demo, *arguments, "--json").out)
 
-    before = told("members", "list")
+    before = run_json("members", "list")
     kept, absorbed = [row for row in before if row["representative"] and row["status"] == "active"][:2]
     both = ("merge", kept["number"], absorbed["number"])
     assert "Rien n’a été écrit" in run("--db", demo, *both, "--dry-run").out
     wrong = run("--db", demo, *both, "--take", "couleur")
     assert (wrong.code, "name" in wrong.err) == (1, True)
-    assert told(*both, "--take", "name")["fields"][0]["chosen"] == absorbed["name"]
-    assert [(row["number"], row["kept"]) for row in told("merge", "--done")] == [(absorbed["number"], absorbed["name"])]
+    assert run_json(*both, "--take", "name")["fields"][0]["chosen"] == absorbed["name"]
+    assert [(row["number"], row["kept"]) for row in run_json("merge", "--done")] == [
+        (absorbed["number"], absorbed["name"])
+    ]
     assert run("--db", demo, "merge", "--separate", kept["number"]).code == 1
     assert "séparée" in run("--db", demo, "merge", "--separate", absorbed["number"]).out
-    assert told("members", "list") == before
-    assert told("merge") == []
+    assert run_json("members", "list") == before
+    assert run_json("merge") == []
     assert run("--db", demo, "merge", kept["number"]).code == 1
 
 
@@ -38,11 +40,11 @@ def test_criteria_are_saved_as_a_list_and_asked_again_by_its_name(run: Run, demo
 
 
 def test_what_contradicts_itself_or_lacks_is_said_in_a_french_sentence(run: Run, demo: Path) -> None:
-    for typed, said in (
+    for typed, message in (
         ("merge 0001 0002 --keep name --take name", "choisissez"),
         ("events import 1", "est attendu"),
         ("events import 1 a.csv --text a", "ne va pas avec"),
         ("badges 1 a.pdf --blank 100", "de 0 à 99"),
     ):
         ran = run("--db", demo, *typed.split())
-        assert (ran.code > 0, said in ran.err) == (True, True), ran.err
+        assert (ran.code > 0, message in ran.err) == (True, True), ran.err

@@ -9,31 +9,31 @@ from typing import Any
 import pytest
 
 from secretariat.application import Application
-from secretariat.store.store import Store
-from tests.cli.conftest import Run
-from tests.services.newsletter_sample import MAN, PAPER, WEB, WOMAN, members
+from secretariat.db.store import Store
+from tests.helpers.cli.runner import Run
+from tests.helpers.services.newsletter_sample import MAN, PAPER, WEB, WOMAN, add_newsletter_readers
 
 
 @pytest.fixture
 def file(tmp_path: Path) -> Path:
-    """An association with three readers, one of them on paper."""
-    made = tmp_path / "amis.secretariat"
-    app = Application(Store.create(made))
-    members(app)
+    """Create an association with three readers, one of them on paper."""
+    path = tmp_path / "amis.secretariat"
+    app = Application(Store.create(path))
+    add_newsletter_readers(app)
     app.store.close()
-    return made
+    return path
 
 
 def test_the_letter_is_looked_at_and_given_to_the_outbox_once(run: Run, file: Path, tmp_path: Path) -> None:
-    def letter(*words: object) -> Any:
-        return json.loads(run("--db", file, "mail", "letter", *words, "--json").out)
+    def letter(*arguments: object) -> Any:
+        return json.loads(run("--db", file, "mail", "letter", *arguments, "--json").out)
 
-    made = letter("tender", "add", "Audit du CHU", "--domain", WEB, "--link", "marches.example/audit")
-    assert made["readers"] == [WOMAN, MAN]
+    tender = letter("tender", "add", "Audit du CHU", "--domain", WEB, "--link", "marches.example/audit")
+    assert tender["readers"] == [WOMAN, MAN]
     issue = letter("show")
     assert (issue["state"], issue["reader_count"], issue["tenders"][0]["reader_count"]) == ("draft", 3, 2)
     assert "Audit du CHU" in run("--db", file, "mail", "letter", "show").out
-    assert [each["name"] for each in letter("send", "--dry-run")] == [WOMAN, MAN, PAPER]
+    assert [recipient["name"] for recipient in letter("send", "--dry-run")] == [WOMAN, MAN, PAPER]
     refused = run("--db", file, "mail", "letter", "send")
     assert (refused.code, "Nommez le PDF" in refused.err) == (1, True)
     pages = tmp_path / "lettres.pdf"

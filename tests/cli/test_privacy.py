@@ -5,20 +5,20 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-from tests.cli.conftest import Run
+from tests.helpers.cli.runner import Run
 
 
 def test_a_former_contact_asks_gets_a_copy_and_is_erased_only_when_that_is_confirmed(
     run: Run, demo: Path, tmp_path: Path
 ) -> None:
-    def privacy(*words: object) -> object:
-        ran = run("--db", demo, "privacy", *words, "--json")
+    def privacy(*arguments: object) -> object:
+        ran = run("--db", demo, "privacy", *arguments, "--json")
         assert ran.code == 0, ran.err
         return json.loads(ran.out)
 
     people = privacy("people")
     assert isinstance(people, list)
-    gone = next(each for each in people if each["tie"] == "contact")
+    gone = next(row for row in people if row["tie"] == "contact")
     assert privacy("years", "--contact", 2) == {
         "member": 3,
         "contact": 2,
@@ -33,7 +33,7 @@ def test_a_former_contact_asks_gets_a_copy_and_is_erased_only_when_that_is_confi
     assert gone["email"] in (tmp_path / "copie.json").read_text("utf-8")
     refused = run("--db", demo, "privacy", "anonymise", gone["email"], "--yes")
     assert (refused.code, "envoyez-la d’abord" in refused.err) == (1, True)
-    (request,) = (each for each in privacy("requests") if not each["answered_on"])  # type: ignore[attr-defined]
+    (request,) = (row for row in privacy("requests") if not row["answered_on"])  # type: ignore[attr-defined]
     privacy("answered", request["id"])
     assert "Rien n’a été changé" in run("--db", demo, "privacy", "anonymise", gone["email"]).out
     assert privacy("anonymise", gone["email"], "--yes")["wiped"]  # type: ignore[index]

@@ -6,16 +6,16 @@ import json
 from functools import partial
 from pathlib import Path
 
-from tests.cli.conftest import Run
+from tests.helpers.cli.runner import Run
 
 
 def test_a_report_is_told_written_frozen_and_made_again(run: Run, demo: Path, tmp_path: Path) -> None:
     report = partial(run, "--db", demo, "report")
-    told = json.loads(report("--freeze", "--json", "--pdf", tmp_path / "r.pdf", "--xlsx", tmp_path / "r.xlsx").out)
-    assert (bool(told["frozen_on"]), [Path(each).is_file() for each in told["files"]]) == (True, [True, True])
+    output = json.loads(report("--freeze", "--json", "--pdf", tmp_path / "r.pdf", "--xlsx", tmp_path / "r.xlsx").out)
+    assert (bool(output["frozen_on"]), [Path(path).is_file() for path in output["files"]]) == (True, [True, True])
     assert (
-        sum(each["amount"] for each in json.loads(report("--lines", "jobs", "--json").out))
-        == (told["figures"]["jobs"]["value"])
+        sum(line["amount"] for line in json.loads(report("--lines", "jobs", "--json").out))
+        == (output["figures"]["jobs"]["value"])
     )
     assert "Refaire le bilan" in report("--freeze").err
     assert "--number" in report("--again", "--number", "1").err

@@ -6,7 +6,7 @@ import json
 from functools import partial
 from pathlib import Path
 
-from tests.cli.conftest import Run
+from tests.helpers.cli.runner import Run
 
 
 def test_tasks_are_added_listed_given_and_ticked(run: Run, demo: Path) -> None:
@@ -15,9 +15,9 @@ def test_tasks_are_added_listed_given_and_ticked(run: Run, demo: Path) -> None:
     assert (mine["text"], bool(mine["due_on"])) == ("Réserver la salle", True)
     assert tasks("add", "Relire le bail", "--for", "Léa Roy", "--member", "0001").code == 0
     assert "Relire le bail" not in tasks().out
-    assert [each["assignee"] for each in json.loads(tasks("--all", "--member", "0001", "--json").out)] == ["Léa Roy"]
+    assert [task["assignee"] for task in json.loads(tasks("--all", "--member", "0001", "--json").out)] == ["Léa Roy"]
     assert "Réserver la salle" in tasks("done", mine["id"]).out
-    assert [each["id"] for each in json.loads(tasks("--done", "--json").out)] == [mine["id"]]
+    assert [task["id"] for task in json.loads(tasks("--done", "--json").out)] == [mine["id"]]
     again = tasks("remove", mine["id"])
     assert (again.code, "tasks --all" in again.err) == (1, True)
 
@@ -27,4 +27,4 @@ def test_a_note_makes_its_task_and_stands_in_the_journal_with_a_file(run: Run, d
     assert "À faire" in notes("add", "0001", "Un stand. Rappeler jeudi", "--kind", "call").out
     (tmp_path / "plan.pdf").write_bytes(b"%PDF")
     assert json.loads(notes("keep", "0001", tmp_path / "plan.pdf", "--json").out) == {"kept": 1}
-    assert {"plan.pdf", "Appel"} <= {each["title"] for each in json.loads(notes("journal", "0001", "--json").out)}
+    assert {"plan.pdf", "Appel"} <= {entry["title"] for entry in json.loads(notes("journal", "0001", "--json").out)}

@@ -7,17 +7,17 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
-from secretariat.base.clock import FixedClock
-from secretariat.store.store import Store
-from tests.cli.conftest import Run
-from tests.services.online_sample import EVENING, FILES, online
+from secretariat.core.clock import FixedClock
+from secretariat.db.store import Store
+from tests.helpers.cli.runner import Run
+from tests.helpers.services.evoting_sample import EVENING, FILES, prepare_evoting
 
 
 @pytest.fixture
 def votes(tmp_path: Path) -> tuple[object, ...]:
     clock, file = FixedClock(EVENING), tmp_path / "a.secretariat"
-    app = Application(Store.create(file, clock=clock, actor="Camille Morel", seat="s"))
-    reference = app.meetings.sheet(online(app, clock).meeting).reference
+    app = Application(Store.create(file, clock=clock, actor="Camille Morel", workstation="s"))
+    reference = app.meetings.detail(prepare_evoting(app, clock).meeting).reference
     app.close()
     return "--db", file, "votes", reference
 
@@ -40,4 +40,4 @@ def test_a_file_is_taken_once_and_unknown_words_only_when_told(run: Run, votes: 
 
 def test_a_doubtful_file_is_taken_once_confirmed(run: Run, votes: tuple[object, ...], tmp_path: Path) -> None:
     (file := tmp_path / "old.txt").write_text("2025-05-12T10:03:10 0001\n2025-05-12T11:03:10 0002\n", "utf-8")
-    assert [run(*votes, "import", file, *said).code for said in ((), ("--confirm",))] == [1, 0]
+    assert [run(*votes, "import", file, *options).code for options in ((), ("--confirm",))] == [1, 0]

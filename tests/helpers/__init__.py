@@ -1,1 +1,1 @@
-"""What several kinds of tests share."""
+"""Provide helpers shared by several kinds of tests."""

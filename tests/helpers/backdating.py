@@ -1,4 +1,4 @@
-"""Lets a test enter data on an earlier day."""
+"""Let a test enter data on an earlier date."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from datetime import UTC, date, datetime, time
 
 from secretariat.application import Application
-from secretariat.base.clock import FixedClock
+from secretariat.core.clock import FixedClock
 
 
 @contextmanager

@@ -1,4 +1,4 @@
-"""A year of bank lines whose truth is known, written as members and their banks write them."""
+"""Generate a year of realistic bank lines together with their correct matches."""
 
 from __future__ import annotations
 
@@ -10,16 +10,24 @@ from decimal import Decimal
 from itertools import count, product
 from random import Random
 
-from secretariat.bank.rules.kinds import Heading, MatchKind
-from secretariat.bank.rules.known import Deposit, Known, Lesson, Member, Movement, Owed, Paid
-from secretariat.bank.rules.matching import propose
-from secretariat.bank.rules.proposals import Proposal, Share, classed
-from secretariat.base.text import fold
+from secretariat.bank.rules.enums import BankCategory, MatchKind
+from secretariat.bank.rules.match_proposals import BankLineShare, BankMatchProposal, build_category_share
+from secretariat.bank.rules.matching import propose_matches
+from secretariat.bank.rules.matching_context import (
+    BankMovement,
+    MatchableDue,
+    MatchableMember,
+    MatchablePayment,
+    MatchingContext,
+    PastMatch,
+    UnmatchedDeposit,
+)
+from secretariat.core.text_normalization import normalize
 
 YEAR = 2027
 _STEMS = [
-    "".join(each)
-    for each in product(
+    "".join(syllables)
+    for syllables in product(
         ("Ar", "Bel", "Cé", "Dor", "Éli", "Fal", "Gen", "Hor", "Iri", "Jon", "Kel", "Lum", "Mar", "Nov", "Or", "Pha"),
         ("a", "bo", "ci", "de", "li", "mo", "na", "ri", "ta", "vo"),
         ("lis", "ne", "x", "via", "tec", "re", "m", "sol"),
@@ -43,40 +51,45 @@ _TRADES = (
 _FIRST_NAMES = ("Agathe", "Karim", "Léa", "Hugo", "Inès", "Marc", "Sophie", "Paul", "Yasmine", "Thomas")
 _AMOUNTS = (300, 300, 300, 600, 600, 900, 1200)
 _MONTHLY = (
-    ("PRLV SEPA SCI DES ATELIERS LOYER", -820, Heading.OTHER),
-    ("FRAIS DE TENUE DE COMPTE", -13, Heading.FEES),
-    ("PRLV SEPA HEBERGEUR CLAIR FACT", -48, Heading.OTHER),
+    ("PRLV SEPA SCI DES ATELIERS LOYER", -820, BankCategory.OTHER),
+    ("FRAIS DE TENUE DE COMPTE", -13, BankCategory.FEES),
+    ("PRLV SEPA HEBERGEUR CLAIR FACT", -48, BankCategory.OTHER),
 )
-_CUT = 27
-_POSTED = timedelta(days=3)  # until the statement of a month is imported
+_MAX_NAME_LENGTH = 27
+_IMPORT_DELAY = timedelta(days=3)  # until the statement of a month is imported
 
 
 @dataclass(frozen=True)
-class Truth:
-    """A line and what it is; ``habit`` names what its writer did."""
+class ExpectedMatch:
+    """Hold a bank line and its correct shares; ``habit`` names the payer behaviour simulated."""
 
-    line: Movement
-    shares: tuple[Share, ...]
+    line: BankMovement
+    shares: tuple[BankLineShare, ...]
     habit: str
 
     @property
     def is_about_members(self) -> bool:
         return self.shares[0].kind is not MatchKind.CLASSED
 
-    def is_told_by(self, proposal: Proposal) -> bool:
-        return {each[:7] for each in proposal.shares} == {each[:7] for each in self.shares}
+    def agrees_with(self, proposal: BankMatchProposal) -> bool:
+        return {share[:7] for share in proposal.shares} == {share[:7] for share in self.shares}
 
 
-class Year:
-    """Members, their dues and their lines. The bank of every other seed gives neither payers nor their IBAN."""
+class SimulatedBankYear:
+    """Generate members, dues and bank lines. With an odd seed, lines have no payer name or IBAN."""
 
     def __init__(self, seed: int, members: int = 184, lines: int = 400) -> None:
-        self._random, self._is_rich, self._ids = Random(seed), seed % 2 == 0, count(1)
-        self.members, self.dues = list[Member](), list[Owed]()
-        self.typed, self.slips, self.lessons, self.truths = list[Paid](), list[Deposit](), list[Lesson](), list[Truth]()
-        self._theirs: dict[int, list[Owed]] = {}
-        self._cheques: list[tuple[date, Member, Owed]] = []
-        groups = self._found(members)
+        self._random, self._has_payer_details, self._ids = Random(seed), seed % 2 == 0, count(1)
+        self.members, self.dues = list[MatchableMember](), list[MatchableDue]()
+        self.typed, self.deposit_slips, self.lessons, self.truths = (
+            list[MatchablePayment](),
+            list[UnmatchedDeposit](),
+            list[PastMatch](),
+            list[ExpectedMatch](),
+        )
+        self._open_dues: dict[int, list[MatchableDue]] = {}
+        self._cheques: list[tuple[date, MatchableMember, MatchableDue]] = []
+        groups = self._create_members(members)
         for payer, group in groups:
             self._pay_for(payer, group)
         grouped = {member.id for _payer, group in groups for member in group}
@@ -84,205 +97,259 @@ class Year:
             if member.id not in grouped:
                 self._pay(member)
         self._deposit()
-        self._others(lines)
+        self._add_other_lines(lines)
 
-    def known(self) -> Known:
-        """What the file knows before the first line."""
-        return Known(members=self.members, dues=self.dues, payments=self.typed, slips=self.slips, lessons=self.lessons)
+    def build_matching_context(self) -> MatchingContext:
+        """Build the matching context as it is before the first line."""
+        return MatchingContext(
+            members=self.members,
+            dues=self.dues,
+            payments=self.typed,
+            deposit_slips=self.deposit_slips,
+            lessons=self.lessons,
+        )
 
-    def played(self) -> Iterator[tuple[Truth, tuple[Proposal, ...]]]:
-        """Each line with what is proposed when its month's statement arrives; the months before are explained."""
+    def iter_proposals(self) -> Iterator[tuple[ExpectedMatch, tuple[BankMatchProposal, ...]]]:
+        """Yield each expected match with its proposals, month by month, earlier months being matched already."""
         dues, lessons = {due.id: due for due in self.dues}, list(self.lessons)
-        payments, slips = {each.id: each for each in self.typed}, {each.id: each for each in self.slips}
+        payments, deposit_slips = (
+            {payment.id: payment for payment in self.typed},
+            {deposit.id: deposit for deposit in self.deposit_slips},
+        )
         for month in range(1, 13):
-            truths = [each for each in self.truths if each.line.booked_on.month == month]
-            typed = [each for each in payments.values() if (each.paid_on - _POSTED).month <= month]
-            paid = {due_id for each in typed if each.number for due_id in each.due_ids}
+            truths = [truth for truth in self.truths if truth.line.booked_on.month == month]
+            typed = [payment for payment in payments.values() if (payment.paid_on - _IMPORT_DELAY).month <= month]
+            paid = {due_id for payment in typed if payment.number for due_id in payment.due_ids}
             owed = [due._replace(left=Decimal(0)) if due.id in paid else due for due in dues.values()]
-            known = Known(members=self.members, dues=owed, payments=typed, slips=[*slips.values()], lessons=lessons)
-            found = propose([each.line for each in truths], known)
+            context = MatchingContext(
+                members=self.members,
+                dues=owed,
+                payments=typed,
+                deposit_slips=[*deposit_slips.values()],
+                lessons=lessons,
+            )
+            proposals = propose_matches([truth.line for truth in truths], context)
             for truth in truths:
-                yield truth, found[truth.line.id]
+                yield truth, proposals[truth.line.id]
                 line, first = truth.line, truth.shares[0]
-                parties = tuple(each.party_id for each in truth.shares if each.party_id)
+                parties = tuple(share.party_id for share in truth.shares if share.party_id)
                 for share in truth.shares:
                     if share.due_id:
                         dues[share.due_id] = dues[share.due_id]._replace(left=dues[share.due_id].left - share.amount)
                 if parties:
-                    made = Paid(line.id, "", "", line.booked_on, line.amount, parties, is_awaited=False)
-                    payments[line.id] = made._replace(is_spare=not first.due_id)
+                    new_payment = MatchablePayment(
+                        line.id, "", "", line.booked_on, line.amount, parties, is_awaited=False
+                    )
+                    payments[line.id] = new_payment._replace(is_spare=not first.due_id)
                 if first.payment_id in payments:
                     back = payments.pop(first.payment_id)
                     payments |= {back.id: back._replace(is_awaited=False)} if first.kind is MatchKind.PAYMENT else {}
-                slips.pop(first.slip_id or 0, None)
-                lessons.append(Lesson(line, parties, first.heading))
+                deposit_slips.pop(first.slip_id or 0, None)
+                lessons.append(PastMatch(line, parties, first.heading))
 
-    def _found(self, members: int) -> list[tuple[Member, list[Member]]]:
-        """The members, called in the order of their names; who pays for which group."""
+    def _create_members(self, members: int) -> list[tuple[MatchableMember, list[MatchableMember]]]:
+        """Create members and their dues in name order; return ``(payer, members)`` for each group."""
         random = self._random
         stems = random.sample(_STEMS, min(members, len(_STEMS)))
-        names = [f"{stems[at % len(stems)]} {_TRADES[(at + at // len(stems)) % len(_TRADES)]}" for at in range(members)]
-        for at in range(0, members - 1, 50):  # two companies of one name
-            names[at + 1] = names[at]
+        names = [
+            f"{stems[index % len(stems)]} {_TRADES[(index + index // len(stems)) % len(_TRADES)]}"
+            for index in range(members)
+        ]
+        for index in range(0, members - 1, 50):  # two companies of one name
+            names[index + 1] = names[index]
         for name in sorted(names):
             person = f"{random.choice(_FIRST_NAMES)} {random.choice(_STEMS)}ier"
-            self.members.append(Member(next(self._ids), name.strip(), people=(person,)))
+            self.members.append(MatchableMember(next(self._ids), name.strip(), people=(person,)))
         groups, chosen = [], iter(random.sample(range(members), members))
         for _group in range(members // 30):
-            places = [next(chosen) for _each in range(random.choice((2, 3)))]
-            holding = Member(next(self._ids), f"{random.choice(_STEMS)}or Participations")
-            payer = self.members[places[0]] if random.random() < 0.5 else holding
-            for at in places if random.random() < 0.5 else ():  # not every file knows of the group
-                self.members[at] = self.members[at]._replace(parent_id=None if self.members[at] is payer else payer.id)
-            groups.append((payer, [self.members[at] for at in places]))
+            indexes = [next(chosen) for _index in range(random.choice((2, 3)))]
+            holding = MatchableMember(next(self._ids), f"{random.choice(_STEMS)}or Participations")
+            payer = self.members[indexes[0]] if random.random() < 0.5 else holding
+            for index in indexes if random.random() < 0.5 else ():  # not every file knows of the group
+                self.members[index] = self.members[index]._replace(
+                    parent_id=None if self.members[index] is payer else payer.id
+                )
+            groups.append((payer, [self.members[index] for index in indexes]))
         for rank, member in enumerate(self.members, 1):
             amount, is_behind = Decimal(random.choice(_AMOUNTS)), random.random() < 0.08
             both = [
-                Owed(next(self._ids), member.id, f"COT-{year}-{rank:04d}", year, date(year, 1, 4), left)
+                MatchableDue(next(self._ids), member.id, f"COT-{year}-{rank:04d}", year, date(year, 1, 4), left)
                 for year, left in ((YEAR - 1, amount * is_behind), (YEAR, amount))
             ]
             self.dues += both
-            self._theirs[member.id] = [due for due in both if due.left]
+            self._open_dues[member.id] = [due for due in both if due.left]
         return groups
 
-    def _day(self) -> date:
+    def _random_date(self) -> date:
         return date(YEAR, 1, 10) + timedelta(days=int(self._random.triangular(0, 260, 30)))
 
-    def _line(self, day: date, amount: Decimal, payer: Member | None, words: str) -> Movement:
-        name = fold(payer.name).upper()[:_CUT] if payer else ""
-        text = f"{self._random.choice(('VIR SEPA RECU', 'VIR INST', 'VIREMENT DE'))} {name} {words}" if payer else words
-        told = (name, f"FR76{payer.id:023d}") if payer and self._is_rich else ("", "")
-        return Movement(next(self._ids), day, amount, text.strip(), *told)
+    def _build_line(self, day: date, amount: Decimal, payer: MatchableMember | None, label: str) -> BankMovement:
+        name = normalize(payer.name).upper()[:_MAX_NAME_LENGTH] if payer else ""
+        text = f"{self._random.choice(('VIR SEPA RECU', 'VIR INST', 'VIREMENT DE'))} {name} {label}" if payer else label
+        payer_details = (name, f"FR76{payer.id:023d}") if payer and self._has_payer_details else ("", "")
+        return BankMovement(next(self._ids), day, amount, text.strip(), *payer_details)
 
-    def _add(self, habit: str, day: date, payer: Member | None, words: str, *shares: Share) -> Movement:
-        line = self._line(day, sum((each.amount for each in shares), Decimal(0)), payer, words)
-        self.truths.append(Truth(line, shares, habit))
+    def _add(
+        self, habit: str, day: date, payer: MatchableMember | None, label: str, *shares: BankLineShare
+    ) -> BankMovement:
+        line = self._build_line(day, sum((share.amount for share in shares), Decimal(0)), payer, label)
+        self.truths.append(ExpectedMatch(line, shares, habit))
         return line
 
-    def _remember(self, payer: Member, group: list[Member]) -> None:
+    def _maybe_add_past_match(self, payer: MatchableMember, group: list[MatchableMember]) -> None:
         if self._random.random() < 0.6:
-            line = self._line(date(YEAR - 1, 3, 1), Decimal(300), payer, "COTISATION")
-            self.lessons.append(Lesson(line, tuple(each.id for each in group)))
+            line = self._build_line(date(YEAR - 1, 3, 1), Decimal(300), payer, "COTISATION")
+            self.lessons.append(PastMatch(line, tuple(member.id for member in group)))
 
-    def _words(self, due: Owed) -> tuple[str, str]:
-        """What is written of a call, and the name of that habit."""
+    def _random_label(self, due: MatchableDue) -> tuple[str, str]:
+        """Return a transfer label for a due, and the name of the behaviour it simulates."""
         rank, draw = int(due.reference[-4:]), self._random.random()
         if draw < 0.45:
             return due.reference.replace("-", self._random.choice(("-", "-", " ", ""))), "reference"
         if draw < 0.53:
             return f"COT-{due.year}-{max(rank + self._random.choice((-10, -1, 1, 10)), 1):04d}", "wrong reference"
-        if draw < 0.58 and len(self._theirs[due.party_id]) == 1:
+        if draw < 0.58 and len(self._open_dues[due.party_id]) == 1:
             return f"COT-{due.year - 1}-{rank:04d}", "last year's reference"
         return self._random.choice((f"COTISATION {due.year}", "ADHESION", "")), "no reference"
 
-    def _pay_for(self, payer: Member, group: list[Member]) -> None:
-        self._remember(payer, group)
-        dues = [self._theirs[member.id][-1] for member in group]
+    def _pay_for(self, payer: MatchableMember, group: list[MatchableMember]) -> None:
+        self._maybe_add_past_match(payer, group)
+        dues = [self._open_dues[member.id][-1] for member in group]
         if self._random.random() < 0.5:
-            words = self._random.choice(("FILIALES", " ".join(due.reference for due in dues)))
-            self._add("group at once", self._day(), payer, words, *map(_all_of, dues))
+            label = self._random.choice(("FILIALES", " ".join(due.reference for due in dues)))
+            self._add("group at once", self._random_date(), payer, label, *map(_full_share, dues))
             return
         for member, due in zip(group, dues, strict=True):
-            words = self._random.choice((due.reference, f"COTISATION {YEAR} {fold(member.name).upper()[:_CUT]}"))
-            self._add("group one by one", self._day(), payer, words, _all_of(due))
+            label = self._random.choice(
+                (due.reference, f"COTISATION {YEAR} {normalize(member.name).upper()[:_MAX_NAME_LENGTH]}")
+            )
+            self._add("group one by one", self._random_date(), payer, label, _full_share(due))
 
-    def _pay(self, member: Member) -> None:
-        random, day, dues = self._random, self._day(), self._theirs[member.id]
-        self._remember(member, [member])
+    def _pay(self, member: MatchableMember) -> None:
+        random, day, dues = self._random, self._random_date(), self._open_dues[member.id]
+        self._maybe_add_past_match(member, [member])
         due, draw, later = dues[0], random.random(), day + timedelta(days=random.randint(10, 60))
-        words, habit = self._words(due)
+        label, habit = self._random_label(due)
         if len(dues) > 1 and draw < 0.5:
-            self._add("two years at once", day, member, words, *map(_all_of, dues))
+            self._add("two years at once", day, member, label, *map(_full_share, dues))
         elif len(dues) > 1:
-            self._add(habit, day, member, words, _all_of(due))
-            self._add("second year", later, member, self._words(dues[1])[0], _all_of(dues[1]))
+            self._add(habit, day, member, label, _full_share(due))
+            self._add("second year", later, member, self._random_label(dues[1])[0], _full_share(dues[1]))
         elif draw < 0.12:
             self._cheques.append((day, member, due))
         elif draw < 0.18:
-            for each in (day, later):
-                self._add("halves", each, member, words, _all_of(due)._replace(amount=due.left / 2))
+            for paid_on in (day, later):
+                self._add("halves", paid_on, member, label, _full_share(due)._replace(amount=due.left / 2))
         elif draw < 0.22:
-            person = Member(next(self._ids), f"M {' '.join(reversed(member.people[0].split()))}")
-            self._add("own account", day, person, words, _all_of(due))
+            person = MatchableMember(next(self._ids), f"M {' '.join(reversed(member.people[0].split()))}")
+            self._add("own account", day, person, label, _full_share(due))
         elif draw < 0.25:
-            self._add("stranger", day, Member(next(self._ids), "Fiduciaire du Val"), words, _all_of(due))
+            self._add("stranger", day, MatchableMember(next(self._ids), "Fiduciaire du Val"), label, _full_share(due))
         elif draw < 0.28:
-            self._add("with a meal", day, member, "ADHESION+REPAS", _all_of(due), classed(Decimal(48), Heading.EVENT))
+            self._add(
+                "with a meal",
+                day,
+                member,
+                "ADHESION+REPAS",
+                _full_share(due),
+                build_category_share(Decimal(48), BankCategory.EVENT),
+            )
         elif draw < 0.34:
-            paid = self._type(day + timedelta(days=random.randint(-3, 3)), member, due)
-            self._add("typed before", day, member, words, Share(MatchKind.PAYMENT, due.left, payment_id=paid.id))
+            paid = self._record_payment(day + timedelta(days=random.randint(-3, 3)), member, due)
+            self._add(
+                "typed before", day, member, label, BankLineShare(MatchKind.PAYMENT, due.left, payment_id=paid.id)
+            )
         else:
-            self._add(habit, day, member, words, _all_of(due))
+            self._add(habit, day, member, label, _full_share(due))
             if draw > 0.97:
-                again = self._add("twice", later, member, words, Share(MatchKind.PAYMENT, due.left, member.id))
-                back = Share(MatchKind.REFUND, -due.left, payment_id=again.id)
+                again = self._add("twice", later, member, label, BankLineShare(MatchKind.PAYMENT, due.left, member.id))
+                back = BankLineShare(MatchKind.REFUND, -due.left, payment_id=again.id)
                 self._add("refund", later + timedelta(days=25), member, "REMBOURSEMENT", back)
 
-    def _type(self, day: date, member: Member, due: Owed, cheque: str = "") -> Paid:
+    def _record_payment(
+        self, day: date, member: MatchableMember, due: MatchableDue, cheque: str = ""
+    ) -> MatchablePayment:
         id_ = next(self._ids)
         self.typed.append(
-            Paid(
+            MatchablePayment(
                 id_, f"PAI-{id_}", member.name, day, due.left, (member.id,), (due.id,), cheque, bool(cheque), not cheque
             )
         )
         return self.typed[-1]
 
     def _deposit(self) -> None:
-        """Cheques go to the bank by threes; one in fifteen comes back."""
+        """Deposit the cheques three at a time; one in fifteen bounces."""
         random, cheques = self._random, sorted(self._cheques)
-        for at in range(0, len(cheques), 3):
-            paid = [self._type(*each, str(random.randint(10**6, 10**7))) for each in cheques[at : at + 3]]
-            day, total, rank = paid[-1].paid_on, sum((each.amount for each in paid), Decimal(0)), at // 3 + 1
-            self.slips.append(Deposit(next(self._ids), f"REM-{YEAR}-{rank:03d}", day, total, len(paid)))
-            words = random.choice((f"REM CHQ {random.randint(1000, 9999)}", f"REMISE CHEQUES BORDEREAU {rank}"))
+        for index in range(0, len(cheques), 3):
+            paid = [
+                self._record_payment(*cheque, str(random.randint(10**6, 10**7)))
+                for cheque in cheques[index : index + 3]
+            ]
+            day, total, rank = paid[-1].paid_on, sum((payment.amount for payment in paid), Decimal(0)), index // 3 + 1
+            self.deposit_slips.append(
+                UnmatchedDeposit(next(self._ids), f"REM-{YEAR}-{rank:03d}", day, total, len(paid))
+            )
+            label = random.choice((f"REM CHQ {random.randint(1000, 9999)}", f"REMISE CHEQUES BORDEREAU {rank}"))
             self._add(
-                "slip", day + timedelta(days=2), None, words, Share(MatchKind.SLIP, total, slip_id=self.slips[-1].id)
+                "slip",
+                day + timedelta(days=2),
+                None,
+                label,
+                BankLineShare(MatchKind.SLIP, total, slip_id=self.deposit_slips[-1].id),
             )
             if random.random() < 0.2:
-                back = Share(MatchKind.BOUNCE, -paid[0].amount, payment_id=paid[0].id)
+                back = BankLineShare(MatchKind.BOUNCE, -paid[0].amount, payment_id=paid[0].id)
                 self._add("bounce", day + timedelta(days=9), None, f"CHQ IMPAYE {paid[0].cheque_number}", back)
 
-    def _others(self, lines: int) -> None:
-        """What is no dues; some of it comes from members, and is just as much."""
+    def _add_other_lines(self, lines: int) -> None:
+        """Add lines other than dues, some from members and for the same amounts as dues."""
         random = self._random
-        for month, (words, amount, heading) in product(range(1, 13), _MONTHLY):
-            self._add("monthly", date(YEAR, month, 5), None, f"{words} {month:02d}", classed(Decimal(amount), heading))
+        for month, (label, amount, heading) in product(range(1, 13), _MONTHLY):
+            self._add(
+                "monthly",
+                date(YEAR, month, 5),
+                None,
+                f"{label} {month:02d}",
+                build_category_share(Decimal(amount), heading),
+            )
         while len(self.truths) < lines:
             member, draw = random.choice(self.members), random.random()
             if draw < 0.45:
-                words, amount, heading = random.choice(
+                label, amount, heading = random.choice(
                     (
-                        ("REPAS AG", 48, Heading.EVENT),
-                        ("", 48, Heading.EVENT),
-                        ("STAND SALON", 300, Heading.EVENT),
-                        ("DON", 300, Heading.GIFT),
-                        ("FACTURE 118", 600, Heading.OTHER),
+                        ("REPAS AG", 48, BankCategory.EVENT),
+                        ("", 48, BankCategory.EVENT),
+                        ("STAND SALON", 300, BankCategory.EVENT),
+                        ("DON", 300, BankCategory.GIFT),
+                        ("FACTURE 118", 600, BankCategory.OTHER),
                     )
                 )
-                self._add("no dues", self._day(), member, words, classed(Decimal(amount), heading))
+                self._add("no dues", self._random_date(), member, label, build_category_share(Decimal(amount), heading))
             elif draw < 0.5:
-                grant = classed(Decimal(random.randint(1, 9) * 1000), Heading.GRANT)
-                self._add("grant", self._day(), None, "VIR REGION ARVENNE SUBV", grant)
+                grant = build_category_share(Decimal(random.randint(1, 9) * 1000), BankCategory.GRANT)
+                self._add("grant", self._random_date(), None, "VIR REGION ARVENNE SUBV", grant)
             else:
-                spent = classed(
-                    -Decimal(random.randint(500, 40_000)) / 100, random.choice((Heading.OTHER, Heading.EVENT))
+                spent = build_category_share(
+                    -Decimal(random.randint(500, 40_000)) / 100, random.choice((BankCategory.OTHER, BankCategory.EVENT))
                 )
-                self._add("purchase", self._day(), None, f"CB {random.choice(_STEMS[:30]).upper()}MARCHE", spent)
+                self._add(
+                    "purchase", self._random_date(), None, f"CB {random.choice(_STEMS[:30]).upper()}MARCHE", spent
+                )
 
 
-def _all_of(due: Owed) -> Share:
-    return Share(MatchKind.PAYMENT, due.left, due.party_id, due.id)
+def _full_share(due: MatchableDue) -> BankLineShare:
+    return BankLineShare(MatchKind.PAYMENT, due.left, due.party_id, due.id)
 
 
-def judged(seeds: Iterable[int]) -> Counter[str]:
+def score_matching(seeds: Iterable[int]) -> Counter[str]:
     """Count the ``lines`` about members, those matched ``right``, and all lines that are certain but ``wrong``."""
-    found: Counter[str] = Counter()
+    counts: Counter[str] = Counter()
     for seed in seeds:
-        year = Year(seed)
-        for truth, proposals in year.played():
-            is_right = bool(proposals) and truth.is_told_by(proposals[0])
+        year = SimulatedBankYear(seed)
+        for truth, proposals in year.iter_proposals():
+            is_right = bool(proposals) and truth.agrees_with(proposals[0])
             is_certain = bool(proposals) and proposals[0].is_certain
-            found["wrong"] += is_certain and not is_right
+            counts["wrong"] += is_certain and not is_right
             if truth.is_about_members:
-                found.update(lines=1, right=is_right)
-    return found
+                counts.update(lines=1, right=is_right)
+    return counts

@@ -1,4 +1,4 @@
-"""A real browser of a telephone's size, driven through its DevTools pipe: JSON messages, each ended by a zero byte."""
+"""Drive a phone-sized browser through its DevTools pipe (NUL-terminated JSON messages)."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ _FLAGS = (
     "--password-store=basic",
     "--remote-debugging-pipe",
 )
-# It reads on descriptor 3 and writes on 4.
+# The browser reads from descriptor 3 and writes to descriptor 4.
 _PIPED = 'exec "$@" 3<&0 4>&1 </dev/null >/dev/null 2>&1'
 _UNTIL = """new Promise((resolve, reject) => {{
   let left = 4000;
@@ -44,91 +44,99 @@ _MIDDLE = """{{
 }}"""
 
 
-def program() -> str | None:
-    """The browser of this computer, where one can be driven."""
+def find_browser() -> str | None:
+    """Return the path of a browser that can be driven, or None."""
     return next(filter(None, map(shutil.which, run.BROWSERS)), None) if os.name == "posix" else None
 
 
 class Browser:
-    """One process with one page; ``complaints`` are the faults of its scripts and what its policy had to block."""
+    """Drive one browser page; ``errors`` collects script exceptions and security policy violations."""
 
-    def __init__(self, found: str, profile: Path) -> None:
+    def __init__(self, executable: str, profile: Path) -> None:
         flags = (*_FLAGS, f"--user-data-dir={profile}", *(("--no-sandbox",) if os.geteuid() == 0 else ()))
         self._process = subprocess.Popen(
-            ("sh", "-c", _PIPED, "sh", found, *flags, "about:blank"),
+            ("sh", "-c", _PIPED, "sh", executable, *flags, "about:blank"),
             stdin=subprocess.PIPE,
             stdout=subprocess.PIPE,
             bufsize=0,
             start_new_session=True,
         )
-        self._numbers, self._read, self._session = count(1), b"", ""
-        self.complaints: list[str] = []
+        self._numbers, self._buffer, self._session = count(1), b"", ""
+        self.errors: list[str] = []
 
     def open(self, link: str) -> None:
-        """Show a link, in the place of the page that was shown."""
+        """Replace the current page with ``link`` and wait until it is loaded."""
         if self._session:
-            self.ask("Target.closeTarget", targetId=self._target)
+            self.send_command("Target.closeTarget", targetId=self._target)
         self._session = ""
-        self._target = self.ask("Target.createTarget", url="about:blank")["targetId"]
-        self._session = self.ask("Target.attachToTarget", targetId=self._target, flatten=True)["sessionId"]
+        self._target = self.send_command("Target.createTarget", url="about:blank")["targetId"]
+        self._session = self.send_command("Target.attachToTarget", targetId=self._target, flatten=True)["sessionId"]
         for domain in ("Runtime", "Log", "Network", "Page"):
-            self.ask(f"{domain}.enable")
-        self.ask("Emulation.setDeviceMetricsOverride", width=360, height=700, deviceScaleFactor=1, mobile=True)
-        self.ask("Page.navigate", url=link)
-        while self.value("location.protocol") != "http:":
+            self.send_command(f"{domain}.enable")
+        self.send_command("Emulation.setDeviceMetricsOverride", width=360, height=700, deviceScaleFactor=1, mobile=True)
+        self.send_command("Page.navigate", url=link)
+        while self.evaluate("location.protocol") != "http:":
             pass
-        self.until("document.readyState === 'complete'")
+        self.wait_until("document.readyState === 'complete'")
 
-    def ask(self, method: str, **params: Any) -> Any:
-        """The answer to one command of the DevTools protocol."""
+    def send_command(self, method: str, **params: Any) -> Any:
+        """Send a DevTools command and return its result."""
         number, session = next(self._numbers), self._session and not method.startswith("Target.")
-        asked = {"id": number, "method": method, "params": params, **({"sessionId": self._session} if session else {})}
+        request = {
+            "id": number,
+            "method": method,
+            "params": params,
+            **({"sessionId": self._session} if session else {}),
+        }
         assert self._process.stdin is not None
-        self._process.stdin.write(json.dumps(asked).encode() + b"\0")
-        while (said := self._next()).get("id") != number:
-            told = said.get("params", {})
-            if said.get("method") == "Runtime.exceptionThrown" or told.get("entry", {}).get("source") == "security":
-                self.complaints.append(json.dumps(told))
-        assert "error" not in said, said
-        return said["result"]
+        self._process.stdin.write(json.dumps(request).encode() + b"\0")
+        while (response := self._read_message()).get("id") != number:
+            event_params = response.get("params", {})
+            if (
+                response.get("method") == "Runtime.exceptionThrown"
+                or event_params.get("entry", {}).get("source") == "security"
+            ):
+                self.errors.append(json.dumps(event_params))
+        assert "error" not in response, response
+        return response["result"]
 
-    def value(self, script: str) -> Any:
-        """What a script gives in the page, once it is there."""
-        said = self.ask("Runtime.evaluate", expression=script, awaitPromise=True, returnByValue=True)
-        assert "exceptionDetails" not in said, (script, said)
-        return said["result"].get("value")
+    def evaluate(self, script: str) -> Any:
+        """Evaluate a script in the page and return its awaited value."""
+        response = self.send_command("Runtime.evaluate", expression=script, awaitPromise=True, returnByValue=True)
+        assert "exceptionDetails" not in response, (script, response)
+        return response["result"].get("value")
 
-    def until(self, condition: str) -> None:
-        """Wait until something is true in the page."""
-        self.value(_UNTIL.format(condition))
+    def wait_until(self, condition: str) -> None:
+        """Wait until a JavaScript condition is true in the page."""
+        self.evaluate(_UNTIL.format(condition))
 
     def text(self, selector: str) -> str:
-        """What is read in a part of the page."""
-        return " ".join(self.value(f"document.querySelector({selector!r}).innerText").split())
+        """Return an element's visible text with whitespace collapsed."""
+        return " ".join(self.evaluate(f"document.querySelector({selector!r}).innerText").split())
 
     def touch(self, selector: str) -> None:
-        """Touch a part where it is seen, as a finger does."""
-        x, y = self.value(_MIDDLE.format(repr(selector)))
+        """Scroll an element into view and tap its centre."""
+        x, y = self.evaluate(_MIDDLE.format(repr(selector)))
         for kind in ("mousePressed", "mouseReleased"):
-            self.ask("Input.dispatchMouseEvent", type=kind, x=x, y=y, button="left", clickCount=1)
+            self.send_command("Input.dispatchMouseEvent", type=kind, x=x, y=y, button="left", clickCount=1)
 
     def type(self, selector: str, text: str) -> None:
         """Type at the end of a field."""
         self.touch(selector)
-        self.ask("Input.insertText", text=text)
+        self.send_command("Input.insertText", text=text)
 
-    def choose(self, selector: str, file: Path) -> None:
-        """Give a file to a field, as the camera does."""
-        field = self.ask("Runtime.evaluate", expression=f"document.querySelector({selector!r})")["result"]
-        self.ask("DOM.setFileInputFiles", files=[str(file)], objectId=field["objectId"])
+    def choose_file(self, selector: str, file: Path) -> None:
+        """Set the file of a file input, as the camera would."""
+        field = self.send_command("Runtime.evaluate", expression=f"document.querySelector({selector!r})")["result"]
+        self.send_command("DOM.setFileInputFiles", files=[str(file)], objectId=field["objectId"])
 
-    def network(self, *, is_there: bool) -> None:
-        """Cut the network, or give it back."""
+    def set_network(self, *, is_online: bool) -> None:
+        """Switch the emulated network on or off."""
         speeds = {"latency": 0, "downloadThroughput": -1, "uploadThroughput": -1}
-        self.ask("Network.emulateNetworkConditions", offline=not is_there, **speeds)
+        self.send_command("Network.emulateNetworkConditions", offline=not is_online, **speeds)
 
     def close(self) -> None:
-        """End the browser and all that it started; it ends by itself, and tidily, once its pipe is closed."""
+        """Close the pipe so that the browser exits cleanly, then kill its remaining processes."""
         assert self._process.stdin is not None
         self._process.stdin.close()
         with suppress(subprocess.TimeoutExpired):
@@ -138,12 +146,12 @@ class Browser:
         with self._process:
             pass
 
-    def _next(self) -> Any:
+    def _read_message(self) -> Any:
         assert self._process.stdout is not None
-        while b"\0" not in self._read:
+        while b"\0" not in self._buffer:
             more = self._process.stdout.read(65_536)
             if not more:
                 raise ConnectionError("the browser has ended")
-            self._read += more
-        message, _zero, self._read = self._read.partition(b"\0")
+            self._buffer += more
+        message, _zero, self._buffer = self._buffer.partition(b"\0")
         return json.loads(message)

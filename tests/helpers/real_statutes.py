@@ -1,6 +1,7 @@
-"""Eleven real statutes as answers to the interview, in the words of its blanks; docs/statutes.md tells their clauses.
+"""Provide eleven real statutes as interview answers; docs/statutes.md describes their clauses.
 
-A line is « question[.sentence] | article | words of the blanks ». Of what is not there, the text does not speak.
+Each line is « question[.sentence] | article | words of the blanks ». A missing question means that the statutes are
+silent on it.
 """
 
 from __future__ import annotations
@@ -9,7 +10,7 @@ from datetime import date
 
 from secretariat.application import Application
 from secretariat.meetings.statutes.commands import AnswerQuestion
-from secretariat.meetings.statutes.rules import Line, Value
+from secretariat.meetings.statutes.rules import BlankValue, StatuteSentence
 from secretariat.meetings.statutes.rules.questions import QUESTIONS
 
 SINCE = date(2020, 1, 1)
@@ -250,33 +251,35 @@ board_meeting | Réunions | quel que soit le nombre de présents ; 8 jours aprè
 }
 
 
-def filled_with(line: Line, words: str) -> dict[str, Value]:
-    """The blanks of a sentence that say these French words, taken in their order; the others stay as usual."""
-    filled, left = line.usual(), list(line.blanks)
+def fill_blanks(line: StatuteSentence, words: str) -> dict[str, BlankValue]:
+    """Return the blank values that match the French phrases, in order; other blanks keep their defaults."""
+    filled, left = line.default_values(), list(line.blanks)
     for word in words.split(" ; "):
-        offers = ((key, value) for key in left for value in line.blanks[key].options or [(word,)])
-        key, filled[key] = next(each for each in offers if line.blanks[each[0]].word(each[1]).split() == word.split())
+        candidates = ((key, value) for key in left for value in line.blanks[key].options or [(word,)])
+        key, filled[key] = next(
+            option for option in candidates if line.blanks[option[0]].format_value(option[1]).split() == word.split()
+        )
         left = left[left.index(key) + 1 :]
     return filled
 
 
-def answers(text: str, since: date = SINCE) -> list[AnswerQuestion]:
-    """One answer for each of the twenty questions."""
-    told = [[part.strip() for part in each.split("|")] for each in text.strip().splitlines()]
-    found = []
+def parse_answers(text: str, since: date = SINCE) -> list[AnswerQuestion]:
+    """Parse a statutes text into one answer for each of the twenty questions."""
+    rows = [[part.strip() for part in row.split("|")] for row in text.strip().splitlines()]
+    commands = []
     for question in QUESTIONS:
-        ours = {
+        clauses = {
             key.partition(".")[2] or question.main.key: (article, words)
-            for key, article, words in told
+            for key, article, words in rows
             if key.partition(".")[0] == question.key
         }
-        lines = {key: filled_with(question.line(key), words) for key, (_article, words) in ours.items()}
-        articles = {key: article for key, (article, _words) in ours.items()}
-        found.append(AnswerQuestion(question=question.key, effective_on=since, lines=lines, articles=articles))
-    return found
+        lines = {key: fill_blanks(question.line(key), words) for key, (_article, words) in clauses.items()}
+        articles = {key: article for key, (article, _words) in clauses.items()}
+        commands.append(AnswerQuestion(question=question.key, effective_on=since, lines=lines, articles=articles))
+    return commands
 
 
-def tell(app: Application, text: str, since: date = SINCE) -> None:
-    """Answer every question as a text does."""
-    for each in answers(text, since):
-        app.statutes.answer(each)
+def answer_interview(app: Application, text: str, since: date = SINCE) -> None:
+    """Record the answers of a statutes text for every question."""
+    for answer in parse_answers(text, since):
+        app.statutes.record_answer(answer)

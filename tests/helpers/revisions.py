@@ -1,4 +1,4 @@
-"""Files as earlier programs made them."""
+"""Create databases with older schema revisions."""
 
 from __future__ import annotations
 
@@ -7,17 +7,17 @@ from pathlib import Path
 
 import pytest
 
-from secretariat.store.migrate import scripts
-from secretariat.store.store import Store
+from secretariat.db.migrate import get_migrations_folder
+from secretariat.db.store import Store
 
 
-def of_revision(revision: str, file: Path | str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """A new file as a program of that schema made it; the program stays so until the patch is undone."""
+def create_at_revision(revision: str, file: Path | str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Create a database at ``revision``; later migrations stay hidden until the patch is undone."""
     folder = tmp_path / "migrations"
-    shutil.copytree(scripts(), folder)
+    shutil.copytree(get_migrations_folder(), folder)
     for script in (folder / "versions").glob("0*.py"):
         if script.name[:4] > revision:
             script.unlink()
-    monkeypatch.setattr("secretariat.store.migrate.scripts", lambda: folder)
-    monkeypatch.setattr("secretariat.store.migrate._refuse_other_tables", lambda *_of: None)  # its tables are older
+    monkeypatch.setattr("secretariat.db.migrate.get_migrations_folder", lambda: folder)
+    monkeypatch.setattr("secretariat.db.migrate._check_expected_columns", lambda *_of: None)  # its tables are older
     Store.create(file).close()

@@ -1,7 +1,7 @@
-"""An office after many years: members with their contacts, minutes, decisions, events, notes, payments, documents.
+"""Generate many years of members, minutes, decisions, events, notes, payments and documents.
 
-Written straight into the tables, since only the search reads it. Among what is drawn by lot stand the answers to
-``search_questions.py``.
+Rows are inserted directly, since only the search reads them. The answers to ``search_questions.py`` are mixed into the
+random data.
 """
 
 from __future__ import annotations
@@ -17,19 +17,19 @@ from sqlalchemy import select
 from secretariat import bootstrap
 from secretariat.association.commands import CreateAssociation
 from secretariat.association.rules import MeetingKind
-from secretariat.base.settings import Settings
-from secretariat.base.text import fold, sort_name, words
-from secretariat.bodies.records import Body
-from secretariat.bodies.rules import BodyKind
-from secretariat.demo.words import FIRST_NAMES, HEADS, PLACES, TAILS
-from secretariat.dues.records import Payment
-from secretariat.events.records import Event
-from secretariat.meetings.decisions.records import Decision
-from secretariat.meetings.records import AgendaItem, Meeting, MeetingDocument, Minutes
-from secretariat.members.records import Category, Contact, Membership, Party, PartyName
-from secretariat.notes.records import Note
-from secretariat.store.attachments import keep
-from secretariat.store.units import WriteUnit
+from secretariat.committees.models import Committee
+from secretariat.committees.rules import CommitteeKind
+from secretariat.core.settings import Settings
+from secretariat.core.text_normalization import normalize, sort_name, split_words
+from secretariat.db.attachments import store_attachment
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.demo.sample_names import COMMUNES, COMPANY_PREFIXES, COMPANY_SUFFIXES, FIRST_NAMES
+from secretariat.dues.models import Payment
+from secretariat.events.models import Event
+from secretariat.meetings.decisions.models import MeetingDecision
+from secretariat.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument, MeetingMinutes
+from secretariat.members.models import Category, Contact, Membership, Party, PartyName
+from secretariat.notes.models import Note
 
 LAST_DAY = date(2027, 6, 1)
 SEED = 1901
@@ -62,7 +62,7 @@ _MIDDLES = ("b", "ch", "d", "l", "m", "n", "nn", "r", "rr", "ss", "t", "v")
 _ENDS = ("aud", "eau", "el", "er", "et", "ier", "in", "ois", "ot", "oux", "ard", "and")
 
 # By member's number: name, town, other facts; then contacts with their function, mobile and line at work.
-_KNOWN: dict[int, tuple[str, str, dict[str, str], tuple[tuple[str, str, str, str], ...]]] = {
+_FIXED_MEMBERS: dict[int, tuple[str, str, dict[str, str], tuple[tuple[str, str, str, str], ...]]] = {
     31: (
         "Caillou & Fils Informatique",
         "Niort",
@@ -76,7 +76,7 @@ _KNOWN: dict[int, tuple[str, str, dict[str, str], tuple[tuple[str, str, str, str
     70: ("Boulangerie des Halles", "Melle", {}, ()),
     71: ("Boulangerie du Pont", "Niort", {}, ()),
 }
-_SAID = (
+_FIXED_SENTENCES = (
     "Le conseil décide l’achat d’un **vidéoprojecteur** pour la grande salle.",
     "Le déménagement du siège est envisagé pour l’automne ; le bail actuel prend fin le 30 septembre.",
     "La Région a refusé la subvention demandée pour le salon.",
@@ -135,19 +135,19 @@ _DOCUMENTS = {
 
 def people(count: int) -> list[str]:
     """Return full names; one person in fifty has a namesake."""
-    chance = random.Random(SEED)
+    rng = random.Random(SEED)
     names = [
-        f"{chance.choice(FIRST_NAMES)[1]} {chance.choice(_ONSETS)}{chance.choice('aeiou')}{chance.choice(_MIDDLES)}"
-        f"{chance.choice(_ENDS)}"
+        f"{rng.choice(FIRST_NAMES)[1]} {rng.choice(_ONSETS)}{rng.choice('aeiou')}{rng.choice(_MIDDLES)}"
+        f"{rng.choice(_ENDS)}"
         for _number in range(count)
     ]
-    for place in range(0, count - 1, 100):
-        names[place + 1] = names[place]
+    for index in range(0, count - 1, 100):
+        names[index + 1] = names[index]
     return names
 
 
 def write_archive(file: Path, *, members: int, years: int) -> None:
-    """Make the file of an association with so many members (80 at least) and ``years`` of sixteen meetings."""
+    """Create an association file with ``members`` members (at least 80) and sixteen meetings a year."""
     app = bootstrap.new_association(file, Settings(actor="Camille Morel"))
     try:
         app.association.create_association(CreateAssociation(name="Arvenne Numérique", city="Niort"))
@@ -155,49 +155,54 @@ def write_archive(file: Path, *, members: int, years: int) -> None:
             archive = _Archive(unit, members)
             archive.add_members()
             archive.add_meetings(years)
-            archive.add_days(years)
+            archive.add_activity(years)
     finally:
-        app.let_go()
+        app.close_without_backup()
 
 
 class _Archive:
     def __init__(self, unit: WriteUnit, members: int) -> None:
-        self._unit, self._lot = unit, random.Random(SEED)
+        self._unit, self._rng = unit, random.Random(SEED)
         self._persons = people(2 * members)
-        # Half a name has a right answer only where no fifty firms bear it.
-        asked = {word for name, *_facts in _KNOWN.values() for word in words(name)[:2]} - {"atelier", "energies"}
-        heads = [each for each in HEADS if asked.isdisjoint(words(each))]
-        self._firms = [" ".join(map(self._lot.choice, (heads, TAILS, heads))) for _each in range(members)]
+        # Keep searched words out of random names, so that a partial name has one right answer.
+        searched_words = {word for name, *_facts in _FIXED_MEMBERS.values() for word in split_words(name)[:2]} - {
+            "atelier",
+            "energies",
+        }
+        heads = [head for head in COMPANY_PREFIXES if searched_words.isdisjoint(split_words(head))]
+        self._firms = [" ".join(map(self._rng.choice, (heads, COMPANY_SUFFIXES, heads))) for _index in range(members)]
         self._ids: list[int] = []
 
     def _party(self, name: str, **facts: Any) -> dict[str, Any]:
-        return {"name": name, "sort_key": sort_name(name), "folded_name": fold(name), "extra": {}, **facts}
+        return {"name": name, "sort_key": sort_name(name), "folded_name": normalize(name), "extra": {}, **facts}
 
     def _phone(self, start: str) -> str:
-        return f"+33{start}{self._lot.randrange(10**6):06d}"
+        return f"+33{start}{self._rng.randrange(10**6):06d}"
 
     def add_members(self) -> None:
-        unit, lot = self._unit, self._lot
+        unit, rng = self._unit, self._rng
         firms, persons, contacts = [], [], []
-        for at, drawn in enumerate(self._firms):
+        for index, drawn in enumerate(self._firms):
             usual = tuple(
-                (name, lot.choice(("Gérant", "Directrice", "Comptable")), self._phone("612"), "")
-                for name in self._persons[2 * at : 2 * at + 2]
+                (name, rng.choice(("Gérant", "Directrice", "Comptable")), self._phone("612"), "")
+                for name in self._persons[2 * index : 2 * index + 2]
             )
-            name, city, facts, known = _KNOWN.get(at + 1, (drawn, lot.choice(PLACES)[1], {}, usual))
-            domain = "-".join(words(name)[:2]) + ".example"
-            reached = {"city": city, "phone": self._phone("549"), "email": f"contact@{domain}"}
-            firms.append(self._party(name, **reached | facts))
-            for person, function, mobile, phone in known:
-                email = f"{fold(person)[0]}.{words(person)[-1]}@{domain}"
+            name, city, facts, member_contacts = _FIXED_MEMBERS.get(
+                index + 1, (drawn, rng.choice(COMMUNES)[1], {}, usual)
+            )
+            domain = "-".join(split_words(name)[:2]) + ".example"
+            contact_details = {"city": city, "phone": self._phone("549"), "email": f"contact@{domain}"}
+            firms.append(self._party(name, **contact_details | facts))
+            for person, function, mobile, phone in member_contacts:
+                email = f"{normalize(person)[0]}.{split_words(person)[-1]}@{domain}"
                 persons.append(self._party(person, kind="person", mobile=mobile, email=email))
-                contacts.append((at, {"function": function, "phone": phone}))
+                contacts.append((index, {"function": function, "phone": phone}))
         ids = self._ids = unit.insert_rows(Party, firms)
         unit.insert_rows(
             Contact,
             [
-                {"organisation_id": ids[at], "person_id": person_id, **facts}
-                for (at, facts), person_id in zip(contacts, unit.insert_rows(Party, persons), strict=True)
+                {"organisation_id": ids[index], "person_id": person_id, **facts}
+                for (index, facts), person_id in zip(contacts, unit.insert_rows(Party, persons), strict=True)
             ],
         )
         category = unit.session.scalar(select(Category.id)) or unit.add(Category(name="Entreprise")).id
@@ -211,13 +216,13 @@ class _Archive:
         unit.add(PartyName(party_id=ids[62], name="Imprimerie Bellanger", until=date(2024, 1, 1)))
 
     def _sentences(self) -> str:
-        lot = self._lot
-        end = lot.choice(_ENDS).format(amount=lot.randrange(50, 999), firm=lot.choice(self._firms))
-        return f"{lot.choice(self._persons[:40])} {lot.choice(_VERBS)} {lot.choice(_MATTERS)}. {end}"
+        rng = self._rng
+        end = rng.choice(_ENDS).format(amount=rng.randrange(50, 999), firm=rng.choice(self._firms))
+        return f"{rng.choice(self._persons[:40])} {rng.choice(_VERBS)} {rng.choice(_MATTERS)}. {end}"
 
     def add_meetings(self, years: int) -> None:
-        unit, lot = self._unit, self._lot
-        body = unit.add(Body(kind=BodyKind.COMMISSION, name="Commission des usages")).id
+        unit, rng = self._unit, self._rng
+        body = unit.add(Committee(kind=CommitteeKind.COMMISSION, name="Commission des usages")).id
         held = [
             (date(year, month, 13 + shift), kind, title)
             for year in range(LAST_DAY.year - years, LAST_DAY.year + 1)
@@ -228,12 +233,12 @@ class _Archive:
             )
             for month in months
         ]
-        held = sorted(each for each in held if each[0] < LAST_DAY)[-16 * years :]
+        held = sorted(meeting for meeting in held if meeting[0] < LAST_DAY)[-16 * years :]
         ids = unit.insert_rows(
             Meeting,
             [
                 {
-                    "reference": f"{day.year}-R-{at:03d}",
+                    "reference": f"{day.year}-R-{index:03d}",
                     "body_id": body,
                     "kind": kind,
                     "title": title,
@@ -242,52 +247,60 @@ class _Archive:
                     "state": "closed",
                     "minutes_state": "signed",
                 }
-                for at, (day, kind, title) in enumerate(held)
+                for index, (day, kind, title) in enumerate(held)
             ],
         )
         minutes, items, decisions = [], [], []
-        for id_, said in zip(reversed(ids), (*[""] * 6, *_SAID, *[""] * len(ids)), strict=False):
+        for id_, sentence in zip(reversed(ids), (*[""] * 6, *_FIXED_SENTENCES, *[""] * len(ids)), strict=False):
             parts = []
             for position, point in enumerate(_POINTS, 1):
                 items.append({"meeting_id": id_, "position": position, "title": point})
-                parts += [f"## {position}. {point}", *(self._sentences() for _each in range(lot.randint(4, 9)))]
-            parts.insert(len(parts) // 2, said)
+                parts += [f"## {position}. {point}", *(self._sentences() for _index in range(rng.randint(4, 9)))]
+            parts.insert(len(parts) // 2, sentence)
             minutes.append({"meeting_id": id_, "body": "\n\n".join(filter(None, parts)), "saved_at": unit.now})
-            decisions += [{"meeting_id": id_, "text": f"Revoir {lot.choice(_MATTERS)}"} for _each in range(3)]
+            decisions += [{"meeting_id": id_, "text": f"Revoir {rng.choice(_MATTERS)}"} for _index in range(3)]
         decisions[20]["text"] = "Appeler l’assureur au sujet du local"
-        unit.insert_rows(Minutes, minutes)
-        unit.insert_rows(AgendaItem, items)
+        unit.insert_rows(MeetingMinutes, minutes)
+        unit.insert_rows(MeetingAgendaItem, items)
         unit.insert_rows(
-            Decision,
+            MeetingDecision,
             [
-                {"reference": f"D-{at}", "responsible": lot.choice(self._persons[:40]), **each}
-                for at, each in enumerate(decisions)
+                {"reference": f"D-{index}", "responsible": rng.choice(self._persons[:40]), **decision}
+                for index, decision in enumerate(decisions)
             ],
         )
         for title, text in _DOCUMENTS.items():
-            digest = keep(unit.session, text.encode(), file_name=f"{title}.txt", media_type="text/plain")
+            digest = store_attachment(unit.session, text.encode(), file_name=f"{title}.txt", media_type="text/plain")
             unit.add(MeetingDocument(meeting_id=ids[0], title=title, file_name=f"{title}.txt", digest=digest))
 
-    def add_days(self, years: int) -> None:
-        """Events, two notes for each member, and a payment of each in the last three years."""
-        unit, lot, ids = self._unit, self._lot, self._ids
+    def add_activity(self, years: int) -> None:
+        """Add events, and for each member two notes and payments within the last three years."""
+        unit, rng, ids = self._unit, self._rng, self._ids
 
-        def at(within: int = years) -> datetime:
-            return datetime.combine(LAST_DAY, time(8), UTC) - timedelta(days=lot.randrange(365 * within))
+        def random_instant(within: int = years) -> datetime:
+            return datetime.combine(LAST_DAY, time(8), UTC) - timedelta(days=rng.randrange(365 * within))
 
-        titles = [f"{lot.choice(_OUTINGS)} {lot.choice(_THEMES)}" for _each in range(100 * years)]
+        titles = [f"{rng.choice(_OUTINGS)} {rng.choice(_THEMES)}" for _index in range(100 * years)]
         titles += ["Petit-déjeuner cybersécurité", "Visite du port de commerce"]
         unit.insert_rows(
             Event,
             [
-                {"uid": f"e{rank}", "title": title, "starts_at": (day := at()), "ends_at": day, "changed_at": day}
+                {
+                    "uid": f"e{rank}",
+                    "title": title,
+                    "starts_at": (day := random_instant()),
+                    "ends_at": day,
+                    "changed_at": day,
+                }
                 for rank, title in enumerate(titles)
             ],
         )
-        noted = [(id_, f"A appelé pour {lot.choice(_MATTERS)}.") for id_ in ids * 2]
+        noted = [(id_, f"A appelé pour {rng.choice(_MATTERS)}.") for id_ in ids * 2]
         noted += [(ids[30], "Veut un stand de 9 m² au salon."), (ids[46], "Ne plus relancer par courrier.")]
-        unit.insert_rows(Note, [{"party_id": id_, "text": text, "at": at(), "author": "Léa"} for id_, text in noted])
-        paid = [(id_, Decimal(150 * lot.randint(1, 9)), "") for id_ in ids * min(3, years)]
+        unit.insert_rows(
+            Note, [{"party_id": id_, "text": text, "at": random_instant(), "author": "Léa"} for id_, text in noted]
+        )
+        paid = [(id_, Decimal(150 * rng.randint(1, 9)), "") for id_ in ids * min(3, years)]
         paid.append((ids[46], Decimal("1237.50"), "4417203"))
         unit.insert_rows(
             Payment,
@@ -295,7 +308,7 @@ class _Archive:
                 {
                     "party_id": id_,
                     "number": f"P-{rank:06d}",
-                    "paid_on": at(min(3, years)).date(),
+                    "paid_on": random_instant(min(3, years)).date(),
                     "amount": amount,
                     "method": "cheque" if cheque else "transfer",
                     "cheque_number": cheque,

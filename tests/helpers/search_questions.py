@@ -1,11 +1,10 @@
-"""Sixty questions as an office asks them, each with words that its right answer shows on its two lines.
+"""List sixty realistic search queries, each with text that the right result must show.
 
-They were written before the search was, and are not to be suited to it.
-``search_archive.py`` holds their answers.
+They predate the search and must not be adjusted to suit it. ``search_archive.py`` holds the answers.
 """
 
 QUESTIONS = (
-    # The telephone rings.
+    # Telephone numbers.
     ("06 39 98 12 01", "Karim Khelifi"),
     ("0639981218", "Pauline Quéré"),
     ("+33 6 39 98 12 01", "Karim Khelifi"),
@@ -14,13 +13,13 @@ QUESTIONS = (
     ("98 12 18", "Pauline Quéré"),
     ("0536497755", "Aïssatou N’Diaye"),
     ("7710", "Caillou & Fils"),
-    # A number on a paper.
+    # Reference numbers and amounts.
     ("0031", "Caillou & Fils"),
     ("adhérent 47", "Atelier Brume"),
     ("812 345 676 00017", "Caillou & Fils"),
     ("chèque 4417203", "Atelier Brume"),
     ("1 237,50", "Atelier Brume"),
-    # Half a name.
+    # Partial names.
     ("khel", "Karim Khelifi"),
     ("caillou", "Caillou & Fils"),
     ("brume", "Atelier Brume"),
@@ -35,7 +34,7 @@ QUESTIONS = (
     ("boulangerie melle", "Boulangerie des Halles"),
     ("gérant de caillou", "Karim Khelifi"),
     ("kelifi", "Karim Khelifi"),
-    # What did we decide, what was said?
+    # Decisions and minutes.
     ("vidéoprojecteur", "vidéoprojecteur"),
     ("achat videoprojecteur", "vidéoprojecteur"),
     ("déménagement du siège", "déménage"),

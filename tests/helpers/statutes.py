@@ -1,4 +1,4 @@
-"""Statutes as most associations have them, for tests that are about something else than their silence."""
+"""Provide customary statutes for tests that are not about missing rules."""
 
 from __future__ import annotations
 
@@ -6,17 +6,19 @@ from datetime import date
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.association.rules import PARAMETER_OF, MeetingKind, Statutes
-from secretariat.demo.statutes import CUSTOMS, customs
+from secretariat.association.rules import PARAMETERS_BY_NAME, MeetingKind, Statutes
+from secretariat.demo.statutes import CUSTOMARY_RULES, iter_customary_statutes
 
-_USUAL = {name: PARAMETER_OF[name].restore(value) for name, value in CUSTOMS[MeetingKind.ORDINARY].items()}
+_USUAL = {
+    name: PARAMETERS_BY_NAME[name].deserialize(value) for name, value in CUSTOMARY_RULES[MeetingKind.ORDINARY].items()
+}
 
 
-def usual(**rules: Any) -> Statutes:
-    """The customary rules of an assembly, but for those given."""
+def usual_statutes(**rules: Any) -> Statutes:
+    """Return the customary rules of an assembly, overridden by ``rules``."""
     return Statutes(**_USUAL | rules)
 
 
-def record_usual(app: Application) -> None:
+def record_usual_statutes(app: Application) -> None:
     """Record the customary rules of every kind of meeting, older than any that a test records."""
-    app.association.set_statute(*customs(date(1990, 1, 1)))
+    app.association.set_statute(*iter_customary_statutes(date(1990, 1, 1)))

@@ -1,4 +1,4 @@
-"""Invented statutes in the usual words, as text and as a PDF."""
+"""Provide typical invented statutes as text and as a PDF."""
 
 from __future__ import annotations
 
@@ -34,14 +34,14 @@ majorité des deux tiers des membres présents ou représentés.""",
 
 
 def statutes_pdf(pages: tuple[str, ...] = PAGES, *, is_scan: bool = False) -> bytes:
-    """Two pages; those of a scan hold a drawing and no text."""
-    made = BytesIO()
-    canvas = Canvas(made)
+    """Return the statutes as a PDF; with ``is_scan`` the pages hold a drawing and no text."""
+    buffer = BytesIO()
+    canvas = Canvas(buffer)
     for page in pages:
         lines = [line for paragraph in page.splitlines() for line in wrap(paragraph, 80)]
-        for at, line in enumerate(() if is_scan else lines):
-            canvas.drawString(60, 780 - 16 * at, line)
+        for index, line in enumerate(() if is_scan else lines):
+            canvas.drawString(60, 780 - 16 * index, line)
         canvas.rect(20, 20, 550, 800)
         canvas.showPage()
     canvas.save()
-    return made.getvalue()
+    return buffer.getvalue()

@@ -1,4 +1,4 @@
-"""Comparing the association's data before and after an action."""
+"""Compare the association's data before and after an action."""
 
 from __future__ import annotations
 
@@ -6,18 +6,18 @@ from typing import Any
 
 from sqlalchemy import select, text
 
-from secretariat.store.base import Base, Record
-from secretariat.store.store import Store
+from secretariat.db.model_base import Base, Record
+from secretariat.db.store import Store
 
 
-def tables_of(store: Store) -> dict[str, list[tuple[Any, ...]]]:
-    """Every journaled row of every table without its version (journal and counters apart)."""
+def dump_tables(store: Store) -> dict[str, list[tuple[Any, ...]]]:
+    """Return the rows of each journaled table, without the version column, journal and counters."""
     names = sorted(kind.__tablename__ for kind in Record.__subclasses__())
     content: dict[str, list[tuple[Any, ...]]] = {name: [] for name in names}
-    looks = ", ".join(f'EXISTS (SELECT 1 FROM "{name}")' for name in names)
+    exists_clauses = ", ".join(f'EXISTS (SELECT 1 FROM "{name}")' for name in names)
     with store.read() as unit:
-        for name, is_filled in zip(names, unit.session.execute(text(f"SELECT {looks}")).one(), strict=True):
-            if not is_filled:  # most are empty: asked all at once, they cost one answer of the server
+        for name, is_filled in zip(names, unit.session.execute(text(f"SELECT {exists_clauses}")).one(), strict=True):
+            if not is_filled:  # most tables are empty; one query finds them all
                 continue
             table = Base.metadata.tables[name]
             columns = [column for column in table.columns if column.name != "version"]
@@ -26,13 +26,13 @@ def tables_of(store: Store) -> dict[str, list[tuple[Any, ...]]]:
 
 
 def assert_undoable(app: Any, action: Any) -> Any:
-    """Do, undo, compare, redo, compare; returns what the action returned."""
-    before = tables_of(app.store)
+    """Run an action, check that undo and redo restore the tables, and return its result."""
+    before = dump_tables(app.store)
     result = action()
-    after = tables_of(app.store)
+    after = dump_tables(app.store)
     assert after != before, "the action changed nothing"
     app.undo()
-    assert tables_of(app.store) == before
+    assert dump_tables(app.store) == before
     app.redo()
-    assert tables_of(app.store) == after
+    assert dump_tables(app.store) == after
     return result

@@ -9,12 +9,12 @@ from typing import Any
 import pytest
 
 from secretariat.association.rules import Territory
-from secretariat.base.errors import Invalid
+from secretariat.core.errors import ValidationError
 from secretariat.events.commands import BulkRegistration
-from secretariat.events.rules.lists.known import Directory
-from secretariat.events.rules.lists.texts import lines_of_text
-from secretariat.members.commands import AddMember, NewContact, NewMember
-from secretariat.privacy.rules import Right
+from secretariat.events.rules.participant_import.directory_index import DirectoryIndex
+from secretariat.events.rules.participant_import.text_parser import parse_participant_text
+from secretariat.members.commands import AddMember, NewContact, NewMemberData
+from secretariat.privacy.rules import DataSubjectRight
 from tests.helpers.discovery import (
     find_commands,
 )
@@ -39,7 +39,7 @@ _NEEDED: dict[str, Any] = {
     "signed_on": _DAY,
 }
 # Checked by what takes them; taken over as it stands.
-_ELSEWHERE = {NewContact, NewMember, BulkRegistration}
+_ELSEWHERE = {NewContact, NewMemberData, BulkRegistration}
 
 
 def _commands() -> list[type]:
@@ -48,12 +48,16 @@ def _commands() -> list[type]:
     return sorted(commands, key=lambda command: command.__name__)
 
 
-@pytest.mark.parametrize("command", _commands(), ids=lambda each: each.__name__)
+@pytest.mark.parametrize("command", _commands(), ids=lambda command: command.__name__)
 def test_every_address_field_offers_the_address_without_accents(command: type) -> None:
     """MAIL-02."""
-    names = {each.name for each in dataclasses.fields(command) if each.name != "kind" or each.type == Right.__name__}
+    names = {
+        field.name
+        for field in dataclasses.fields(command)
+        if field.name != "kind" or field.type == DataSubjectRight.__name__
+    }
     given = {name: value for name, value in _NEEDED.items() if name in names}
-    with pytest.raises(Invalid) as refused:
+    with pytest.raises(ValidationError) as refused:
         command(**given, email="hélène.martin@example.org")
     assert "helene.martin@example.org" in str(refused.value.errors["email"])
 
@@ -61,11 +65,13 @@ def test_every_address_field_offers_the_address_without_accents(command: type) -
 def test_so_does_the_address_of_a_contact() -> None:
     """MAIL-02."""
     contact = NewContact(last_name="Martin", email="hélène.martin@example.org")
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         AddMember(category_id=1, name="Arvenne", contacts=(contact,))
 
 
 def test_a_pasted_list_keeps_what_cannot_be_written_to_beside_the_name() -> None:
     """MAIL-02."""
-    people = lines_of_text("Hélène Martin <hélène@example.org>\nPaul Petit <paul@example.org>", Directory())
-    assert [(each.email, each.note) for each in people] == [("", "hélène@example.org"), ("paul@example.org", "")]
+    people = parse_participant_text(
+        "Hélène Martin <hélène@example.org>\nPaul Petit <paul@example.org>", DirectoryIndex()
+    )
+    assert [(person.email, person.note) for person in people] == [("", "hélène@example.org"), ("paul@example.org", "")]

@@ -9,27 +9,13 @@ import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
-from secretariat.dues.rules import Charge, TooMuch, allocate
-
-
-def charge(id_: int, amount: int, paid: int = 0, due_on: date = date(2027, 2, 28)) -> Charge:
-    """A due with amounts in cents."""
-    return Charge(
-        id=id_,
-        year=2027,
-        amount=Decimal(amount).scaleb(-2),
-        paid=Decimal(paid).scaleb(-2),
-        called_on=date(2027, 1, 4),
-        due_on=due_on,
-        starts_on=date(2027, 1, 1),
-        ends_on=date(2027, 12, 31),
-    )
-
+from secretariat.dues.rules import Charge, OverAllocationError, split_payment
+from tests.helpers.rules.dues_allocation import charge
 
 charges = st.lists(st.tuples(st.integers(0, 200_000), st.integers(0, 200_000), st.integers(-900, 900)), max_size=6).map(
-    lambda found: [
+    lambda rows: [
         charge(index, amount, min(paid, amount), date(2027, 2, 28) + timedelta(days=days))
-        for index, (amount, paid, days) in enumerate(found)
+        for index, (amount, paid, days) in enumerate(rows)
     ]
 )
 
@@ -37,7 +23,7 @@ charges = st.lists(st.tuples(st.integers(0, 200_000), st.integers(0, 200_000), s
 @given(amount=st.integers(1, 500_000), dues=charges)
 def test_no_part_exceeds_its_due_nor_the_sum_the_payment(amount: int, dues: list[Charge]) -> None:
     received = Decimal(amount).scaleb(-2)
-    shared = allocate(received, dues)
+    shared = split_payment(received, dues)
     owed = {due.id: due.balance for due in dues}
     assert all(0 < part <= owed[due] for due, part in shared.parts.items())
     assert sum(shared.parts.values(), Decimal(0)) + shared.rest == received
@@ -47,7 +33,7 @@ def test_no_part_exceeds_its_due_nor_the_sum_the_payment(amount: int, dues: list
 @given(amount=st.integers(1, 500_000), dues=charges)
 def test_a_younger_due_receives_nothing_before_the_older_ones_are_settled(amount: int, dues: list[Charge]) -> None:
     assume(all(due.balance * 100 != amount for due in dues))
-    shared = allocate(Decimal(amount).scaleb(-2), dues)
+    shared = split_payment(Decimal(amount).scaleb(-2), dues)
     open_dues = sorted((due for due in dues if due.balance > 0), key=lambda due: (due.due_on, due.id))
     settled = [shared.parts.get(due.id, Decimal(0)) == due.balance for due in open_dues]
     for older, younger in zip(range(len(open_dues)), range(1, len(open_dues)), strict=False):
@@ -57,7 +43,7 @@ def test_a_younger_due_receives_nothing_before_the_older_ones_are_settled(amount
 def test_a_due_of_exactly_the_amount_is_paid_before_an_older_one() -> None:
     """DUES-15: 1 300 € went to 1 200 € of 2024, and 100 € of the 1 300 € of 2027."""
     dues = [charge(1, 120_000, due_on=date(2024, 2, 28)), charge(2, 130_000), charge(3, 130_000)]
-    assert allocate(Decimal(1300), dues).parts == {2: 1300}
+    assert split_payment(Decimal(1300), dues).parts == {2: 1300}
 
 
 @given(amount=st.integers(1, 300_000), dues=charges, data=st.data())
@@ -66,9 +52,9 @@ def test_a_choice_is_kept_or_refused_and_never_bent(amount: int, dues: list[Char
     chosen = {due.id: Decimal(data.draw(st.integers(0, 250_000))).scaleb(-2) for due in dues}
     fits = all(part <= due.balance for due in dues for part in [chosen[due.id]] if part > 0)
     if fits and sum(chosen.values(), Decimal(0)) <= received:
-        shared = allocate(received, dues, chosen)
+        shared = split_payment(received, dues, chosen)
         assert shared.parts == {due: part for due, part in chosen.items() if part > 0}
         assert shared.rest == received - sum(chosen.values(), Decimal(0))
     else:
-        with pytest.raises(TooMuch):
-            allocate(received, dues, chosen)
+        with pytest.raises(OverAllocationError):
+            split_payment(received, dues, chosen)

@@ -7,16 +7,16 @@ from fractions import Fraction
 
 import pytest
 
-from secretariat.dues.rows import CampaignFigures, Figure
+from secretariat.dues.rows import CampaignFigures, DuesTotal
 
 
 @pytest.mark.parametrize(("collected", "hundredths"), [("0", 0), ("889.90", 88), ("999.99", 99), ("1000", 100)])
 def test_the_part_that_came_in_is_one_figure_and_whole_only_at_the_end(collected: str, hundredths: int) -> None:
     """DUES-19: the first page and the campaign say the same."""
-    nothing = Figure(amount=Decimal(0), count=0)
+    nothing = DuesTotal(amount=Decimal(0), count=0)
     figures = CampaignFigures(
-        called=Figure(amount=Decimal(1000), count=9),
-        collected=Figure(amount=Decimal(collected), count=1),
+        called=DuesTotal(amount=Decimal(1000), count=9),
+        collected=DuesTotal(amount=Decimal(collected), count=1),
         to_come=nothing,
         late=nothing,
         partly_count=0,

@@ -9,9 +9,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.base.money import EUR, XPF, Currency
-from secretariat.dues.rules import vat_on
-from secretariat.dues.rules.instalments import Part, next_term, overdue
+from secretariat.core.money import EUR, XPF, Currency
+from secretariat.dues.rules import compute_vat
+from secretariat.dues.rules.instalments import ScheduledInstalment, compute_overdue_amount, find_next_due_date
 
 FIRST = date(2027, 3, 31)
 
@@ -28,38 +28,39 @@ FIRST = date(2027, 3, 31)
 )
 def test_the_tax_is_rounded_half_up_to_the_cent_or_the_franc(net: str, rate: int, currency: Currency, tax: str) -> None:
     """TV-COT-03, TV-XPF-01."""
-    assert vat_on(Decimal(net), Decimal(rate), currency) == Decimal(tax)
+    assert compute_vat(Decimal(net), Decimal(rate), currency) == Decimal(tax)
 
 
-def parts(*amounts: int) -> tuple[Part, ...]:
+def parts(*amounts: int) -> tuple[ScheduledInstalment, ...]:
     """One a month from the end of March."""
     return tuple(
-        Part(due_on=FIRST + timedelta(days=30 * rank), amount=Decimal(amount)) for rank, amount in enumerate(amounts)
+        ScheduledInstalment(due_on=FIRST + timedelta(days=30 * rank), amount=Decimal(amount))
+        for rank, amount in enumerate(amounts)
     )
 
 
 def test_each_instalment_is_expected_once_the_one_before_was_paid() -> None:
     agreed = parts(200, 200, 200)
-    assert [next_term(agreed, Decimal(left), date(2027, 2, 28)) for left in (600, 500, 400, 200, 0)] == [
+    assert [find_next_due_date(agreed, Decimal(left), date(2027, 2, 28)) for left in (600, 500, 400, 200, 0)] == [
         FIRST,
         FIRST,
         agreed[1].due_on,
         agreed[2].due_on,
         agreed[2].due_on,
     ]
-    assert next_term((), Decimal(600), date(2027, 2, 28)) == date(2027, 2, 28)
+    assert find_next_due_date((), Decimal(600), date(2027, 2, 28)) == date(2027, 2, 28)
 
 
 def test_only_what_has_its_day_behind_it_is_late() -> None:
     agreed, due_on = parts(200, 200, 200), date(2027, 2, 28)
     after_first = FIRST + timedelta(days=1)
-    assert overdue(agreed, Decimal(600), due_on, FIRST) == 0
-    assert overdue(agreed, Decimal(600), due_on, after_first) == 200
-    assert overdue(agreed, Decimal(450), due_on, after_first) == 50
-    assert overdue(agreed, Decimal(400), due_on, after_first) == 0
-    assert overdue(agreed, Decimal(600), due_on, date(2028, 1, 1)) == 600
-    assert overdue((), Decimal(600), due_on, due_on) == 0
-    assert overdue((), Decimal(600), due_on, after_first) == 600
+    assert compute_overdue_amount(agreed, Decimal(600), due_on, FIRST) == 0
+    assert compute_overdue_amount(agreed, Decimal(600), due_on, after_first) == 200
+    assert compute_overdue_amount(agreed, Decimal(450), due_on, after_first) == 50
+    assert compute_overdue_amount(agreed, Decimal(400), due_on, after_first) == 0
+    assert compute_overdue_amount(agreed, Decimal(600), due_on, date(2028, 1, 1)) == 600
+    assert compute_overdue_amount((), Decimal(600), due_on, due_on) == 0
+    assert compute_overdue_amount((), Decimal(600), due_on, after_first) == 600
 
 
 @given(
@@ -68,6 +69,6 @@ def test_only_what_has_its_day_behind_it_is_late() -> None:
 def test_something_is_late_exactly_when_its_term_has_passed(amounts: list[int], left: int, days: int) -> None:
     agreed, on = parts(*amounts), FIRST + timedelta(days=days)
     balance = Decimal(min(left, sum(amounts)))
-    late = overdue(agreed, balance, date(2027, 2, 28), on)
+    late = compute_overdue_amount(agreed, balance, date(2027, 2, 28), on)
     assert 0 <= late <= balance
-    assert (late > 0) == (balance > 0 and next_term(agreed, balance, date(2027, 2, 28)) < on)
+    assert (late > 0) == (balance > 0 and find_next_due_date(agreed, balance, date(2027, 2, 28)) < on)

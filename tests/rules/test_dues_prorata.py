@@ -9,8 +9,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.base.money import EUR, XPF
-from secretariat.dues.rules import Prorata, prorated
+from secretariat.core.money import EUR, XPF
+from secretariat.dues.rules import Prorata, prorate_dues
 
 START, END = date(2027, 1, 1), date(2027, 12, 31)
 TABLE = {
@@ -29,10 +29,10 @@ def test_months_and_quarters_follow_the_reference_table(month: int) -> None:
     """TV-COT-02."""
     joined = date(2027, month, 15)
     by_month, small, francs, by_quarter = (Decimal(text) for text in TABLE[month])
-    assert prorated(Decimal(480), Prorata.MONTH, joined, START, END, EUR) == by_month
-    assert prorated(Decimal(250), Prorata.MONTH, joined, START, END, EUR) == small
-    assert prorated(Decimal(50000), Prorata.MONTH, joined, START, END, XPF) == francs
-    assert prorated(Decimal(480), Prorata.QUARTER, joined, START, END, EUR) == by_quarter
+    assert prorate_dues(Decimal(480), Prorata.MONTH, joined, START, END, EUR) == by_month
+    assert prorate_dues(Decimal(250), Prorata.MONTH, joined, START, END, EUR) == small
+    assert prorate_dues(Decimal(50000), Prorata.MONTH, joined, START, END, XPF) == francs
+    assert prorate_dues(Decimal(480), Prorata.QUARTER, joined, START, END, EUR) == by_quarter
 
 
 @pytest.mark.parametrize(
@@ -42,19 +42,19 @@ def test_months_and_quarters_follow_the_reference_table(month: int) -> None:
 def test_days_count_both_ends(joined: date, expected: str) -> None:
     """TV-COT-02."""
     start, end = date(joined.year, 1, 1), date(joined.year, 12, 31)
-    assert prorated(Decimal(480), Prorata.DAY, joined, start, end, EUR) == Decimal(expected)
+    assert prorate_dues(Decimal(480), Prorata.DAY, joined, start, end, EUR) == Decimal(expected)
 
 
 def test_months_are_counted_from_the_start_of_the_period_and_not_of_the_calendar() -> None:
     september, august = date(2026, 9, 1), date(2027, 8, 31)
-    assert prorated(Decimal(480), Prorata.MONTH, date(2027, 1, 10), september, august, EUR) == Decimal("320.00")
-    assert prorated(Decimal(480), Prorata.QUARTER, date(2027, 1, 10), september, august, EUR) == Decimal("360.00")
+    assert prorate_dues(Decimal(480), Prorata.MONTH, date(2027, 1, 10), september, august, EUR) == Decimal("320.00")
+    assert prorate_dues(Decimal(480), Prorata.QUARTER, date(2027, 1, 10), september, august, EUR) == Decimal("360.00")
 
 
 def test_without_prorata_and_for_older_members_the_amount_is_whole() -> None:
-    assert prorated(Decimal(480), Prorata.NONE, date(2027, 12, 31), START, END, EUR) == 480
-    assert prorated(Decimal(480), Prorata.MONTH, date(2019, 6, 1), START, END, EUR) == 480
-    assert prorated(Decimal(480), Prorata.DAY, None, START, END, EUR) == 480
+    assert prorate_dues(Decimal(480), Prorata.NONE, date(2027, 12, 31), START, END, EUR) == 480
+    assert prorate_dues(Decimal(480), Prorata.MONTH, date(2019, 6, 1), START, END, EUR) == 480
+    assert prorate_dues(Decimal(480), Prorata.DAY, None, START, END, EUR) == 480
 
 
 @given(
@@ -68,12 +68,12 @@ def test_who_joins_later_never_pays_more_and_nobody_more_than_the_year(
 ) -> None:
     amount = Decimal(cents).scaleb(-2)
     days = sorted((START + timedelta(days=first), START + timedelta(days=later)))
-    early, late = (prorated(amount, method, day, START, END, EUR) for day in days)
+    early, late = (prorate_dues(amount, method, day, START, END, EUR) for day in days)
     assert 0 <= late <= early <= amount
     assert late == late.quantize(Decimal("0.01"))
 
 
 @given(francs=st.integers(0, 10_000_000), offset=st.integers(0, 364), method=st.sampled_from(Prorata))
 def test_francs_stay_whole(francs: int, offset: int, method: Prorata) -> None:
-    due = prorated(Decimal(francs), method, START + timedelta(days=offset), START, END, XPF)
+    due = prorate_dues(Decimal(francs), method, START + timedelta(days=offset), START, END, XPF)
     assert due == due.to_integral_value()

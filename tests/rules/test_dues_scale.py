@@ -9,15 +9,15 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.base.errors import Invalid
+from secretariat.core.errors import ValidationError
 from secretariat.dues.commands import SaveScale
-from secretariat.dues.rules.scales import (
-    MissingHeadcount,
-    MissingLine,
+from secretariat.dues.rules.scale_brackets import (
+    MissingHeadcountError,
+    MissingScaleLineError,
     ScaleLineRow,
-    bracket_faults,
-    bracket_text,
-    line_for,
+    find_bracket_errors,
+    find_scale_line,
+    format_bracket,
 )
 
 
@@ -31,9 +31,9 @@ GOOD = (line(0, 9, 300), line(10, 25, 600), line(26, 50, 900), line(51, None, 12
 
 
 def test_bounds_are_inclusive() -> None:
-    found = {count: line_for(GOOD, count, "Entreprises").amount for count in (0, 9, 10, 25, 26, 50, 51, 5000)}
-    assert found == {0: 300, 9: 300, 10: 600, 25: 600, 26: 900, 50: 900, 51: 1200, 5000: 1200}
-    assert bracket_faults(GOOD) == {}
+    amounts = {count: find_scale_line(GOOD, count, "Entreprises").amount for count in (0, 9, 10, 25, 26, 50, 51, 5000)}
+    assert amounts == {0: 300, 9: 300, 10: 600, 25: 600, 26: 900, 50: 900, 51: 1200, 5000: 1200}
+    assert find_bracket_errors(GOOD) == {}
 
 
 @pytest.mark.parametrize(
@@ -72,9 +72,9 @@ def test_bounds_are_inclusive() -> None:
     ],
 )
 def test_a_faulty_bracket_is_named(lines: tuple[ScaleLineRow, ...], index: int, sentence: str) -> None:
-    faults = bracket_faults(lines)
+    faults = find_bracket_errors(lines)
     assert str(faults[index]) == f"«\u00a0Entreprises\u00a0»\u00a0: {sentence}"
-    with pytest.raises(Invalid) as refused:
+    with pytest.raises(ValidationError) as refused:
         SaveScale(name="Barème", effective_on=date(2027, 1, 1), lines=lines)
     assert f"lines.{index}" in refused.value.errors
 
@@ -91,17 +91,17 @@ def test_a_scale_without_fault_gives_every_headcount_exactly_one_amount(
     is_whole = all(count == 1 for count in covers) and all(
         one.to_headcount is None or one.from_headcount <= one.to_headcount for one in lines
     )
-    assert (bracket_faults(lines) == {}) == is_whole
+    assert (find_bracket_errors(lines) == {}) == is_whole
 
 
 def test_a_flat_amount_needs_no_headcount_and_brackets_do() -> None:
-    assert line_for((line(0, None, 250),), None, "Écoles").amount == 250
-    with pytest.raises(MissingHeadcount):
-        line_for(GOOD, None, "Entreprises")
-    with pytest.raises(MissingLine):
-        line_for((), 3, "Écoles")
+    assert find_scale_line((line(0, None, 250),), None, "Écoles").amount == 250
+    with pytest.raises(MissingHeadcountError):
+        find_scale_line(GOOD, None, "Entreprises")
+    with pytest.raises(MissingScaleLineError):
+        find_scale_line((), 3, "Écoles")
 
 
 def test_brackets_are_written_as_the_french_do() -> None:
-    assert [bracket_text(one.bracket) for one in GOOD] == ["0–9", "10–25", "26–50", "51 et +"]
-    assert bracket_text(line(0, None).bracket) == ""
+    assert [format_bracket(one.bracket) for one in GOOD] == ["0–9", "10–25", "26–50", "51 et +"]
+    assert format_bracket(line(0, None).bracket) == ""

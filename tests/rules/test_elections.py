@@ -11,16 +11,16 @@ from hypothesis import strategies as st
 from secretariat.association.rules import TieBreak
 from secretariat.meetings.voting.rules.elections import (
     Contender,
-    CountsDisagree,
+    ElectionTie,
+    InconsistentCountsError,
     RoundCount,
     RoundOutcome,
-    Tie,
-    check_count,
-    drawn,
-    max_names,
-    round_outcome,
+    apply_drawn_ranks,
+    check_round_count,
+    compute_round_outcome,
+    get_max_names_per_ballot,
 )
-from secretariat.meetings.voting.rules.words import ElectionKind
+from secretariat.meetings.voting.rules.enums import ElectionKind
 
 ANNE = Contender(id=1, name="Anne", born_on=date(1960, 5, 2), joined_on=date(2019, 1, 1))
 BRUNO = Contender(id=2, name="Bruno", born_on=date(1975, 1, 9), joined_on=date(2012, 1, 1))
@@ -43,7 +43,7 @@ def elect(votes: dict[int, int], contenders: tuple[Contender, ...] = ALL, **chan
         "tie_break": TieBreak.OLDEST,
         **changes,
     }
-    return round_outcome(contenders, count(votes), **values)  # type: ignore[arg-type]
+    return compute_round_outcome(contenders, count(votes), **values)  # type: ignore[arg-type]
 
 
 def test_the_first_round_asks_for_more_than_half_of_the_votes_cast() -> None:
@@ -103,20 +103,20 @@ def test_a_tie_that_takes_no_seat_away_needs_no_breaking() -> None:
 def test_a_lot_waits_until_it_is_drawn() -> None:
     votes = {1: 50, 2: 50, 3: 60}
     waiting = elect(votes, tie_break=TieBreak.LOT)
-    assert waiting.tie == Tie(contender_ids=(1, 2), seats=1)
+    assert waiting.tie == ElectionTie(contender_ids=(1, 2), seats=1)
     assert waiting.elected == (3,)
     assert not waiting.needs_next
-    assert elect(votes, drawn(ALL, (2, 1)), tie_break=TieBreak.LOT).elected == (3, 2)
+    assert elect(votes, apply_drawn_ranks(ALL, (2, 1)), tie_break=TieBreak.LOT).elected == (3, 2)
 
 
 def test_days_that_are_missing_or_the_same_leave_it_to_the_lot() -> None:
     unknown = Contender(id=9, name="Zoé")
-    assert elect({1: 50, 9: 50, 3: 60}, (ANNE, CHLOE, unknown)).tie == Tie(contender_ids=(1, 9), seats=1)
+    assert elect({1: 50, 9: 50, 3: 60}, (ANNE, CHLOE, unknown)).tie == ElectionTie(contender_ids=(1, 9), seats=1)
     twin = Contender(id=8, name="Annie", born_on=ANNE.born_on)
     older = Contender(id=7, name="Gaston", born_on=date(1940, 1, 1))
     outcome = elect({1: 50, 8: 50, 7: 50}, (ANNE, twin, older))
     assert outcome.elected == (7,)
-    assert outcome.tie == Tie(contender_ids=(1, 8), seats=1)
+    assert outcome.tie == ElectionTie(contender_ids=(1, 8), seats=1)
 
 
 def test_the_list_elected_takes_the_seats_in_the_order_of_its_names() -> None:
@@ -144,9 +144,9 @@ def test_the_list_elected_takes_the_seats_in_the_order_of_its_names() -> None:
     ],
 )
 def test_figures_that_cannot_be_true_are_refused(wrong: RoundCount, why: str) -> None:
-    with pytest.raises(CountsDisagree) as refusal:
-        check_count(wrong, ElectionKind.SEVERAL, 2, votes_present=120)
-    assert why in refusal.value.message
+    with pytest.raises(InconsistentCountsError) as raised:
+        check_round_count(wrong, ElectionKind.SEVERAL, 2, votes_present=120)
+    assert why in raised.value.message
 
 
 days = st.one_of(st.none(), st.dates(min_value=date(1930, 1, 1), max_value=date(2005, 1, 1)))
@@ -161,7 +161,7 @@ fields = st.lists(
         position=st.integers(1, 9),
         drawn_rank=st.none(),
     ),
-    unique_by=lambda each: each.id,
+    unique_by=lambda contender: contender.id,
     max_size=9,
 )
 
@@ -172,11 +172,11 @@ fields = st.lists(
 def test_nobody_is_elected_twice_and_never_more_than_seats(
     contenders: list[Contender], data: st.DataObject, kind: ElectionKind, seats: int, tie_break: TieBreak, number: int
 ) -> None:
-    votes = {each.id: data.draw(st.integers(0, 8)) for each in contenders}
+    votes = {contender.id: data.draw(st.integers(0, 8)) for contender in contenders}
     figures = RoundCount(ballot_count=12, blank_count=0, null_count=0, votes=votes)
 
     def run(field: list[Contender]) -> RoundOutcome:
-        return round_outcome(
+        return compute_round_outcome(
             field, figures, kind=kind, seats=seats, number=number, rounds=2, is_first_absolute=True, tie_break=tie_break
         )
 
@@ -186,8 +186,8 @@ def test_nobody_is_elected_twice_and_never_more_than_seats(
     assert outcome.vacant == seats - len(outcome.elected)
     assert set(run(contenders[::-1]).elected) == set(outcome.elected)
     if outcome.tie is not None:
-        ordered = list(drawn(contenders, outcome.tie.contender_ids))
+        ordered = list(apply_drawn_ranks(contenders, outcome.tie.contender_ids))
         settled = run(ordered)
         assert settled.tie is None
         assert set(outcome.elected) <= set(settled.elected) or kind is ElectionKind.LIST
-    assert max_names(kind, seats) >= 1
+    assert get_max_names_per_ballot(kind, seats) >= 1

@@ -7,15 +7,17 @@ from datetime import UTC, datetime
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.meetings.sitting.rules import Elector, Mode, Moment, QuorumNow
-from secretariat.meetings.voting.rules.electorate import ADVANCE, electorate_of
-from secretariat.meetings.voting.rules.words import CountedAs
+from secretariat.meetings.live_meeting.rules import Elector, ParticipationMode, PresenceSnapshot, QuorumCount
+from secretariat.meetings.voting.rules.electorate import ADVANCE_CHANNELS, build_electorate
+from secretariat.meetings.voting.rules.enums import VoteChannel
 
-QUORUM = QuorumNow(base=0, threshold=None, room=0, remote=0, represented=0, counted=0)
+QUORUM = QuorumCount(base=0, threshold=None, room=0, remote=0, represented=0, counted=0)
 
 
-def moment(weights: dict[int, int], present: dict[int, Mode], represented: dict[int, int]) -> Moment:
-    return Moment(
+def moment(
+    weights: dict[int, int], present: dict[int, ParticipationMode], represented: dict[int, int]
+) -> PresenceSnapshot:
+    return PresenceSnapshot(
         at=datetime(2027, 6, 17, tzinfo=UTC),
         electors={
             id_: Elector(
@@ -25,7 +27,7 @@ def moment(weights: dict[int, int], present: dict[int, Mode], represented: dict[
         },
         present=present,
         represented=represented,
-        judged=(),
+        evaluated_proxies=(),
         quorum=QUORUM,
         guests={},
         all_present=present,
@@ -37,33 +39,33 @@ ids = st.integers(1, 8)
 
 
 @st.composite
-def moments(draw: st.DrawFn) -> Moment:
+def moments(draw: st.DrawFn) -> PresenceSnapshot:
     weights = {id_: draw(st.integers(1, 5)) for id_ in range(1, 9)}
-    present = draw(st.dictionaries(ids, st.sampled_from(Mode)))
+    present = draw(st.dictionaries(ids, st.sampled_from(ParticipationMode)))
     away = [id_ for id_ in weights if id_ not in present]
     givers = draw(st.lists(st.sampled_from(away), unique=True)) if away and present else []
     holders = {giver: draw(st.sampled_from(sorted(present))) for giver in givers}
     return moment(weights, present, holders)
 
 
-@given(moments(), st.frozensets(ids), st.dictionaries(ids, st.sampled_from(ADVANCE)), st.booleans())
+@given(moments(), st.frozensets(ids), st.dictionaries(ids, st.sampled_from(ADVANCE_CHANNELS)), st.booleans())
 def test_a_vote_is_never_cast_twice_nor_by_who_steps_aside(
-    now: Moment, recused: frozenset[int], advance: dict[int, CountedAs], prevails: bool
+    now: PresenceSnapshot, recused: frozenset[int], advance: dict[int, VoteChannel], prevails: bool
 ) -> None:
-    voters = electorate_of(now, recused, advance, prevails)
+    voters = build_electorate(now, recused, advance, prevails)
     assert voters.votes <= sum(elector.votes for elector in now.electors.values())
-    assert voters.votes == sum(voters.votes_by(way) for way in CountedAs)
-    assert not recused & set(voters.ways)
+    assert voters.votes == sum(voters.count_channel_votes(way) for way in VoteChannel)
+    assert not recused & set(voters.channels)
     assert voters.bases.present + voters.bases.represented == voters.votes <= voters.bases.roll
     for giver, holder in voters.holders.items():
-        assert voters.ways[giver] is CountedAs.PROXY
+        assert voters.channels[giver] is VoteChannel.PROXY
         assert holder not in recused
     for party_id in set(advance) - recused:
         # A holder who voted in advance cast the votes of the pouvoirs with their own.
         is_outvoted = not prevails and party_id in now.represented and now.represented[party_id] not in advance
-        assert (voters.ways.get(party_id) in ADVANCE) is not is_outvoted
+        assert (voters.channels.get(party_id) in ADVANCE_CHANNELS) is not is_outvoted
 
 
 @given(moments())
-def test_without_recusals_the_votes_are_those_of_the_moment(now: Moment) -> None:
-    assert electorate_of(now).votes == now.votes
+def test_without_recusals_the_votes_are_those_of_the_moment(now: PresenceSnapshot) -> None:
+    assert build_electorate(now).votes == now.votes

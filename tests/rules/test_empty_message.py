@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from secretariat.base.i18n import _
+from secretariat.core.i18n import _
 
 
 def test_a_message_without_words_is_not_the_header_of_the_catalogue() -> None:

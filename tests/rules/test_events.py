@@ -8,20 +8,20 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.base.errors import Invalid
-from secretariat.events.commands import CreateEvent, PostponeEvent, Register
+from secretariat.core.errors import ValidationError
+from secretariat.events.commands import CreateEvent, PostponeEvent, RegisterParticipant
 from secretariat.events.rules import (
     NOT_COUNTED,
     EventGroup,
     EventKind,
     EventState,
     EventStatus,
-    ImpossibleTime,
+    NonexistentTimeError,
     RegistrationState,
-    free_places,
-    group_of,
-    instant,
-    status_at,
+    compute_event_status,
+    count_free_places,
+    get_event_group,
+    local_time_to_utc,
 )
 
 START = datetime(2027, 6, 1, 6, 30, tzinfo=UTC)
@@ -31,7 +31,7 @@ END = START + timedelta(minutes=90)
 def status(
     now: datetime, state: EventState = EventState.OPEN, taken: int = 0, capacity: int | None = 60
 ) -> EventStatus:
-    return status_at(now, state=state, starts_at=START, ends_at=END, capacity=capacity, taken_count=taken)
+    return compute_event_status(now, state=state, starts_at=START, ends_at=END, capacity=capacity, taken_count=taken)
 
 
 def details(**changes: object) -> CreateEvent:
@@ -56,21 +56,21 @@ def details(**changes: object) -> CreateEvent:
     ],
 )
 def test_a_local_hour_is_one_instant(on: date, at: time, zone: str, expected: datetime) -> None:
-    assert instant(on, at, zone) == expected
+    assert local_time_to_utc(on, at, zone) == expected
 
 
 def test_an_hour_that_the_clocks_jump_over_is_refused() -> None:
-    with pytest.raises(ImpossibleTime):
-        instant(date(2027, 3, 28), time(2, 30), "Europe/Paris")
+    with pytest.raises(NonexistentTimeError):
+        local_time_to_utc(date(2027, 3, 28), time(2, 30), "Europe/Paris")
 
 
 @given(st.datetimes(datetime(2020, 1, 1), datetime(2035, 1, 1)), st.timedeltas(timedelta(minutes=1), timedelta(days=3)))
 def test_what_ends_later_on_the_wall_never_ends_before_it_starts(starts: datetime, length: timedelta) -> None:
     ends = starts + length
     try:
-        first = instant(starts.date(), starts.time(), "Europe/Paris")
-        last = instant(ends.date(), ends.time(), "Europe/Paris")
-    except ImpossibleTime:
+        first = local_time_to_utc(starts.date(), starts.time(), "Europe/Paris")
+        last = local_time_to_utc(ends.date(), ends.time(), "Europe/Paris")
+    except NonexistentTimeError:
         return
     assert first < last
 
@@ -92,14 +92,14 @@ def test_what_was_given_up_is_never_held(state: EventState) -> None:
 
 def test_excused_and_waiting_people_leave_their_place() -> None:
     states = [*RegistrationState]
-    assert free_places(5, states) == 2  # registered, confirmed and present take one each
-    assert free_places(2, states) == 0
-    assert free_places(None, states) is None
+    assert count_free_places(5, states) == 2  # registered, confirmed and present take one each
+    assert count_free_places(2, states) == 0
+    assert count_free_places(None, states) is None
 
 
 def test_every_kind_has_a_family() -> None:
-    assert {group_of(kind) for kind in EventKind} == set(EventGroup)
-    assert group_of(EventKind.OTHER) is EventGroup.GATHERING
+    assert {get_event_group(kind) for kind in EventKind} == set(EventGroup)
+    assert get_event_group(EventKind.OTHER) is EventGroup.GATHERING
 
 
 @pytest.mark.parametrize(
@@ -113,20 +113,20 @@ def test_every_kind_has_a_family() -> None:
     ],
 )
 def test_an_event_that_makes_no_sense_names_the_field(changes: dict[str, object], field: str) -> None:
-    with pytest.raises(Invalid) as refused:
+    with pytest.raises(ValidationError) as refused:
         details(**changes)
     assert list(refused.value.errors) == [field]
 
 
 def test_a_new_date_is_whole_or_missing() -> None:
     assert PostponeEvent(event_id=1, version=1).starts_on is None
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         PostponeEvent(event_id=1, version=1, starts_on=date(2027, 6, 8))
     day = date(2027, 6, 8)
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         PostponeEvent(event_id=1, version=1, starts_on=day, starts=time(9), ends_on=day, ends=time(8))
 
 
 def test_a_guest_needs_a_name() -> None:
-    with pytest.raises(Invalid):
-        Register(event_id=1, name=" ")
+    with pytest.raises(ValidationError):
+        RegisterParticipant(event_id=1, name=" ")

@@ -8,18 +8,18 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.base.identifiers import (
-    WrongIdentifier,
+from secretariat.core.identifier_validation import (
+    InvalidIdentifierError,
     are_sirets,
     check_ape,
     check_bic,
     check_iban,
+    check_iban_fully,
     check_ridet,
     check_rna,
     check_siret,
+    check_siret_fully,
     check_vat,
-    checked_iban,
-    checked_siret,
 )
 
 
@@ -33,13 +33,13 @@ def test_valid_sirets_are_kept(siret: str) -> None:
 
 @pytest.mark.parametrize("siret", ["12345678200011", "73282932000079", "35600000049838"])
 def test_a_wrong_key_says_to_check_the_last_digit(siret: str) -> None:
-    with pytest.raises(WrongIdentifier) as caught:
+    with pytest.raises(InvalidIdentifierError) as caught:
         check_siret(siret)
     assert str(caught.value) == "Clé de contrôle fausse\u00a0: vérifiez le dernier chiffre."
 
 
 def test_a_wrong_length_says_how_many_digits_there_are() -> None:
-    with pytest.raises(WrongIdentifier) as caught:
+    with pytest.raises(InvalidIdentifierError) as caught:
         check_siret("7328293200007")
     assert str(caught.value) == "Un SIRET a quatorze chiffres\u00a0: celui-ci en a 13."
 
@@ -47,7 +47,7 @@ def test_a_wrong_length_says_how_many_digits_there_are() -> None:
 @pytest.mark.parametrize("cut", ["7,32829E+13", "7.32829e+13", "7E+13"])
 def test_a_number_that_excel_has_cut_is_told_so(cut: str) -> None:
     """IMPORT-31"""
-    with pytest.raises(WrongIdentifier, match="tableur a coupé"):
+    with pytest.raises(InvalidIdentifierError, match="tableur a coupé"):
         check_siret(cut)
 
 
@@ -63,14 +63,14 @@ def test_lettered_keys_and_neighbours_are_valid_vat_numbers(vat: str) -> None:
 
 @pytest.mark.parametrize("vat", ["FR12123456782", "FR1112345678", "11123456782", "", "FRIO123456782", "ZZ123"])
 def test_invalid_vat_numbers_are_refused(vat: str) -> None:
-    with pytest.raises(WrongIdentifier):
+    with pytest.raises(InvalidIdentifierError):
         check_vat(vat)
 
 
 def test_an_ape_code_is_kept_without_its_point() -> None:
     assert check_ape("62.01Z") == check_ape("6201z") == "6201Z"
     for wrong in ("62.01", "6201ZZ", "", "ABCDE"):
-        with pytest.raises(WrongIdentifier, match="code APE"):
+        with pytest.raises(InvalidIdentifierError, match="code APE"):
             check_ape(wrong)
 
 
@@ -82,7 +82,7 @@ def test_an_rna_number_is_normalised_and_its_letters_are_told() -> None:
     assert warning is not None
     assert "outre-mer" in warning
     for wrong in ("W79123456", "791234567", "WN91000123", ""):
-        with pytest.raises(WrongIdentifier, match="RNA"):
+        with pytest.raises(InvalidIdentifierError, match="RNA"):
             check_rna(wrong)
 
 
@@ -90,7 +90,7 @@ def test_a_ridet_is_padded_to_ten_digits() -> None:
     for typed in ("0 123 456.001", "123456 001", "123456001", "0123456001"):
         assert check_ridet(typed) == "0123456001"
     for wrong in ("12345", "1234567", "01234567001", "A123456001", ""):
-        with pytest.raises(WrongIdentifier, match="RIDET"):
+        with pytest.raises(InvalidIdentifierError, match="RIDET"):
             check_ridet(wrong)
 
 
@@ -121,7 +121,7 @@ def test_valid_ibans_are_kept_without_spaces(iban: str) -> None:
     ],
 )
 def test_invalid_ibans_say_why(iban: str, reason: str) -> None:
-    with pytest.raises(WrongIdentifier, match=reason):
+    with pytest.raises(InvalidIdentifierError, match=reason):
         check_iban(iban)
 
 
@@ -129,7 +129,7 @@ def test_a_bic_has_eight_or_eleven_characters() -> None:
     assert check_bic("psst fr pp xxx") == "PSSTFRPPXXX"
     assert check_bic("PSSTFRPP") == "PSSTFRPP"
     for wrong in ("PSSTFRP", "PSSTFRPPXX", "1SSTFRPP", ""):
-        with pytest.raises(WrongIdentifier, match="BIC"):
+        with pytest.raises(InvalidIdentifierError, match="BIC"):
             check_bic(wrong)
 
 
@@ -138,7 +138,7 @@ def test_a_bic_has_eight_or_eleven_characters() -> None:
 def test_any_text_is_either_kept_or_refused(check: Callable[[str], object], text: str) -> None:
     try:
         kept = check(text)
-    except WrongIdentifier:
+    except InvalidIdentifierError:
         return
     assert check(kept[0] if isinstance(kept, tuple) else str(kept)) == kept
 
@@ -148,8 +148,8 @@ _digits = st.text("0123456789", min_size=21, max_size=21)
 
 @given(st.sampled_from(["FR", "MC"]), _digits, st.sampled_from([0, 0, 0, 1, 97]), st.sampled_from([0, 0, 0, 1, 97]))
 def test_an_account_in_digits_gives_the_same_by_both_ways(country: str, body: str, key_off: int, off: int) -> None:
-    bank, desk, account = int(body[:5]), int(body[5:10]), int(body[10:])
-    key = (97 - (89 * bank + 15 * desk + 3 * account) % 97 + key_off) % 100
+    bank, branch, account = int(body[:5]), int(body[5:10]), int(body[10:])
+    key = (97 - (89 * bank + 15 * branch + 3 * account) % 97 + key_off) % 100
     letters = {"FR": "1527", "MC": "2212"}[country]
     check = (98 - int(f"{body}{key:02d}{letters}00") % 97 + off) % 100
     number = f"{country}{check:02d}{body}{key:02d}"
@@ -157,10 +157,10 @@ def test_an_account_in_digits_gives_the_same_by_both_ways(country: str, body: st
     def kept(way: Callable[[str], str]) -> str | None:
         try:
             return way(number)
-        except WrongIdentifier:
+        except InvalidIdentifierError:
             return None
 
-    assert kept(check_iban) == kept(checked_iban)
+    assert kept(check_iban) == kept(check_iban_fully)
     if not key_off and not off:
         assert check_iban(number) == number
 
@@ -178,10 +178,10 @@ def test_a_siret_gives_the_same_by_both_ways(company: str, establishment: str, s
     def kept(way: Callable[[str], str]) -> str | None:
         try:
             return way(number)
-        except WrongIdentifier:
+        except InvalidIdentifierError:
             return None
 
-    assert kept(check_siret) == (kept(checked_siret) if int(number) else None)
+    assert kept(check_siret) == (kept(check_siret_fully) if int(number) else None)
 
 
 _SIRETS = ["55208131766522", "75143787200029", "13428611100080", "31915803600057"]
@@ -203,7 +203,7 @@ def test_a_column_is_kept_only_when_each_number_in_it_would_be(column: list[str]
     def is_kept(text: str) -> bool:
         try:
             return check_siret(text) == text and not text.startswith("356000000")
-        except WrongIdentifier:
+        except InvalidIdentifierError:
             return False
 
     assert are_sirets([*column, other]) is is_kept(other)

@@ -10,9 +10,15 @@ from email_validator import validate_email
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from secretariat.base import identifiers
-from secretariat.base.geography import Territory
-from secretariat.base.identifiers import WrongIdentifier, check_email, check_phone, checked_email, checked_phone
+from secretariat.core import identifier_validation
+from secretariat.core.geography import Territory
+from secretariat.core.identifier_validation import (
+    InvalidIdentifierError,
+    check_email,
+    check_email_fully,
+    check_phone,
+    check_phone_fully,
+)
 
 _LETTERS = string.ascii_letters + string.digits
 _pieces = st.lists(st.text(_LETTERS, min_size=1, max_size=7), min_size=1, max_size=3)
@@ -44,12 +50,12 @@ def test_domains_with_accents_are_what_the_library_makes_of_them(
     pieces: list[str], labels: list[str], joint: str, end: str
 ) -> None:
     address = f"{'.'.join(pieces)}@{joint.join(labels)}.{end}"
-    assert _or_refused(check_email, address) == _or_refused(checked_email, address)
+    assert _or_refused(check_email, address) == _or_refused(check_email_fully, address)
 
 
 @given(st.emails())
 def test_any_address_gives_the_same_by_both_ways(address: str) -> None:
-    assert _or_refused(check_email, address) == _or_refused(checked_email, address)
+    assert _or_refused(check_email, address) == _or_refused(check_email_fully, address)
 
 
 def test_addresses_keep_their_case_before_the_at_sign() -> None:
@@ -60,7 +66,7 @@ def test_addresses_keep_their_case_before_the_at_sign() -> None:
 
 def test_an_accent_before_the_at_sign_is_refused_with_the_address_that_is_meant() -> None:
     """MAIL-02."""
-    with pytest.raises(WrongIdentifier, match=r"helene\.martin@example\.org"):
+    with pytest.raises(InvalidIdentifierError, match=r"helene\.martin@example\.org"):
         check_email("hélène.martin@example.org")
 
 
@@ -81,7 +87,7 @@ def test_an_accent_before_the_at_sign_is_refused_with_the_address_that_is_meant(
     ],
 )
 def test_what_is_not_an_address_is_refused(address: str) -> None:
-    with pytest.raises(WrongIdentifier, match="adresse électronique"):
+    with pytest.raises(InvalidIdentifierError, match="adresse électronique"):
         check_email(address)
 
 
@@ -106,17 +112,17 @@ def test_a_french_number_is_kept_in_its_international_form(typed: str) -> None:
 
 
 @settings(max_examples=600)
-@given(st.from_regex(identifiers._PLAIN_PHONE, fullmatch=True))
+@given(st.from_regex(identifier_validation._PLAIN_PHONE, fullmatch=True))
 def test_plain_numbers_are_valid_for_the_library(number: str) -> None:
     parsed = phonenumbers.parse(number, "FR")
     assert phonenumbers.is_valid_number(parsed)
     expected = phonenumbers.format_number(parsed, phonenumbers.PhoneNumberFormat.E164)
-    assert check_phone(number) == check_phone(expected) == checked_phone(number) == expected
+    assert check_phone(number) == check_phone(expected) == check_phone_fully(number) == expected
 
 
 def test_the_short_way_takes_no_overseas_number() -> None:
-    for prefix in identifiers._OVERSEAS:
-        assert not identifiers._PLAIN_PHONE.fullmatch(prefix + "123456")
+    for prefix in identifier_validation._OVERSEAS:
+        assert not identifier_validation._PLAIN_PHONE.fullmatch(prefix + "123456")
 
 
 @pytest.mark.parametrize(
@@ -157,22 +163,22 @@ def test_a_caledonian_association_may_have_members_in_metropolitan_france() -> N
     "typed", ["", "123", "05 49 00 00", "05 49 00 00 00 00", "26.12.34", "abc", "+999 12", "3639", "0549000000 x12"]
 )
 def test_a_number_that_does_not_exist_is_refused(typed: str) -> None:
-    with pytest.raises(WrongIdentifier, match="dix chiffres"):
+    with pytest.raises(InvalidIdentifierError, match="dix chiffres"):
         check_phone(typed)
 
 
 def test_a_caledonian_refusal_asks_for_six_digits() -> None:
-    with pytest.raises(WrongIdentifier, match="six chiffres"):
+    with pytest.raises(InvalidIdentifierError, match="six chiffres"):
         check_phone("26.12", "caledonie")
 
 
 def _or_refused(check: object, address: str) -> str | None:
     try:
         return check(address)  # type: ignore[operator, no-any-return]
-    except WrongIdentifier:
+    except InvalidIdentifierError:
         return None
 
 
 def test_words_beside_a_number_are_sent_to_the_notes() -> None:
-    with pytest.raises(WrongIdentifier, match="notes"):
+    with pytest.raises(InvalidIdentifierError, match="notes"):
         check_phone("05.46.75.13.54 (juin-sept)")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from secretariat.members.rules.names import lists_family_first, split_full_name
+from secretariat.members.rules.name_parsing import is_column_family_first, split_full_name
 
 
 @pytest.mark.parametrize(
@@ -71,6 +71,6 @@ def test_what_is_known_tells_the_family_name(text: str, organisation: str, first
 
 def test_most_names_of_a_column_tell_the_order_of_the_others() -> None:
     names = ["Zyta Quorin", "Guérin P.", "Moreau Jean-Luc", "Claire Aubert"]
-    assert lists_family_first(names, unless_told=False)
-    assert not lists_family_first([*names, "Paul CARON", "Anne Roux"], unless_told=True)
-    assert lists_family_first(["Zyta Quorin"], unless_told=True)
+    assert is_column_family_first(names, default=False)
+    assert not is_column_family_first([*names, "Paul CARON", "Anne Roux"], default=True)
+    assert is_column_family_first(["Zyta Quorin"], default=True)

@@ -10,18 +10,24 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.association.rules import MeetingKind, Statutes, Territory, quorum_within, resolve
-from secretariat.base.errors import Invalid
-from secretariat.base.i18n import set_language
-from secretariat.meetings.phrases import sending_sentence, sending_steps
-from secretariat.meetings.rules import Voter, electoral_roll, quorum_figures, reference_day, sending_limit
+from secretariat.association.rules import MeetingKind, Statutes, Territory, clamp_quorum, resolve_statutes
+from secretariat.core.errors import ValidationError
+from secretariat.core.i18n import set_language
+from secretariat.meetings.rules import (
+    Voter,
+    build_electoral_roll,
+    compute_convocation_deadline,
+    compute_quorum_figures,
+    compute_roll_reference_date,
+)
 from secretariat.meetings.statutes.commands import AnswerQuestion
-from secretariat.meetings.statutes.rules.answers import answer_of
-from secretariat.meetings.statutes.rules.passages import passage_of, sentences_of
-from secretariat.meetings.statutes.rules.questions import ASKED, QUESTION_OF, QUESTIONS
-from secretariat.meetings.voting.reads import majority_rule
-from secretariat.meetings.voting.rules.majority import Bases, Tally, decide
-from tests.helpers.real_statutes import SINCE, TEXTS, answers
+from secretariat.meetings.statutes.rules.interview_answers import build_answer
+from secretariat.meetings.statutes.rules.passage_search import find_statutes_passage, split_statutes_sentences
+from secretariat.meetings.statutes.rules.questions import INTERVIEW_RULE_KEYS, QUESTIONS, QUESTIONS_BY_KEY
+from secretariat.meetings.text import explain_sending_deadline, format_sending_deadline
+from secretariat.meetings.voting.queries import build_majority_rule
+from secretariat.meetings.voting.rules.majority import MajorityBaseTotals, VoteTally, decide_by_majority
+from tests.helpers.real_statutes import SINCE, TEXTS, parse_answers
 from tests.helpers.statutes_pdf import PAGES
 
 AGO, AGE = MeetingKind.ORDINARY, MeetingKind.EXTRAORDINARY
@@ -34,7 +40,9 @@ def _french() -> None:
 
 
 def rules_of(text: str, kind: MeetingKind = AGO) -> Statutes:
-    return resolve([rule for each in answers(TEXTS.get(text, text)) for rule in each.rules()], kind, DAY)
+    return resolve_statutes(
+        [rule for answer in parse_answers(TEXTS.get(text, text)) for rule in answer.iter_rule_commands()], kind, DAY
+    )
 
 
 def voters(count: int) -> list[Voter]:
@@ -45,41 +53,53 @@ def voters(count: int) -> list[Voter]:
 
 
 def needed(rules: Statutes, count: int) -> int | None:
-    return quorum_figures(electoral_roll(voters(count), reference_on=DAY, requires_up_to_date=False), rules).threshold
+    return compute_quorum_figures(
+        build_electoral_roll(voters(count), reference_on=DAY, requires_up_to_date=False), rules
+    ).threshold
 
 
 def test_there_are_twenty_questions_and_no_rule_is_asked_twice() -> None:
     assert len(QUESTIONS) == 20
-    assert len(ASKED) == sum(len(line.names) for each in QUESTIONS for line in each.lines)
+    assert len(INTERVIEW_RULE_KEYS) == sum(len(line.names) for question in QUESTIONS for line in question.lines)
 
 
 def test_every_choice_of_every_blank_reads_back_as_it_was_chosen() -> None:
     for question in QUESTIONS:
         for line in question.lines:
             for key, blank in line.blanks.items():
-                assert len({blank.word(each) for each in blank.options}) == len(blank.options), (line.key, key)
+                assert len({blank.format_value(option) for option in blank.options}) == len(blank.options), (
+                    line.key,
+                    key,
+                )
                 for value in dict.fromkeys((*blank.options[:9], *blank.options[-4:])):
-                    filled = {name: each.usual for name, each in line.blanks.items()} | {key: value}
+                    filled = {name: other_blank.default for name, other_blank in line.blanks.items()} | {key: value}
                     if "floor" in filled:
                         filled |= {"floor": (None,), key: value}
                     if key == "most":
                         filled["least"] = (None,)
                     command = AnswerQuestion(question=question.key, effective_on=SINCE, lines={line.key: filled})
-                    read = answer_of(question, list(command.rules()), DAY, command.of_board())
-                    assert line.sentence(read.lines[line.key]) == line.sentence(filled)
+                    read = build_answer(question, list(command.iter_rule_commands()), DAY, command.board_values())
+                    assert line.format_sentence(read.lines[line.key]) == line.format_sentence(filled)
 
 
 def test_a_rule_a_silence_and_no_answer_are_three_things() -> None:
-    quorum = QUESTION_OF["quorum"]
-    said, silent = (list(answers(text)[5].rules()) for text in (TEXTS["S-01"], TEXTS["S-05"]))
-    read = [answer_of(quorum, rows, DAY, {}) for rows in (said, silent, [])]
-    assert [(bool(each.lines), each.since) for each in read] == [(True, SINCE), (False, SINCE), (False, None)]
-    assert [resolve(rows, AGO, DAY).says("quorum") for rows in (said, silent, [])] == [True, False, False]
+    quorum = QUESTIONS_BY_KEY["quorum"]
+    stated, silent = (list(parse_answers(text)[5].iter_rule_commands()) for text in (TEXTS["S-01"], TEXTS["S-05"]))
+    read = [build_answer(quorum, rows, DAY, {}) for rows in (stated, silent, [])]
+    assert [(bool(answer.lines), answer.since) for answer in read] == [(True, SINCE), (False, SINCE), (False, None)]
+    assert [resolve_statutes(rows, AGO, DAY).specifies("quorum") for rows in (stated, silent, [])] == [
+        True,
+        False,
+        False,
+    ]
 
 
 def test_a_later_silence_ends_an_earlier_rule() -> None:
-    rows = [*answers(TEXTS["S-02"])[9].rules(), *answers("", date(2026, 1, 1))[9].rules()]
-    assert [resolve(rows, AGO, day).max_proxies for day in (date(2025, 12, 31), DAY)] == [5, None]
+    rows = [
+        *parse_answers(TEXTS["S-02"])[9].iter_rule_commands(),
+        *parse_answers("", date(2026, 1, 1))[9].iter_rule_commands(),
+    ]
+    assert [resolve_statutes(rows, AGO, day).max_proxies for day in (date(2025, 12, 31), DAY)] == [5, None]
 
 
 def test_an_extraordinary_assembly_borrows_a_quorum_and_never_the_bounds_of_another() -> None:
@@ -90,7 +110,7 @@ def test_an_extraordinary_assembly_borrows_a_quorum_and_never_the_bounds_of_anot
 
 def test_a_meeting_convened_before_silence_was_told_apart_keeps_what_it_announced() -> None:
     kept = Statutes.from_json({"max_proxies": 2, "majority": "1/2", "articles": {}})
-    assert (kept.max_proxies, kept.says("majority"), kept.says("quorum_floor")) == (2, True, False)
+    assert (kept.max_proxies, kept.specifies("majority"), kept.specifies("quorum_floor")) == (2, True, False)
 
 
 @pytest.mark.parametrize(
@@ -118,65 +138,84 @@ def test_the_quorums_of_real_statutes(
 
 
 def test_the_quorums_of_a_dissolution_and_of_second_assemblies() -> None:
-    assert needed(rules_of("S-02", AGE).to_dissolve(), 500) == 251
-    assert needed(rules_of("S-02", AGE).on_second_call().to_dissolve(), 500) is None
-    assert needed(rules_of("S-03", AGE).on_second_call(), 60) == 10
-    assert needed(rules_of("S-03").on_second_call(), 60) is None
-    assert needed(rules_of("S-11", AGE).on_second_call(), 90) is None
-    assert needed(rules_of("S-04", AGE).on_second_call(), 10) == 7, "silence: the same quorum"
+    assert needed(rules_of("S-02", AGE).for_dissolution(), 500) == 251
+    assert needed(rules_of("S-02", AGE).for_second_meeting().for_dissolution(), 500) is None
+    assert needed(rules_of("S-03", AGE).for_second_meeting(), 60) == 10
+    assert needed(rules_of("S-03").for_second_meeting(), 60) is None
+    assert needed(rules_of("S-11", AGE).for_second_meeting(), 90) is None
+    assert needed(rules_of("S-04", AGE).for_second_meeting(), 10) == 7, "silence: the same quorum"
 
 
 def test_the_majorities_of_real_statutes() -> None:
-    of_present = majority_rule(rules_of("S-06", AGE))
-    assert decide(Tally(for_count=7), of_present, Bases(present=12, represented=8)).needed == 7
-    consent = majority_rule(rules_of("S-08"))
-    assert decide(Tally(for_count=6, against_count=4, abstention_count=10), consent, Bases()).is_adopted
-    assert not decide(Tally(for_count=6, against_count=5, abstention_count=9), consent, Bases()).is_adopted
-    assert not decide(Tally(for_count=4, abstention_count=16), consent, Bases()).is_adopted
+    of_present = build_majority_rule(rules_of("S-06", AGE))
+    assert (
+        decide_by_majority(VoteTally(for_count=7), of_present, MajorityBaseTotals(present=12, represented=8)).needed
+        == 7
+    )
+    consent = build_majority_rule(rules_of("S-08"))
+    assert decide_by_majority(
+        VoteTally(for_count=6, against_count=4, abstention_count=10), consent, MajorityBaseTotals()
+    ).is_adopted
+    assert not decide_by_majority(
+        VoteTally(for_count=6, against_count=5, abstention_count=9), consent, MajorityBaseTotals()
+    ).is_adopted
+    assert not decide_by_majority(VoteTally(for_count=4, abstention_count=16), consent, MajorityBaseTotals()).is_adopted
     grave = rules_of("S-03", AGE)
-    assert (grave.to_change_statutes().majority, grave.to_dissolve().majority) == (Fraction(2, 3), Fraction(3, 4))
-    assert rules_of("S-06").askers_of_secrecy(12) == 3
+    assert (grave.for_statute_amendment().majority, grave.for_dissolution().majority) == (
+        Fraction(2, 3),
+        Fraction(3, 4),
+    )
+    assert rules_of("S-06").compute_secret_ballot_threshold(12) == 3
 
 
 @given(st.integers(0, 3000), st.integers(0, 3000), st.integers(1, 200), st.integers(0, 200), st.booleans())
 def test_a_bounded_quorum_stays_between_its_bounds(share: int, base: int, floor: int, more: int, halved: bool) -> None:
-    found = quorum_within(share, base, floor, floor + more, halved)
-    assert min(floor, (base + 1) // 2 if halved else floor) <= found <= floor + more
-    assert found == share or not floor <= share <= floor + more
+    threshold = clamp_quorum(share, base, floor, floor + more, halved)
+    assert min(floor, (base + 1) // 2 if halved else floor) <= threshold <= floor + more
+    assert threshold == share or not floor <= share <= floor + more
 
 
 def test_months_are_those_of_the_calendar() -> None:
     rules = rules_of("notice | 9 | 1 mois ; en jours calendaires")
-    last = [sending_limit(day, rules, Territory.METROPOLE, DAY).raw_on for day in (DAY, date(2027, 3, 31))]
+    last = [
+        compute_convocation_deadline(day, rules, Territory.METROPOLE, DAY).raw_on for day in (DAY, date(2027, 3, 31))
+    ]
     assert last == [date(2027, 5, 17), date(2027, 2, 28)]
-    assert reference_day(rules_of("S-02"), held_on=DAY, convened_on=None, fixed_on=None, today=DAY) == date(2027, 5, 16)
+    assert compute_roll_reference_date(
+        rules_of("S-02"), held_on=DAY, convened_on=None, fixed_on=None, today=DAY
+    ) == date(2027, 5, 16)
 
 
 def test_legal_persons_and_those_who_stayed_away_may_have_no_vote() -> None:
     first, second, third = voters(3)
-    roll = electoral_roll(
+    roll = build_electoral_roll(
         (replace(first, is_organisation=True), second, third),
         reference_on=DAY,
         requires_up_to_date=False,
         organisations_vote=False,
         attended={0, 1},
     )
-    assert [each.may_vote for each in roll] == [False, True, False]
-    assert quorum_figures(roll, Statutes()).base == 1
+    assert [voter.may_vote for voter in roll] == [False, True, False]
+    assert compute_quorum_figures(roll, Statutes()).base == 1
 
 
 def test_a_minimum_above_the_maximum_is_refused() -> None:
-    with pytest.raises(Invalid, match="minimum"):
-        answers("quorum.bounds | 1 | 50 ; 20")
+    with pytest.raises(ValidationError, match="minimum"):
+        parse_answers("quorum.bounds | 1 | 50 ; 20")
 
 
 def test_each_question_finds_its_passage_and_reads_it() -> None:
-    sentences = sentences_of(PAGES)
-    found = {each.key: passage for each in QUESTIONS if (passage := passage_of(each, sentences))}
+    sentences = split_statutes_sentences(PAGES)
+    passages = {
+        question.key: passage for question in QUESTIONS if (passage := find_statutes_passage(question, sentences))
+    }
     read = {}
-    for key, each in found.items():
-        blanks = QUESTION_OF[key].main.blanks
-        read[key] = each.article, " ; ".join(blanks[name].word(value) for name, value in each.blanks.items())
+    for key, excerpt in passages.items():
+        blanks = QUESTIONS_BY_KEY[key].main.blanks
+        read[key] = (
+            excerpt.article,
+            " ; ".join(blanks[name].format_value(value) for name, value in excerpt.blanks.items()),
+        )
     assert {key: (article, " ".join(words.split())) for key, (article, words) in read.items()} == {
         "convener": ("11", "le ou la secrétaire"),
         "notice": ("11", "15 jours ; en jours francs"),
@@ -195,7 +234,7 @@ def test_each_question_finds_its_passage_and_reads_it() -> None:
         "board_meeting": ("10", "la moitié au moins"),
         "vacancy": ("9", "est pourvu par le conseil"),
     }, "the casting vote of the board is not taken for that of the assembly"
-    quorum = found["quorum"]
+    quorum = passages["quorum"]
     assert quorum.page == 2
     assert [quorum.text[start:end] for start, end in quorum.marks] == [
         "le quart au moins",
@@ -223,10 +262,13 @@ def test_statutes_in_plain_words_are_read_and_no_former_word_is_added_to_them(ke
         " participants et représentés.\nArticle 16 - Modification des statuts\nUn quart des membres doit être présent."
         " La seconde assemblée se tient huit jours plus tard au moins, sans quorum."
     )
-    line, passage = QUESTION_OF[key].main, passage_of(QUESTION_OF[key], sentences_of([text]))
+    line, passage = (
+        QUESTIONS_BY_KEY[key].main,
+        find_statutes_passage(QUESTIONS_BY_KEY[key], split_statutes_sentences([text])),
+    )
     assert passage is not None
-    filled = passage.filling(line, line.usual() | ({"mode": ("clear",)} if key == "notice" else {}))
-    assert " ; ".join(words for words, name in line.pieces(filled) if name).split() == expected.split()
+    filled = passage.fill_blanks(line, line.default_values() | ({"mode": ("clear",)} if key == "notice" else {}))
+    assert " ; ".join(words for words, name in line.iter_pieces(filled) if name).split() == expected.split()
 
 
 HANDS = "Les délibérations sont prises à main levée, excepté l’élection des membres du conseil."
@@ -262,11 +304,11 @@ YES, NO = "est admis", "n’est pas admis"
     ],
 )
 def test_usual_turns_of_statutes_are_read_and_nothing_more(key: str, text: str, expected: dict[str, str]) -> None:
-    question = QUESTION_OF[key]
-    passage = passage_of(question, sentences_of([f"Article 8 - Votes\n{text}"]))
+    question = QUESTIONS_BY_KEY[key]
+    passage = find_statutes_passage(question, split_statutes_sentences([f"Article 8 - Votes\n{text}"]))
     assert passage is not None
     assert expected == {
-        name: " ".join(question.line(line).blanks[name].word(value).split())
+        name: " ".join(question.line(line).blanks[name].format_value(value).split())
         for line, filled in {question.main.key: passage.blanks, **passage.added}.items()
         for name, value in filled.items()
     }
@@ -274,23 +316,25 @@ def test_usual_turns_of_statutes_are_read_and_nothing_more(key: str, text: str, 
 
 def test_days_are_not_called_clear_unless_the_statutes_do() -> None:
     statutes = rules_of("notice | 8 | 15 jours ; sans autre précision", AGO)
-    limit = sending_limit(DAY, statutes, Territory.METROPOLE, SINCE)
-    said = " ".join(sending_sentence(limit, DAY).split())
-    assert said == "Quinze jours (plus un jour par prudence) avant le 17 juin : dernier envoi le mardi 1er juin."
-    assert sending_steps(limit, DAY)[1].startswith("Par prudence")
+    limit = compute_convocation_deadline(DAY, statutes, Territory.METROPOLE, SINCE)
+    sentence = " ".join(format_sending_deadline(limit, DAY).split())
+    assert sentence == "Quinze jours (plus un jour par prudence) avant le 17 juin : dernier envoi le mardi 1er juin."
+    assert explain_sending_deadline(limit, DAY)[1].startswith("Par prudence")
 
 
 @given(st.lists(st.text(max_size=200) | st.sampled_from(PAGES[0].splitlines()), max_size=3))
 def test_any_text_gives_marks_inside_its_passages(pages: list[str]) -> None:
-    passage = passage_of(QUESTION_OF["voters"], sentences_of(pages))
+    passage = find_statutes_passage(QUESTIONS_BY_KEY["voters"], split_statutes_sentences(pages))
     assert passage is None or all(0 <= start < end <= len(passage.text) for start, end in passage.marks)
 
 
 def test_the_majority_of_decisions_is_not_read_where_people_are_elected() -> None:
     text = "Article 8\nChaque candidat est approuvé à la majorité simple.\nLe président est élu à la majorité."
-    assert passage_of(QUESTION_OF["majority"], sentences_of([text])) is None
+    assert find_statutes_passage(QUESTIONS_BY_KEY["majority"], split_statutes_sentences([text])) is None
     for rule in ("Il faut plus de pour que de contre.", "Décisions et élections se font à la majorité simple."):
-        passage = passage_of(QUESTION_OF["majority"], sentences_of([text, f"Article 16\n{rule}"]))
+        passage = find_statutes_passage(
+            QUESTIONS_BY_KEY["majority"], split_statutes_sentences([text, f"Article 16\n{rule}"])
+        )
         assert passage is not None
         assert (passage.article, passage.blanks) == ("16", {"share": (None, True)})
 
@@ -300,6 +344,6 @@ def test_the_term_of_the_board_is_read_further_in_its_article_and_is_nobody_else
         "Article 8\nLe conseil compte de 3 à 25 membres. Le conseil choisit un bureau, élu pour deux ans. "
         "Les administrateurs sont adhérents depuis trois ans. Les administrateurs sont élus pour un an."
     )
-    passage = passage_of(QUESTION_OF["board"], sentences_of([text]))
+    passage = find_statutes_passage(QUESTIONS_BY_KEY["board"], split_statutes_sentences([text]))
     assert passage is not None
     assert passage.blanks == {"board": (True,), "least": (3,), "most": (25,), "term": (12,)}

@@ -4,19 +4,19 @@ from __future__ import annotations
 
 import pytest
 
-from secretariat.interchange.tables import Table, read_table
-from secretariat.members.transfer.fields import FIELDS
-from secretariat.members.transfer.headers import by_header, folded
-from secretariat.members.transfer.mapping import Mapping, automatic, field_key
+from secretariat.formats.table_reader import ParsedTable, read_table
+from secretariat.members.importing.column_mapping import MemberColumnMapping, detect_column_mapping, resolve_field_key
+from secretariat.members.importing.header_lookup import get_fields_by_header, normalize_header
+from secretariat.members.importing.importable_fields import FIELDS
 
 
-def _table(*lines: str, has_header: bool | None = None) -> Table:
+def _table(*lines: str, has_header: bool | None = None) -> ParsedTable:
     return read_table("\n".join(lines).encode(), has_header=has_header)
 
 
 def _keys(*lines: str) -> dict[str, str]:
     table = _table(*lines)
-    return dict(zip(table.headers, automatic(table).keys, strict=True))
+    return dict(zip(table.headers, detect_column_mapping(table).keys, strict=True))
 
 
 @pytest.mark.parametrize(
@@ -69,10 +69,12 @@ def test_usual_french_headers_are_known(header: str, key: str) -> None:
 
 
 def test_the_titles_of_our_exports_are_known() -> None:
-    known = by_header()
+    fields_by_header = get_fields_by_header()
     for field in FIELDS:
-        assert known[folded(field.label)][0].key == field.key, field.label
-        assert known[folded(field.title.format(number=field.number))][0].key == field.key, field.title
+        assert fields_by_header[normalize_header(field.label)][0].key == field.key, field.label
+        assert fields_by_header[normalize_header(field.title.format(number=field.number))][0].key == field.key, (
+            field.title
+        )
 
 
 def test_no_header_means_two_fields() -> None:
@@ -101,7 +103,7 @@ def test_nom_is_the_organisation_alone_and_the_family_name_beside_a_first_name()
 def test_of_two_columns_called_nom_the_one_beside_the_first_name_is_the_contact_s(
     headers: str, keys: tuple[str, ...]
 ) -> None:
-    assert automatic(_table(headers, ";".join(["Texte"] * len(keys)))).keys == keys
+    assert detect_column_mapping(_table(headers, ";".join(["Texte"] * len(keys)))).keys == keys
 
 
 @pytest.mark.parametrize(
@@ -117,7 +119,7 @@ def test_of_two_columns_called_nom_the_one_beside_the_first_name_is_the_contact_
 def test_a_column_called_number_alone_holds_the_member_s_unless_it_counts_lines_or_houses(
     header: str, first: str, second: str, key: str
 ) -> None:
-    assert automatic(_table(header, first, second)).keys[0] == key
+    assert detect_column_mapping(_table(header, first, second)).keys[0] == key
 
 
 def test_a_title_is_a_civility_or_a_function_according_to_what_it_holds() -> None:
@@ -140,17 +142,22 @@ def test_a_headerless_file_is_told_by_what_its_columns_hold() -> None:
         "Durand;Léa;lea@durand.fr;79000;Niort;06 12 34 56 79",
         has_header=False,
     )
-    assert automatic(table).keys == ("last_name", "first_name", "email", "postcode", "city", "phone")
+    assert detect_column_mapping(table).keys == ("last_name", "first_name", "email", "postcode", "city", "phone")
 
 
 def test_a_field_for_one_column_moves_when_it_is_chosen_elsewhere() -> None:
-    mapping = Mapping(keys=("siret", "", "street")).replaced(1, "siret")
+    mapping = MemberColumnMapping(keys=("siret", "", "street")).with_column(1, "siret")
     assert mapping.keys == ("", "siret", "street")
-    assert mapping.replaced(0, "street").keys == ("street", "siret", "street")
+    assert mapping.with_column(0, "street").keys == ("street", "siret", "street")
 
 
 def test_a_field_is_named_by_its_key_its_title_or_a_header() -> None:
-    assert [field_key(name) for name in ("siret", "N° SIRET", "Code postal", "")] == ["siret", "siret", "postcode", ""]
+    assert [resolve_field_key(name) for name in ("siret", "N° SIRET", "Code postal", "")] == [
+        "siret",
+        "siret",
+        "postcode",
+        "",
+    ]
 
 
 @pytest.mark.parametrize(("header", "key"), [("Nom & prénom", "listed_name"), ("Prénom et nom", "full_name")])

@@ -11,39 +11,37 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.association.rules import MajorityBase, MeetingKind, TieBreak
-from secretariat.meetings.voting.rules.majority import Tally, Verdict
-from secretariat.meetings.voting.rules.words import ResolutionState, VoteMethod
-from secretariat.meetings.writing.rules.checker import missing
-from secretariat.meetings.writing.rules.elections import election_blocks
-from secretariat.meetings.writing.rules.facts import (
+from secretariat.meetings.minutes.rules.arrival_departure_text import format_movement_sentence
+from secretariat.meetings.minutes.rules.completeness_checks import find_missing_content
+from secretariat.meetings.minutes.rules.election_text import build_election_blocks
+from secretariat.meetings.minutes.rules.meeting_facts import (
     AttendanceFact,
     CandidateFact,
     ElectionFact,
     ItemFact,
-    MeetingFacts,
-    Moved,
     MovementFact,
-    Pouvoirs,
+    MovementFactKind,
     QuorumFact,
     ResolutionFact,
     RoundFact,
 )
-from secretariat.meetings.writing.rules.movements import movement_sentence
-from secretariat.meetings.writing.rules.numbers import (
-    day_in_letters,
-    hour_in_letters,
-    in_letters,
-    resolution_name,
-    year_in_letters,
+from secretariat.meetings.minutes.rules.name_formatting import FormattedName, build_formatted_name, prefix_with_of
+from secretariat.meetings.minutes.rules.number_spelling import (
+    format_resolution_ordinal,
+    spell_day_and_month,
+    spell_number,
+    spell_time,
+    spell_year,
 )
-from secretariat.meetings.writing.rules.people import Named, named, of
-from secretariat.meetings.writing.rules.quorum import quorum_numbers, quorum_rule
-from secretariat.meetings.writing.rules.votes import resolution_blocks, result_sentence
-from secretariat.members.rules import Channel, Gender
+from secretariat.meetings.minutes.rules.quorum_text import format_quorum_numbers, format_quorum_rule_sentence
+from secretariat.meetings.minutes.rules.resolution_text import build_resolution_blocks, format_resolution_result
+from secretariat.meetings.voting.rules.enums import ResolutionState, VoteProcedure
+from secretariat.meetings.voting.rules.majority import Verdict, VoteTally
+from secretariat.members.rules import Gender
 from tests.helpers.meetings import minutes_text
+from tests.helpers.rules.minutes_writing import MAN, QUORUM, WOMAN, meeting, vote
 
 NBSP, NARROW = "\u00a0", "\u202f"
-WOMAN, MAN = named("Hélène Fournier", "Madame"), named("Karim Khelifi", "Monsieur")
 
 
 @pytest.mark.parametrize(
@@ -80,29 +78,29 @@ WOMAN, MAN = named("Hélène Fournier", "Madame"), named("Karim Khelifi", "Monsi
     ],
 )
 def test_numbers_in_letters_follow_the_traditional_spelling(number: int, words: str) -> None:
-    assert in_letters(number) == words
+    assert spell_number(number) == words
 
 
 @given(st.integers(min_value=0, max_value=999_999))
 def test_every_number_has_letters_only_and_a_name_of_its_own(number: int) -> None:
-    words = in_letters(number)
+    words = spell_number(number)
     assert all(character.isalpha() or character in " -" for character in words)
-    assert words != in_letters(number + 1)
+    assert words != spell_number(number + 1)
 
 
 def test_days_and_hours_are_written_out() -> None:
-    assert year_in_letters(date(2027, 6, 17)) == "L’an deux mille vingt-sept"
-    assert day_in_letters(date(2027, 6, 17)) == "le dix-sept juin"
-    assert day_in_letters(date(2027, 8, 1)) == "le premier août"
-    assert hour_in_letters(time(18, 30)) == "dix-huit heures trente"
-    assert hour_in_letters(time(21, 1)) == "vingt et une heures une"
-    assert hour_in_letters(time(1, 0)) == "une heure"
+    assert spell_year(date(2027, 6, 17)) == "L’an deux mille vingt-sept"
+    assert spell_day_and_month(date(2027, 6, 17)) == "le dix-sept juin"
+    assert spell_day_and_month(date(2027, 8, 1)) == "le premier août"
+    assert spell_time(time(18, 30)) == "dix-huit heures trente"
+    assert spell_time(time(21, 1)) == "vingt et une heures une"
+    assert spell_time(time(1, 0)) == "une heure"
 
 
 def test_resolutions_are_named_in_letters_up_to_the_twentieth() -> None:
-    assert resolution_name(1) == "première résolution"
-    assert resolution_name(20) == "vingtième résolution"
-    assert resolution_name(21) == f"résolution n°{NBSP}21"
+    assert format_resolution_ordinal(1) == "première résolution"
+    assert format_resolution_ordinal(20) == "vingtième résolution"
+    assert format_resolution_ordinal(21) == f"résolution n°{NBSP}21"
 
 
 @pytest.mark.parametrize(
@@ -118,25 +116,9 @@ def test_resolutions_are_named_in_letters_up_to_the_twentieth() -> None:
     ],
 )
 def test_of_is_contracted_with_the_article(name: str, expected: str) -> None:
-    assert of(name) == expected
+    assert prefix_with_of(name) == expected
 
 
-def vote(
-    tally: Tally | None = None,
-    state: ResolutionState = ResolutionState.ADOPTED,
-    **values: object,
-) -> ResolutionFact:
-    return ResolutionFact(
-        number=1,
-        title="Comptes 2026",
-        text="L’assemblée approuve les comptes.",
-        state=state,
-        tally=tally,
-        **values,  # type: ignore[arg-type]
-    )
-
-
-QUORUM = QuorumFact(base=178, threshold=45, room=31, remote=12, represented=9, counted=52, is_reached=True)
 LOST = QuorumFact(base=178, threshold=45, room=24, remote=9, represented=6, counted=39, is_reached=False)
 
 
@@ -144,45 +126,45 @@ LOST = QuorumFact(base=178, threshold=45, room=24, remote=9, represented=6, coun
     ("fact", "sentence"),
     [
         (
-            vote(Tally(for_count=57, against_count=40, abstention_count=12, blank_count=5, null_count=2)),
+            vote(VoteTally(for_count=57, against_count=40, abstention_count=12, blank_count=5, null_count=2)),
             "est **adoptée** par 57 voix pour, 40 contre et 12 abstentions (5 blancs, 2 nuls).",
         ),
-        (vote(Tally(for_count=57, against_count=1)), "est **adoptée** par 57 voix pour et une contre."),
+        (vote(VoteTally(for_count=57, against_count=1)), "est **adoptée** par 57 voix pour et une contre."),
         (
-            vote(Tally(for_count=2, against_count=1, abstention_count=1, blank_count=1, null_count=1)),
+            vote(VoteTally(for_count=2, against_count=1, abstention_count=1, blank_count=1, null_count=1)),
             "par 2 voix pour, une contre et une abstention (un blanc, un nul).",
         ),
-        (vote(Tally(for_count=15)), "est **adoptée** à l’unanimité (15 voix)."),
+        (vote(VoteTally(for_count=15)), "est **adoptée** à l’unanimité (15 voix)."),
         (
-            vote(Tally(for_count=15, abstention_count=1)),
+            vote(VoteTally(for_count=15, abstention_count=1)),
             "à l’unanimité des suffrages exprimés (15 voix), moins une abstention.",
         ),
         (
-            vote(Tally(for_count=15, abstention_count=3, blank_count=1, null_count=2)),
+            vote(VoteTally(for_count=15, abstention_count=3, blank_count=1, null_count=2)),
             "moins 3 abstentions, un vote blanc et 2 votes nuls.",
         ),
         (
-            vote(Tally(for_count=40, against_count=57), ResolutionState.REJECTED, verdict=Verdict.NOT_REACHED),
+            vote(VoteTally(for_count=40, against_count=57), ResolutionState.REJECTED, verdict=Verdict.NOT_REACHED),
             f"est **rejetée**{NBSP}: 40 voix pour et 57 contre.",
         ),
         (
-            vote(Tally(for_count=57, against_count=40), ResolutionState.REJECTED, needed=65),
+            vote(VoteTally(for_count=57, against_count=40), ResolutionState.REJECTED, needed=65),
             "La majorité requise n’est pas atteinte\u00a0: 65 voix pour étaient nécessaires.",
         ),
         (
-            vote(Tally(against_count=3), ResolutionState.REJECTED, verdict=Verdict.NOT_REACHED),
+            vote(VoteTally(against_count=3), ResolutionState.REJECTED, verdict=Verdict.NOT_REACHED),
             "aucune voix pour et 3 contre.",
         ),
         (
-            vote(Tally(for_count=8, against_count=8), ResolutionState.REJECTED, verdict=Verdict.TIE),
+            vote(VoteTally(for_count=8, against_count=8), ResolutionState.REJECTED, verdict=Verdict.TIE),
             "Les voix étant également partagées (8 voix pour et 8 contre), cette résolution est **rejetée**.",
         ),
         (
-            vote(Tally(for_count=8, against_count=8), verdict=Verdict.CASTING_FOR),
+            vote(VoteTally(for_count=8, against_count=8), verdict=Verdict.CASTING_FOR),
             "la voix prépondérante de la présidente de séance l’emporte\u00a0: cette résolution est **adoptée**.",
         ),
         (
-            vote(Tally(abstention_count=4), ResolutionState.REJECTED, verdict=Verdict.NOBODY),
+            vote(VoteTally(abstention_count=4), ResolutionState.REJECTED, verdict=Verdict.NOBODY),
             "Nul n’ayant voté pour ni contre (aucune voix pour et 4 abstentions)",
         ),
         (vote(state=ResolutionState.WITHDRAWN), f"est retirée{NARROW}; elle n’est pas mise aux voix."),
@@ -195,20 +177,20 @@ LOST = QuorumFact(base=178, threshold=45, room=24, remote=9, represented=6, coun
     ],
 )
 def test_results_are_said_in_correct_french(fact: ResolutionFact, sentence: str) -> None:
-    assert sentence in result_sentence(fact, WOMAN)
+    assert sentence in format_resolution_result(fact, WOMAN)
 
 
 def test_the_casting_vote_is_that_of_a_man_or_of_a_woman() -> None:
-    fact = vote(Tally(for_count=8, against_count=8), ResolutionState.REJECTED, verdict=Verdict.CASTING_AGAINST)
-    assert "du président de séance l’emporte" in result_sentence(fact, MAN)
-    assert "de la présidente de séance l’emporte" in result_sentence(fact, WOMAN)
+    fact = vote(VoteTally(for_count=8, against_count=8), ResolutionState.REJECTED, verdict=Verdict.CASTING_AGAINST)
+    assert "du président de séance l’emporte" in format_resolution_result(fact, MAN)
+    assert "de la présidente de séance l’emporte" in format_resolution_result(fact, WOMAN)
 
 
 @given(st.lists(st.integers(min_value=0, max_value=500), min_size=5, max_size=5))
 def test_no_sentence_has_a_plural_after_one_nor_a_double_space(counts: list[int]) -> None:
     names = ("for_count", "against_count", "abstention_count", "blank_count", "null_count")
     for state in (ResolutionState.ADOPTED, ResolutionState.REJECTED):
-        text = result_sentence(vote(Tally(**dict(zip(names, counts, strict=True))), state))
+        text = format_resolution_result(vote(VoteTally(**dict(zip(names, counts, strict=True))), state))
         assert text.endswith(".")
         for wrong in ("  ", "{", " 1 ", "(1 ", " 0 ", "(0 ", "une abstentions", "un blancs", "un nuls"):
             assert wrong not in text.replace("(1 voix)", "")
@@ -218,22 +200,22 @@ def test_no_sentence_has_a_plural_after_one_nor_a_double_space(counts: list[int]
 @pytest.mark.parametrize(
     ("fact", "rule"),
     [
-        (vote(Tally(for_count=1)), "plus de la moitié des suffrages exprimés"),
-        (vote(Tally(for_count=1), fraction=Fraction(2, 3)), "plus des deux tiers des suffrages exprimés"),
-        (vote(Tally(for_count=1), fraction=Fraction(3, 5)), "plus de 3/5 des suffrages exprimés"),
-        (vote(Tally(for_count=1), fraction=None), "plus de voix pour que de voix contre"),
+        (vote(VoteTally(for_count=1)), "plus de la moitié des suffrages exprimés"),
+        (vote(VoteTally(for_count=1), fraction=Fraction(2, 3)), "plus des deux tiers des suffrages exprimés"),
+        (vote(VoteTally(for_count=1), fraction=Fraction(3, 5)), "plus de 3/5 des suffrages exprimés"),
+        (vote(VoteTally(for_count=1), fraction=None), "plus de voix pour que de voix contre"),
         (
-            vote(Tally(for_count=1), fraction=Fraction(2, 3), is_strict=False, base=MajorityBase.VOTERS),
+            vote(VoteTally(for_count=1), fraction=Fraction(2, 3), is_strict=False, base=MajorityBase.VOTERS),
             "deux tiers au moins des votants",
         ),
         (
-            vote(Tally(for_count=1), fraction=Fraction(1), is_strict=False, base=MajorityBase.ROLL),
+            vote(VoteTally(for_count=1), fraction=Fraction(1), is_strict=False, base=MajorityBase.ROLL),
             "l’unanimité des membres inscrits",
         ),
     ],
 )
 def test_the_rule_stands_with_its_article(fact: ResolutionFact, rule: str) -> None:
-    blocks = resolution_blocks(
+    blocks = build_resolution_blocks(
         ResolutionFact(**{name: getattr(fact, name) for name in fact.__slots__} | {"article": "art. 14"})
     )
     assert any(f"majorité requise{NBSP}: {rule}{NBSP}(art. 14)." in block for block in blocks)
@@ -243,56 +225,61 @@ def test_the_rule_stands_with_its_article(fact: ResolutionFact, rule: str) -> No
     ("movement", "sentence"),
     [
         (
-            MovementFact(at=time(15, 48), who=MAN, moved=Moved.LEFT, gives_to=WOMAN),
+            MovementFact(at=time(15, 48), who=MAN, moved=MovementFactKind.LEFT, gives_to=WOMAN),
             "M. Karim Khelifi quitte la séance à 15 h 48 et donne pouvoir à Mme Hélène Fournier.",
         ),
         (
-            MovementFact(at=time(16, 10), who=WOMAN, moved=Moved.LEFT, lapsed=(MAN,)),
+            MovementFact(at=time(16, 10), who=WOMAN, moved=MovementFactKind.LEFT, lapsed=(MAN,)),
             "Mme Hélène Fournier quitte la séance à 16 h 10 ; le pouvoir de M. Karim Khelifi devient caduc.",
         ),
         (
-            MovementFact(at=time(16, 10), who=WOMAN, moved=Moved.LEFT, lapsed=(MAN, Named(text="Abeille Data"))),
+            MovementFact(
+                at=time(16, 10),
+                who=WOMAN,
+                moved=MovementFactKind.LEFT,
+                lapsed=(MAN, FormattedName(text="Abeille Data")),
+            ),
             "les pouvoirs de M. Karim Khelifi et d’Abeille Data deviennent caducs.",
         ),
         (
-            MovementFact(at=time(16, 20), who=MAN, moved=Moved.CAME_BACK),
+            MovementFact(at=time(16, 20), who=MAN, moved=MovementFactKind.CAME_BACK),
             "M. Karim Khelifi revient en séance à 16 h 20.",
         ),
         (
-            MovementFact(at=time(16, 20), who=MAN, moved=Moved.JOINED, fallen_holder=WOMAN),
+            MovementFact(at=time(16, 20), who=MAN, moved=MovementFactKind.JOINED, fallen_holder=WOMAN),
             "M. Karim Khelifi rejoint la séance à 16 h 20 ; le pouvoir donné à Mme Hélène Fournier tombe.",
         ),
         (
-            MovementFact(at=time(15, 48), who=MAN, moved=Moved.LEFT, missed_vote=True),
+            MovementFact(at=time(15, 48), who=MAN, moved=MovementFactKind.LEFT, missed_vote=True),
             "M. Karim Khelifi quitte la séance à 15 h 48 et n’a pas pris part au vote.",
         ),
         (
-            MovementFact(at=time(16, 0), who=MAN, moved=Moved.JOINED, is_remote=True),
+            MovementFact(at=time(16, 0), who=MAN, moved=MovementFactKind.JOINED, is_remote=True),
             "M. Karim Khelifi rejoint la séance à distance à 16 h.",
         ),
         (
-            MovementFact(at=time(16, 0), who=MAN, moved=Moved.LEFT, suspended=(WOMAN,)),
+            MovementFact(at=time(16, 0), who=MAN, moved=MovementFactKind.LEFT, suspended=(WOMAN,)),
             "le pouvoir de Mme Hélène Fournier est suspendu.",
         ),
         (
-            MovementFact(at=time(16, 5), who=MAN, moved=Moved.RECEIVED, gives_to=WOMAN),
+            MovementFact(at=time(16, 5), who=MAN, moved=MovementFactKind.RECEIVED, gives_to=WOMAN),
             "Le pouvoir de M. Karim Khelifi est remis à Mme Hélène Fournier à 16 h 05.",
         ),
     ],
 )
 def test_movements_are_sentences(movement: MovementFact, sentence: str) -> None:
-    said = movement_sentence(movement)
-    assert sentence in said.replace(NBSP, " ").replace(NARROW, " ")
-    assert f"{NARROW};" in said or ";" not in said
+    movement_text = format_movement_sentence(movement)
+    assert sentence in movement_text.replace(NBSP, " ").replace(NARROW, " ")
+    assert f"{NARROW};" in movement_text or ";" not in movement_text
 
 
 def test_who_steps_aside_and_who_does_not_vote_is_said() -> None:
     blocks = " ".join(
-        resolution_blocks(
+        build_resolution_blocks(
             vote(
-                Tally(for_count=3),
+                VoteTally(for_count=3),
                 recused=((WOMAN, "conjointe du porteur"),),
-                not_voting=(MAN, Named(text="Abeille Data")),
+                not_voting=(MAN, FormattedName(text="Abeille Data")),
             )
         )
     ).replace(NBSP, " ")
@@ -300,7 +287,7 @@ def test_who_steps_aside_and_who_does_not_vote_is_said() -> None:
     assert "M. Karim Khelifi et Abeille Data n’ont pas pris part au vote." in blocks
 
 
-def election(elected: tuple[Named, ...], seats: int = 2) -> ElectionFact:
+def election(elected: tuple[FormattedName, ...], seats: int = 2) -> ElectionFact:
     candidates = tuple(
         CandidateFact(who=who, votes=50 - rank, is_elected=who in elected) for rank, who in enumerate((WOMAN, MAN))
     )
@@ -342,7 +329,7 @@ def election(elected: tuple[Named, ...], seats: int = 2) -> ElectionFact:
 
 
 def test_an_election_tells_its_rounds_and_who_is_elected() -> None:
-    text = "\n".join(election_blocks(election((WOMAN, MAN)))).replace(NBSP, " ").replace(NARROW, " ")
+    text = "\n".join(build_election_blocks(election((WOMAN, MAN)))).replace(NBSP, " ").replace(NARROW, " ")
     for words in (
         "2 sièges sont à pourvoir. Le scrutin est secret.",
         "Candidats : Mme Hélène Fournier et M. Karim Khelifi.",
@@ -361,56 +348,28 @@ def test_an_election_tells_its_rounds_and_who_is_elected() -> None:
 
 def test_an_election_names_its_body_and_lists_the_beaten_below_the_elected() -> None:
     fact = election((MAN,))
-    her, him = sorted(fact.rounds[0].candidates, key=lambda each: -each.votes)
+    her, him = sorted(fact.rounds[0].candidates, key=lambda candidate: -candidate.votes)
     counted = (replace(her, against=51, is_elected=False), replace(him, is_elected=True))
     round_ = replace(fact.rounds[0], candidates=counted, is_approved=True)
-    text = " ".join(" ".join(election_blocks(replace(fact, body="Bureau", rounds=(round_,)))).split())
+    text = " ".join(" ".join(build_election_blocks(replace(fact, body="Bureau", rounds=(round_,)))).split())
     assert "Bureau : 2 sièges sont à pourvoir." in text
     assert text.index("| élu |") < text.index("| non élue |")
 
 
 def test_elected_women_agree_in_the_feminine_and_empty_seats_are_said() -> None:
-    text = "\n".join(election_blocks(election((WOMAN,)))).replace(NBSP, " ")
+    text = "\n".join(build_election_blocks(election((WOMAN,)))).replace(NBSP, " ")
     assert "Mme Hélène Fournier est **élue**. Le mandat prend fin le 30 juin 2030. Un siège reste vacant." in text
     assert "| M. Karim Khelifi | 49 | non élu |" in text
 
 
 @pytest.mark.parametrize(
-    ("ballots", "said"), [(0, "Personne n’a pris part au vote."), (9, "Aucun candidat n’a obtenu de voix.")]
+    ("ballots", "expected"), [(0, "Personne n’a pris part au vote."), (9, "Aucun candidat n’a obtenu de voix.")]
 )
-def test_a_round_without_a_vote_says_so_instead_of_an_empty_table(ballots: int, said: str) -> None:
+def test_a_round_without_a_vote_says_so_instead_of_an_empty_table(ballots: int, expected: str) -> None:
     empty = RoundFact(number=1, ballot_count=ballots, blank_count=ballots, null_count=0, candidates=())
-    text = "\n\n".join(election_blocks(replace(election(()), rounds=(empty,))))
-    assert said in text
+    text = "\n\n".join(build_election_blocks(replace(election(()), rounds=(empty,))))
+    assert expected in text
     assert "|" not in text
-
-
-def meeting(**values: object) -> MeetingFacts:
-    base: dict[str, object] = {
-        "association": "Arvenne Numérique",
-        "seat": "8, place des Ateliers, 63000 Clairvent",
-        "kind": MeetingKind.ORDINARY,
-        "body": "Assemblée générale",
-        "held_on": date(2027, 6, 17),
-        "starts": time(18, 30),
-        "opened_at": time(18, 30),
-        "closed_at": time(20, 15),
-        "place": "Amphi Cassin, Clairvent",
-        "convened_by": "La présidente",
-        "convened_on": (date(2027, 6, 1),),
-        "channels": (Channel.EMAIL, Channel.PAPER),
-        "agenda": ("Comptes 2026",),
-        "chair": WOMAN,
-        "secretary": MAN,
-        "attendance": AttendanceFact(
-            room=(WOMAN, MAN),
-            represented=(Named(text="Tramontane"),),
-            pouvoirs=(Pouvoirs(holder=WOMAN, givers=(MAN,)),),
-        ),
-        "quorum": QUORUM,
-        "items": (ItemFact(number=1, title="Comptes 2026", resolutions=(vote(Tally(for_count=52)),)),),
-    }
-    return MeetingFacts(**(base | values))  # type: ignore[arg-type]
 
 
 def test_minutes_open_and_close_with_the_usual_words() -> None:
@@ -451,7 +410,7 @@ def test_without_a_quorum_the_minutes_are_those_of_a_failed_meeting() -> None:
 
 
 def test_a_board_names_its_people_in_the_right_gender_and_number() -> None:
-    other = named("Claire Aubert", "Madame")
+    other = build_formatted_name("Claire Aubert", "Madame")
     text = minutes_text(
         meeting(
             kind=MeetingKind.BOARD,
@@ -466,12 +425,15 @@ def test_a_board_names_its_people_in_the_right_gender_and_number() -> None:
 
 
 def test_a_mixed_meeting_has_two_parts_and_secret_methods_are_named() -> None:
-    from secretariat.meetings.rules import Part
+    from secretariat.meetings.rules import AssemblyPart
 
     items = tuple(
-        ItemFact(number=rank, title=f"Point {rank}", part=part, resolutions=(vote(Tally(for_count=2), method=method),))
+        ItemFact(
+            number=rank, title=f"Point {rank}", part=part, resolutions=(vote(VoteTally(for_count=2), method=method),)
+        )
         for rank, (part, method) in enumerate(
-            ((Part.ORDINARY, VoteMethod.SECRET), (Part.EXTRAORDINARY, VoteMethod.ROLL_CALL)), start=1
+            ((AssemblyPart.ORDINARY, VoteProcedure.SECRET), (AssemblyPart.EXTRAORDINARY, VoteProcedure.ROLL_CALL)),
+            start=1,
         )
     )
     text = minutes_text(meeting(kind=MeetingKind.MIXED, items=items))
@@ -481,11 +443,11 @@ def test_a_mixed_meeting_has_two_parts_and_secret_methods_are_named() -> None:
 
 def test_complete_minutes_lack_nothing() -> None:
     facts = meeting()
-    assert missing(facts, minutes_text(facts)) == ()
+    assert find_missing_content(facts, minutes_text(facts)) == ()
 
 
 def test_the_checker_names_what_is_missing() -> None:
-    bare = meeting(
+    incomplete = meeting(
         chair=None,
         opened_at=None,
         closed_at=None,
@@ -498,7 +460,7 @@ def test_the_checker_names_what_is_missing() -> None:
             ),
         ),
     )
-    found = {message for message, _values in missing(bare, "")}
+    messages = {message for message, _values in find_missing_content(incomplete, "")}
     assert {
         "who chaired",
         "the hour of the closing",
@@ -506,31 +468,37 @@ def test_the_checker_names_what_is_missing() -> None:
         "the text of resolution {number}",
         "the result of resolution {number}",
         "the text of the minutes",
-    } <= found
+    } <= messages
 
 
 def test_the_text_of_a_resolution_may_be_written_into_the_minutes() -> None:
     facts = meeting()
-    (item,) = [each for each in facts.items if any(row.number == 1 for row in each.resolutions)]
-    bare = replace(item, resolutions=tuple(replace(each, text="") for each in item.resolutions))
-    facts = replace(facts, items=tuple(bare if each is item else each for each in facts.items))
+    (item,) = [agenda_item for agenda_item in facts.items if any(row.number == 1 for row in agenda_item.resolutions)]
+    without_text = replace(item, resolutions=tuple(replace(row, text="") for row in item.resolutions))
+    facts = replace(
+        facts, items=tuple(without_text if agenda_item is item else agenda_item for agenda_item in facts.items)
+    )
     asked = ("the text of resolution {number}", {"number": 1})
     text = minutes_text(facts)
-    assert asked in missing(facts, text)
+    assert asked in find_missing_content(facts, text)
     heading = next(line for line in text.splitlines() if "Première résolution" in line)
-    assert asked not in missing(facts, text.replace(heading, f"{heading}\n\nL’assemblée approuve les comptes."))
+    assert asked not in find_missing_content(
+        facts, text.replace(heading, f"{heading}\n\nL’assemblée approuve les comptes.")
+    )
 
 
 def test_a_resolution_cut_from_the_text_is_found() -> None:
     facts = meeting()
     text = minutes_text(facts).replace("L’assemblée approuve les comptes.", "")
-    assert ("in the text: resolution {number} in full", {"number": 1}) in missing(facts, text)
+    assert ("in the text: resolution {number} in full", {"number": 1}) in find_missing_content(facts, text)
     without_votes = minutes_text(facts).replace("52 voix", "des voix").replace("52", "x")
-    assert ("in the text: the result of resolution {number}", {"number": 1}) in missing(facts, without_votes)
+    assert ("in the text: the result of resolution {number}", {"number": 1}) in find_missing_content(
+        facts, without_votes
+    )
 
 
 def test_an_organisation_agrees_as_a_man_does() -> None:
-    assert named("Claire Aubert", "Madame", organisation="Abeille Data") == Named(
+    assert build_formatted_name("Claire Aubert", "Madame", organisation="Abeille Data") == FormattedName(
         text=f"Abeille Data (Mme{NBSP}Claire Aubert)", gender=Gender.NONE
     )
 
@@ -549,13 +517,16 @@ def test_an_organisation_agrees_as_a_man_does() -> None:
 )
 def test_the_fraction_of_a_quorum_takes_its_article(fraction: Fraction, is_strict: bool, rule: str) -> None:
     quorum = replace(QUORUM, fraction=fraction, is_strict=is_strict)
-    assert quorum_rule(quorum) == f"Le quorum est fixé {rule} des membres."
-    assert quorum_rule(replace(quorum, counts_votes=True)) == f"Le quorum est fixé {rule} des voix."
-    assert quorum_rule(replace(quorum, counts_up_to_date=True)) == f"Le quorum est fixé {rule} des membres à jour."
+    assert format_quorum_rule_sentence(quorum) == f"Le quorum est fixé {rule} des membres."
+    assert format_quorum_rule_sentence(replace(quorum, counts_votes=True)) == f"Le quorum est fixé {rule} des voix."
+    assert (
+        format_quorum_rule_sentence(replace(quorum, counts_up_to_date=True))
+        == f"Le quorum est fixé {rule} des membres à jour."
+    )
 
 
 @pytest.mark.parametrize(
-    ("by_votes", "with_proxies", "said"),
+    ("by_votes", "with_proxies", "expected"),
     [
         (False, False, "présent"),
         (False, True, "présent ou représenté"),
@@ -563,20 +534,20 @@ def test_the_fraction_of_a_quorum_takes_its_article(fraction: Fraction, is_stric
         (True, True, "voix présente ou représentée"),
     ],
 )
-def test_one_alone_in_the_room_is_in_the_singular(by_votes: bool, with_proxies: bool, said: str) -> None:
+def test_one_alone_in_the_room_is_in_the_singular(by_votes: bool, with_proxies: bool, expected: str) -> None:
     alone = replace(LOST, counted=1, counts_votes=by_votes, counts_represented=with_proxies)
-    assert quorum_numbers(alone).startswith(f"1 {said} sur 178")
+    assert format_quorum_numbers(alone).startswith(f"1 {expected} sur 178")
 
 
-@pytest.mark.parametrize(("voted", "told"), [("152", "15234"), ("153", "12534"), ("135", "12345"), ("42", "14235")])
-def test_a_vote_out_of_its_turn_drags_no_other_point_ahead(voted: str, told: str) -> None:
+@pytest.mark.parametrize(("voted", "expected"), [("152", "15234"), ("153", "12534"), ("135", "12345"), ("42", "14235")])
+def test_a_vote_out_of_its_turn_drags_no_other_point_ahead(voted: str, expected: str) -> None:
     votes = {
-        point: (vote(Tally(for_count=2), id=int(point), instant=datetime(2027, 6, 17, 17, at, tzinfo=UTC)),)
+        point: (vote(VoteTally(for_count=2), id=int(point), instant=datetime(2027, 6, 17, 17, at, tzinfo=UTC)),)
         for at, point in enumerate(voted)
     }
     items = (ItemFact(id=int(n), number=int(n), title=f"Point {n}", resolutions=votes.get(n, ())) for n in "12345")
     text = minutes_text(meeting(items=tuple(items)))
-    assert "".join(sorted("12345", key=lambda n: text.index(f"## {n}. Point {n}"))) == told
+    assert "".join(sorted("12345", key=lambda n: text.index(f"## {n}. Point {n}"))) == expected
 
 
 def test_a_sitting_closed_in_its_opening_minute_ends_the_same_day() -> None:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from secretariat.interchange.tables import read_table
-from secretariat.members.transfer.mapping import automatic
+from secretariat.formats.table_reader import read_table
+from secretariat.members.importing.column_mapping import detect_column_mapping
 
 # Header, then two members; below, the fields expected in this order, « - » where a column is left out.
 LAYOUTS = {
@@ -106,4 +106,4 @@ LAYOUTS = {
 def test_the_columns_of_other_programs_are_understood(name: str) -> None:
     *lines, expected = LAYOUTS[name]
     table = read_table("\n".join(lines).encode())
-    assert [key or "-" for key in automatic(table).keys] == expected.split()
+    assert [key or "-" for key in detect_column_mapping(table).keys] == expected.split()

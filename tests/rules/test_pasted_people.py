@@ -11,22 +11,30 @@ from hypothesis import strategies as st
 
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.rules import RegistrationState
-from secretariat.events.rules.catering import wishes
-from secretariat.events.rules.lists.known import Directory, Firm, Person
-from secretariat.events.rules.lists.planning import plan
-from secretariat.events.rules.lists.recognising import By, recognise
-from secretariat.events.rules.lists.steps import Answers, Deed, Ground
-from secretariat.events.rules.lists.texts import lines_of_text
-from secretariat.events.rules.tickets import Money, Offer, paid_of
+from secretariat.events.rules.catering import count_catering_requests
+from secretariat.events.rules.participant_import.directory_index import DirectoryIndex, IndexedFirm, IndexedPerson
+from secretariat.events.rules.participant_import.import_plan import (
+    ParticipantImportAction,
+    ParticipantImportAnswers,
+    ParticipantImportContext,
+)
+from secretariat.events.rules.participant_import.import_planner import plan_participant_import
+from secretariat.events.rules.participant_import.person_matching import ParticipantMatchReason, match_participants
+from secretariat.events.rules.participant_import.text_parser import parse_participant_text
+from secretariat.events.rules.ticket_pricing import TicketPaymentEntry, TicketType, sum_ticket_payments
 
 TODAY = date(2027, 6, 1)
-KNOWN = Directory(
+DIRECTORY = DirectoryIndex(
     (
-        Person(1, "Yasmine Toumi", 10, "Quai Libre", emails=("yasmine@quai.example",)),
-        Person(2, "Julien Marchand", 11, "Cobalt Sécurité"),
-        Person(3, "Julien Marchand", 12, "Corail"),
+        IndexedPerson(1, "Yasmine Toumi", 10, "Quai Libre", emails=("yasmine@quai.example",)),
+        IndexedPerson(2, "Julien Marchand", 11, "Cobalt Sécurité"),
+        IndexedPerson(3, "Julien Marchand", 12, "Corail"),
     ),
-    (Firm(10, "Quai Libre"), Firm(11, "Cobalt Sécurité"), Firm(12, "Corail", email="contact@corail.example")),
+    (
+        IndexedFirm(10, "Quai Libre"),
+        IndexedFirm(11, "Cobalt Sécurité"),
+        IndexedFirm(12, "Corail", email="contact@corail.example"),
+    ),
 )
 
 
@@ -69,7 +77,9 @@ KNOWN = Directory(
     ],
 )
 def test_a_text_names_these_people_and_nobody_else(text: str, people: list[str]) -> None:
-    assert [f"{each.name}|{each.organisation}|{each.email}" for each in lines_of_text(text, KNOWN)] == people
+    assert [
+        f"{person.name}|{person.organisation}|{person.email}" for person in parse_participant_text(text, DIRECTORY)
+    ] == people
 
 
 @pytest.mark.parametrize(
@@ -87,52 +97,78 @@ def test_a_text_names_these_people_and_nobody_else(text: str, people: list[str])
     ],
 )
 def test_who_is_said_not_to_come_is_not_registered(text: str, coming: list[str]) -> None:
-    steps = plan(Ground(lines=recognise(lines_of_text(text, KNOWN), KNOWN), today=TODAY), Answers()).steps
-    assert [step.name for step in steps if step.deed is not Deed.DECLINED] == coming
+    steps = plan_participant_import(
+        ParticipantImportContext(
+            lines=match_participants(parse_participant_text(text, DIRECTORY), DIRECTORY), today=TODAY
+        ),
+        ParticipantImportAnswers(),
+    ).steps
+    assert [step.name for step in steps if step.action is not ParticipantImportAction.DECLINED] == coming
     assert steps
 
 
 @pytest.mark.parametrize(
     ("line", "by", "person_id"),
     [
-        ("toumi yasmine", By.NAME, 1),
-        ("Toumi, Yasmine", By.NAME, 1),
-        ("YASMINE@quai.example", By.EMAIL, 1),
-        ("Mme Yasmine TOUMI; quai", By.NAME_AND_FIRM, 1),
-        ("Julien Marchand, COBALT SECURITE SAS", By.NAME_AND_FIRM, 2),
-        ("Lucas Perrin <lucas@quai-libre.example>", By.NEW_CONTACT, None),
-        ("contact@corail.example", By.EMAIL, None),
-        ("Corail", By.NAME, None),
+        ("toumi yasmine", ParticipantMatchReason.NAME, 1),
+        ("Toumi, Yasmine", ParticipantMatchReason.NAME, 1),
+        ("YASMINE@quai.example", ParticipantMatchReason.EMAIL, 1),
+        ("Mme Yasmine TOUMI; quai", ParticipantMatchReason.NAME_AND_FIRM, 1),
+        ("Julien Marchand, COBALT SECURITE SAS", ParticipantMatchReason.NAME_AND_FIRM, 2),
+        ("Lucas Perrin <lucas@quai-libre.example>", ParticipantMatchReason.NEW_CONTACT, None),
+        ("contact@corail.example", ParticipantMatchReason.EMAIL, None),
+        ("Corail", ParticipantMatchReason.NAME, None),
     ],
 )
-def test_a_line_finds_whom_it_names(line: str, by: By, person_id: int | None) -> None:
-    (found,) = recognise(lines_of_text(line, KNOWN), KNOWN)
-    assert (found.by, found.is_sure, found.choices[0].person_id) == (by, True, person_id)
+def test_a_line_finds_whom_it_names(line: str, by: ParticipantMatchReason, person_id: int | None) -> None:
+    (recognised,) = match_participants(parse_participant_text(line, DIRECTORY), DIRECTORY)
+    assert (recognised.reason, recognised.is_sure, recognised.choices[0].person_id) == (by, True, person_id)
 
 
 @pytest.mark.parametrize(
     ("line", "by"),
     [
-        ("Julien Marchand", By.NAMESAKES),
-        ("Yasmine Toumi, Dioptrix", By.OTHER_FIRM),
-        ("Yasmine Toumy, Quai Libre", By.NEAR),
-        ("Paul Toumi <yasmine@quai.example>", By.NEAR),
-        ("Paul Martin <yasmine@quai.example>", By.PAYER),
+        ("Julien Marchand", ParticipantMatchReason.NAMESAKES),
+        ("Yasmine Toumi, Dioptrix", ParticipantMatchReason.OTHER_FIRM),
+        ("Yasmine Toumy, Quai Libre", ParticipantMatchReason.NEAR),
+        ("Paul Toumi <yasmine@quai.example>", ParticipantMatchReason.NEAR),
+        ("Paul Martin <yasmine@quai.example>", ParticipantMatchReason.PAYER),
     ],
 )
-def test_a_doubt_is_asked_and_never_ticked(line: str, by: By) -> None:
-    (step,) = plan(Ground(lines=recognise(lines_of_text(line, KNOWN), KNOWN), today=TODAY), Answers()).steps
-    assert (step.by, step.deed, step.is_ticked, len(step.choices) > 1) == (by, Deed.CHOOSE, False, True)
+def test_a_doubt_is_asked_and_never_ticked(line: str, by: ParticipantMatchReason) -> None:
+    (step,) = plan_participant_import(
+        ParticipantImportContext(
+            lines=match_participants(parse_participant_text(line, DIRECTORY), DIRECTORY), today=TODAY
+        ),
+        ParticipantImportAnswers(),
+    ).steps
+    assert (step.reason, step.action, step.is_ticked, len(step.choices) > 1) == (
+        by,
+        ParticipantImportAction.CHOOSE,
+        False,
+        True,
+    )
 
 
 def test_a_wish_behind_a_name_is_kept_as_a_note() -> None:
-    assert [each.note for each in lines_of_text("Luc Roy, Corail, végétarien", KNOWN)] == ["végétarien"]
+    assert [person.note for person in parse_participant_text("Luc Roy, Corail, végétarien", DIRECTORY)] == [
+        "végétarien"
+    ]
 
 
 def test_two_guests_of_one_name_are_not_merged_when_their_addresses_differ() -> None:
     text = "Paul Martin <a@a.example>\nPaul Martin <b@b.example>\nPaul Martin"
-    found = plan(Ground(lines=recognise(lines_of_text(text, KNOWN), KNOWN), today=TODAY), Answers())
-    assert [step.deed for step in found.steps] == [Deed.REGISTER, Deed.CHOOSE, Deed.TWICE]
+    import_plan = plan_participant_import(
+        ParticipantImportContext(
+            lines=match_participants(parse_participant_text(text, DIRECTORY), DIRECTORY), today=TODAY
+        ),
+        ParticipantImportAnswers(),
+    )
+    assert [step.action for step in import_plan.steps] == [
+        ParticipantImportAction.REGISTER,
+        ParticipantImportAction.CHOOSE,
+        ParticipantImportAction.TWICE,
+    ]
 
 
 _BITS = ("Paul", "Martin", "Yasmine Toumi", "Julien Marchand", "Corail", "a@b.example", "@", "M.", "et", "+", "Merci")
@@ -142,20 +178,35 @@ _BITS = ("Paul", "Martin", "Yasmine Toumi", "Julien Marchand", "Corail", "a@b.ex
 @given(st.lists(st.sampled_from((*_BITS, *"1 \n\t,;<>()-.:\"'😀")), max_size=30), st.integers(1, 3))
 def test_no_text_is_unreadable_and_none_gives_more_places_than_there_are(bits: list[str], capacity: int) -> None:
     for text in ("".join(bits), " ".join(bits)):
-        lines = lines_of_text(text, KNOWN)
-        found = plan(Ground(lines=recognise(lines, KNOWN), capacity=capacity, today=TODAY), Answers())
-        assert len({step.id for step in found.steps}) == len(lines)
-        assert all(step.name == " ".join(step.name.split()) != "" for step in found.steps)
-        assert sum(step.seat.state is RegistrationState.REGISTERED for step in found.ticked) == found.added <= capacity
+        lines = parse_participant_text(text, DIRECTORY)
+        import_plan = plan_participant_import(
+            ParticipantImportContext(lines=match_participants(lines, DIRECTORY), capacity=capacity, today=TODAY),
+            ParticipantImportAnswers(),
+        )
+        assert len({step.id for step in import_plan.steps}) == len(lines)
+        assert all(step.name == " ".join(step.name.split()) != "" for step in import_plan.steps)
+        assert (
+            sum(step.registration.state is RegistrationState.REGISTERED for step in import_plan.ticked)
+            == import_plan.added
+            <= capacity
+        )
 
 
 @given(st.lists(st.tuples(st.integers(1, 500), st.sampled_from(PaymentMethod), *[st.booleans()] * 2), max_size=6))
 def test_money_that_the_bank_shows_too_counts_once(paid: list[tuple[int, PaymentMethod, bool, bool]]) -> None:
-    noted = [Money(Decimal(amount), TODAY, method, is_online, id=1) for amount, method, is_online, _is_seen in paid]
-    seen = [each._replace(id=None) for each, (*_said, is_seen) in zip(noted, paid, strict=True) if is_seen]
-    assert (paid_of([*noted, *seen]), paid_of(seen)) == tuple(sum(each.amount for each in one) for one in (noted, seen))
+    noted = [
+        TicketPaymentEntry(Decimal(amount), TODAY, method, is_online, id=1)
+        for amount, method, is_online, _is_seen in paid
+    ]
+    seen = [payment._replace(id=None) for payment, (*_fields, is_seen) in zip(noted, paid, strict=True) if is_seen]
+    assert (sum_ticket_payments([*noted, *seen]), sum_ticket_payments(seen)) == tuple(
+        sum(payment.amount for payment in one) for one in (noted, seen)
+    )
 
 
 def test_a_caterer_is_told_of_food_and_of_nothing_else() -> None:
     answers = [{"Repas": "Végétarien", "Téléphone": "06"}, {"repas": "vegetarien", "Visite": "Oui"}, {"Repas": "Non"}]
-    assert wishes([Offer("Visite")], answers) == {"Visite": [("Oui", 1)], "Repas": [("Végétarien", 2)]}
+    assert count_catering_requests([TicketType("Visite")], answers) == {
+        "Visite": [("Oui", 1)],
+        "Repas": [("Végétarien", 2)],
+    }

@@ -10,33 +10,41 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.base.money import EUR, XPF
+from secretariat.core.money import EUR, XPF
 from secretariat.dues.rules import Prorata
-from secretariat.dues.rules.forecast import Liable, Tariff, forecast, probable
-from secretariat.dues.rules.headcounts import Basis, is_surprising
-from secretariat.dues.rules.reductions import Circumstances, Reduction, ReductionKind, group_ranks, strongest
-from secretariat.dues.rules.scales import ScaleLineRow
+from secretariat.dues.rules.headcount_corrections import DueBasis, is_suspicious_headcount
+from secretariat.dues.rules.reductions import (
+    Reduction,
+    ReductionCriteria,
+    ReductionKind,
+    compute_group_ranks,
+    find_best_reduction,
+)
+from secretariat.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.dues.rules.scale_forecast import LiableMember, Tariff, compute_forecast, estimate_collected_amount
 
 START, END = date(2028, 1, 1), date(2028, 12, 31)
 YOUNG = Reduction(kind=ReductionKind.YOUNG, parameter=3, percent=50)
 GROUP = Reduction(kind=ReductionKind.GROUP, parameter=2, percent=30)
 FIRST = Reduction(kind=ReductionKind.FIRST_YEAR, percent=50)
 AHEAD = Reduction(kind=ReductionKind.AHEAD, parameter=2, percent=10)
-OLD = Circumstances(founded_on=date(2000, 1, 1))
+OLD = ReductionCriteria(founded_on=date(2000, 1, 1))
 
 
 def tariff(year: int, starts: tuple[int, ...], amounts: tuple[int, ...], flat: int, *rules: Reduction) -> Tariff:
     ends = (*(start - 1 for start in starts[1:]), None)
     lines = [
-        ScaleLineRow(category_id=1, category="Entreprises", from_headcount=low, to_headcount=high, amount=Decimal(each))
-        for low, high, each in zip(starts, ends, amounts, strict=True)
+        ScaleLineRow(
+            category_id=1, category="Entreprises", from_headcount=low, to_headcount=high, amount=Decimal(amount)
+        )
+        for low, high, amount in zip(starts, ends, amounts, strict=True)
     ]
     lines.append(ScaleLineRow(category_id=2, category="Écoles", amount=Decimal(flat)))
     return Tariff(label=str(year), starts_on=date(year, 1, 1), lines=tuple(lines), reductions=rules)
 
 
-def member(headcount: int | None, circumstances: Circumstances = OLD, category_id: int = 1) -> Liable:
-    return Liable(
+def member(headcount: int | None, circumstances: ReductionCriteria = OLD, category_id: int = 1) -> LiableMember:
+    return LiableMember(
         id=0,
         number="",
         name="",
@@ -68,18 +76,18 @@ AFTER = tariff(2028, (0, 10, 26, 51, 101), (300, 620, 940, 1250, 1600), 260, YOU
     ],
 )
 def test_each_rule_is_for_whom_it_says(rule: Reduction, facts: dict[str, object], is_entitled: bool) -> None:
-    assert rule.is_for(replace(OLD, **facts), START, Decimal(600)) is is_entitled  # type: ignore[arg-type]
+    assert rule.applies_to(replace(OLD, **facts), START, Decimal(600)) is is_entitled  # type: ignore[arg-type]
 
 
 def test_the_strongest_rule_alone_applies_unless_it_is_unticked() -> None:
-    both = Circumstances(founded_on=date(2027, 1, 1), group_rank=2)
-    assert strongest((GROUP, YOUNG), both, START, Decimal(600)) is YOUNG
-    assert strongest((GROUP, replace(YOUNG, is_applied=False)), both, START, Decimal(600)) is GROUP
+    both = ReductionCriteria(founded_on=date(2027, 1, 1), group_rank=2)
+    assert find_best_reduction((GROUP, YOUNG), both, START, Decimal(600)) is YOUNG
+    assert find_best_reduction((GROUP, replace(YOUNG, is_applied=False)), both, START, Decimal(600)) is GROUP
 
 
 def test_a_group_is_all_that_hangs_on_one_head_also_where_companies_own_each_other() -> None:
     parents = {1: 9, 2: 9, 3: 2, 5: 6, 6: 5, 7: 6}
-    assert group_ranks([2, 4, 1, 3, 5, 7, 6], parents) == {2: 1, 4: 1, 1: 2, 3: 3, 5: 1, 7: 2, 6: 3}
+    assert compute_group_ranks([2, 4, 1, 3, 5, 7, 6], parents) == {2: 1, 4: 1, 1: 2, 3: 3, 5: 1, 7: 2, 6: 3}
 
 
 def test_the_figures_of_the_design_come_out() -> None:
@@ -95,10 +103,10 @@ def test_the_figures_of_the_design_come_out() -> None:
         (60, OLD, 9),
         (140, OLD, 5),
     )
-    members = [member(count, facts) for count, facts, many in kinds for _each in range(many)]
-    found = forecast([*members, *[member(None, category_id=2)] * 12], AFTER, BEFORE, EUR)
-    assert (found.total.count, found.total.before, found.total.after) == (176, 92_400, 94_696)
-    assert [(each.count, each.change) for each in found.lines] == [
+    members = [member(count, facts) for count, facts, many in kinds for _index in range(many)]
+    result = compute_forecast([*members, *[member(None, category_id=2)] * 12], AFTER, BEFORE, EUR)
+    assert (result.total.count, result.total.before, result.total.after) == (176, 92_400, 94_696)
+    assert [(row.count, row.change) for row in result.lines] == [
         (74, 0),
         (60, 1200),
         (16, 640),
@@ -106,21 +114,21 @@ def test_the_figures_of_the_design_come_out() -> None:
         (5, 2000),
         (12, 120),
     ]
-    assert [(each.count, each.after) for each in found.rules] == [(7, -1370), (4, -744)]
-    assert found.shares == (97, 68, 11)
-    assert sum(each.changes_bracket for each in found.rows) == 5
-    assert probable(found.total.after, [Decimal("0.93"), Decimal("0.95")]) == 89_000
+    assert [(row.count, row.after) for row in result.rules] == [(7, -1370), (4, -744)]
+    assert result.change_counts == (97, 68, 11)
+    assert sum(row.changes_bracket for row in result.rows) == 5
+    assert estimate_collected_amount(result.total.after, [Decimal("0.93"), Decimal("0.95")]) == 89_000
 
 
 def test_who_cannot_be_priced_is_in_neither_year() -> None:
     untyped = tariff(2028, (0, 10), (300, -1), 260)
-    found = forecast([member(5), member(12), member(None), member(3, category_id=3)], untyped, BEFORE, EUR)
-    assert (found.total.count, found.total.change) == (1, 0)
-    assert (found.lines[1].count, found.without_headcount, sum(found.without_line.values())) == (1, 1, 1)
+    result = compute_forecast([member(5), member(12), member(None), member(3, category_id=3)], untyped, BEFORE, EUR)
+    assert (result.total.count, result.total.change) == (1, 0)
+    assert (result.lines[1].count, result.without_headcount, sum(result.without_line.values())) == (1, 1, 1)
 
 
 def test_what_a_small_association_will_receive_is_not_rounded_to_nothing() -> None:
-    assert probable(Decimal(450), [Decimal("0.94")]) == 420
+    assert estimate_collected_amount(Decimal(450), [Decimal("0.94")]) == 420
 
 
 @given(
@@ -131,40 +139,42 @@ def test_what_a_small_association_will_receive_is_not_rounded_to_nothing() -> No
 )
 def test_the_total_is_that_of_the_lines_of_the_categories_and_of_the_members(people, amounts, percent, unit) -> None:  # type: ignore[no-untyped-def]
     members = [
-        member(count, Circumstances(group_rank=rank, founded_on=START if is_young else None))
+        member(count, ReductionCriteria(group_rank=rank, founded_on=START if is_young else None))
         for count, rank, is_young in people
     ]
     tried = tariff(2028, (0, 20, 70), amounts, 0, replace(YOUNG, percent=percent), GROUP)
-    found = forecast(members, tried, BEFORE, unit)
-    taken_off = sum(each.after for each in found.rules)
-    assert found.total.after == sum(each.after for each in found.lines) + taken_off
-    assert found.total.after == sum(each.after for each in found.categories.values()) + found.reductions.after
-    assert found.total.change == sum(each.change for each in found.rows)
-    assert all(each.price.amount == round(each.price.amount, unit.decimals) for each in found.rows)
+    result = compute_forecast(members, tried, BEFORE, unit)
+    taken_off = sum(row.after for row in result.rules)
+    assert result.total.after == sum(row.after for row in result.lines) + taken_off
+    assert result.total.after == sum(row.after for row in result.categories.values()) + result.reductions.after
+    assert result.total.change == sum(row.change for row in result.rows)
+    assert all(row.price.amount == round(row.price.amount, unit.decimals) for row in result.rows)
 
 
-def basis(**others: object) -> Basis:
-    return Basis(**{"full_amount": Decimal(250), "called": Decimal(250), "starts_on": START, "ends_on": END} | others)  # type: ignore[arg-type]
+def basis(**others: object) -> DueBasis:
+    return DueBasis(
+        **{"full_amount": Decimal(250), "called": Decimal(250), "starts_on": START, "ends_on": END} | others
+    )  # type: ignore[arg-type]
 
 
 def test_the_prorata_and_the_reduction_of_the_call_hold_for_the_new_bracket() -> None:
     """TV-COT-02: in February 250 € are 229,17 € and 480 € are 440 €; halved, and rounded once, 114,58 € and 220 €."""
     joined = basis(prorata=Prorata.MONTH, joined_on=date(2028, 2, 15), called=Decimal("229.17"))
-    assert joined.change_to(Decimal(480), EUR) == (Decimal("210.83"), 0)
+    assert joined.compute_change(Decimal(480), EUR) == (Decimal("210.83"), 0)
     halved = replace(joined, reduction_percent=50, called=Decimal("114.58"))
-    assert halved.change_to(Decimal(480), EUR) == (Decimal("105.42"), 0)
+    assert halved.compute_change(Decimal(480), EUR) == (Decimal("105.42"), 0)
 
 
 def test_tax_that_was_added_follows_the_new_amount() -> None:
     """TV-COT-03: 480 € bear 96 €."""
-    assert basis(called=Decimal(300), tax=Decimal(50)).change_to(Decimal(480), EUR) == (230, 46)
+    assert basis(called=Decimal(300), tax=Decimal(50)).compute_change(Decimal(480), EUR) == (230, 46)
 
 
 def test_no_due_goes_below_nothing_and_none_is_corrected_twice() -> None:
-    assert basis(called=Decimal(50), by_hand=Decimal(-200)).change_to(Decimal(100), EUR) == (-50, 0)
-    assert basis(called=Decimal(480), by_hand=Decimal(230)).change_to(Decimal(480), EUR) == (0, 0)
+    assert basis(called=Decimal(50), by_hand=Decimal(-200)).compute_change(Decimal(100), EUR) == (-50, 0)
+    assert basis(called=Decimal(480), by_hand=Decimal(230)).compute_change(Decimal(480), EUR) == (0, 0)
 
 
 def test_five_times_as_many_or_as_few_is_surprising() -> None:
     pairs = ((21, 118), (21, 104), (50, 10), (0, 4), (0, 5))
-    assert [is_surprising(*pair) for pair in pairs] == [True, False, True, False, True]
+    assert [is_suspicious_headcount(*pair) for pair in pairs] == [True, False, True, False, True]

@@ -6,14 +6,14 @@ from dataclasses import replace
 from datetime import date
 from fractions import Fraction
 
-from secretariat.association.rules import MeetingKind, Territory, resolve
+from secretariat.association.rules import MeetingKind, Territory, resolve_statutes
 from secretariat.meetings.rules import RollEntry
-from secretariat.meetings.statutes.phrases import Case, effects
+from secretariat.meetings.statutes.text import StatutesScenario, compute_statute_effects
 
 
 def test_a_quarter_of_the_members_is_taken_of_all_of_them_and_not_of_those_who_vote() -> None:
     day = date(2027, 6, 17)
-    rules = replace(resolve((), next(iter(MeetingKind)), day), request_share=Fraction(1, 4))
+    rules = replace(resolve_statutes((), next(iter(MeetingKind)), day), request_share=Fraction(1, 4))
     roll = [
         RollEntry(
             membership_id=at,
@@ -28,7 +28,7 @@ def test_a_quarter_of_the_members_is_taken_of_all_of_them_and_not_of_those_who_v
         )
         for at in range(20)
     ]
-    case = Case(
+    case = StatutesScenario(
         held_on=day,
         territory=Territory.METROPOLE,
         ordinary=rules,
@@ -38,4 +38,4 @@ def test_a_quarter_of_the_members_is_taken_of_all_of_them_and_not_of_those_who_v
         extraordinary_roll=roll,
         board_count=0,
     )
-    assert effects(case)["convener"].detail.split()[0] == "5"
+    assert compute_statute_effects(case)["convener"].detail.split()[0] == "5"

@@ -4,18 +4,15 @@ from __future__ import annotations
 
 import shutil
 from collections.abc import Iterator
-from datetime import datetime
 from pathlib import Path
-from zoneinfo import ZoneInfo
 
 import pytest
 
 from secretariat.application import Application
-from secretariat.base.clock import FixedClock
-from secretariat.store.store import Store
-from tests.helpers.lent_database import NAME, lent_database
-
-NOON = datetime(2027, 6, 1, 12, 0, tzinfo=ZoneInfo("Europe/Paris"))
+from secretariat.core.clock import FixedClock
+from secretariat.db.store import Store
+from tests.helpers.reusable_database import NAME, get_reusable_database
+from tests.helpers.services.clock import NOON
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
@@ -29,7 +26,7 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
 
 @pytest.fixture(scope="session")
 def empty_file(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A migrated file that each test copies."""
+    """Return a migrated file for tests to copy."""
     file = tmp_path_factory.mktemp("template") / "empty.secretariat"
     Store.create(file).close()
     return file
@@ -37,27 +34,27 @@ def empty_file(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 @pytest.fixture
 def target(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[str]:
-    """A fresh, migrated, empty database: the path of a file, or the address of a server's database."""
+    """Yield the file path or server URL of a fresh, migrated, empty database."""
     if getattr(request, "param", "sqlite") == "sqlite":
         file = tmp_path / "test.secretariat"
         shutil.copy(request.getfixturevalue("empty_file"), file)
         yield str(file)
         return
     pattern: str = request.getfixturevalue("server")
-    lent = lent_database(pattern.partition("host=")[2])
+    database = get_reusable_database(pattern.partition("host=")[2])
     yield pattern.format(name=NAME)
-    lent.clear()
+    database.clear()
 
 
 @pytest.fixture
 def clock() -> FixedClock:
-    """Tuesday 1 June 2027, noon in Paris."""
+    """Return a clock fixed on Tuesday 1 June 2027, noon in Paris."""
     return FixedClock(NOON)
 
 
 @pytest.fixture
 def app(target: str, clock: FixedClock) -> Iterator[Application]:
-    """An open, empty association database."""
-    application = Application(Store.open(target, clock=clock, actor="Camille Morel", seat="seat-1"))
+    """Yield an application open on an empty database."""
+    application = Application(Store.open(target, clock=clock, actor="Camille Morel", workstation="seat-1"))
     yield application
-    application.let_go()  # the copy that closing makes has its own tests
+    application.close_without_backup()  # skips the backup on close, which has its own tests

@@ -15,26 +15,21 @@ from secretariat.association.commands import (
     CreateAssociation,
     SaveSignatory,
     SetStatute,
-    SetWording,
+    SetTemplate,
     UpdateAssociation,
 )
-from secretariat.association.reads import NoAssociation
+from secretariat.association.queries import NoAssociationError
 from secretariat.association.rules import MeetingKind, NoticeMode, Territory, YearKind
-from secretariat.association.service import AssociationExists, CurrencyInUse, NotAnImage
-from secretariat.base.errors import Invalid, NotFound, StaleRecord
-from secretariat.dues.records import Scale, ScaleLine
-from secretariat.members.records import Category
-from secretariat.store.undo import NothingToUndo
-from tests.helpers.seats import elsewhere
+from secretariat.association.service import AssociationExistsError, CurrencyInUseError, InvalidImageError
+from secretariat.core.errors import NotFoundError, StaleRecordError, ValidationError
+from secretariat.db.undo import NothingToUndoError
+from secretariat.dues.models import Scale, ScaleLine
+from secretariat.members.models import Category
+from tests.helpers.services.association import image
 from tests.helpers.tables import assert_undoable
+from tests.helpers.workstations import other_workstation
 
 pytestmark = pytest.mark.both_databases
-
-
-def image(kind: str = "PNG", size: tuple[int, int] = (60, 30)) -> bytes:
-    file = io.BytesIO()
-    Image.effect_noise(size, 50).save(file, kind)
-    return file.getvalue()
 
 
 PNG = image()
@@ -47,34 +42,34 @@ def founded(app: Application) -> Application:
 
 
 def update(app: Application, **changes: object) -> UpdateAssociation:
-    sheet = app.association.sheet()
-    return UpdateAssociation(version=sheet.version, territory=sheet.territory, **changes)  # type: ignore[arg-type]
+    detail = app.association.detail()
+    return UpdateAssociation(version=detail.version, territory=detail.territory, **changes)  # type: ignore[arg-type]
 
 
 def test_a_new_association_has_a_key_for_its_cards(founded: Application) -> None:
-    sheet = founded.association.sheet()
-    assert (sheet.name, sheet.siret, sheet.currency) == ("Arvenne Numérique", "12345678200010", "EUR")
-    assert len(bytes.fromhex(sheet.card_key)) == 32
-    with pytest.raises(NothingToUndo):
+    detail = founded.association.detail()
+    assert (detail.name, detail.siret, detail.currency) == ("Arvenne Numérique", "12345678200010", "EUR")
+    assert len(bytes.fromhex(detail.card_key)) == 32
+    with pytest.raises(NothingToUndoError):
         founded.undo()
 
 
 def test_a_file_holds_one_association(founded: Application) -> None:
     assert founded.association.exists()
-    with pytest.raises(AssociationExists):
+    with pytest.raises(AssociationExistsError):
         founded.association.create_association(CreateAssociation(name="Autre"))
 
 
 def test_an_empty_file_says_that_it_holds_no_association(app: Application) -> None:
     assert not app.association.exists()
-    with pytest.raises(NoAssociation):
-        app.association.sheet()
+    with pytest.raises(NoAssociationError):
+        app.association.detail()
 
 
 def test_every_wrong_field_is_told_at_once() -> None:
-    with pytest.raises(Invalid) as refusal:
+    with pytest.raises(ValidationError) as error:
         CreateAssociation(name=" ", siret="12345678200011", email="nobody", iban="FR00", year_start_month=13)
-    assert set(refusal.value.errors) == {"name", "siret", "email", "iban", "year_start_month"}
+    assert set(error.value.errors) == {"name", "siret", "email", "iban", "year_start_month"}
 
 
 def test_phones_are_read_in_the_territory() -> None:
@@ -82,32 +77,32 @@ def test_phones_are_read_in_the_territory() -> None:
         name="Cluster", territory=Territory.CALEDONIE, currency="XPF", time_zone="Pacific/Noumea", phone="26.12.34"
     )
     assert command.phone == "+687261234"
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         CreateAssociation(name="Cluster", phone="26.12.34")
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         CreateAssociation(name="Cluster", time_zone="Mars/Olympus")
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         CreateAssociation(name="Cluster", currency="USD")
 
 
 def test_only_the_given_settings_change(founded: Application) -> None:
     command = update(founded, city="Poitiers", postcode="86 000", year_kind=YearKind.FIXED, year_start_month=9)
     assert_undoable(founded, lambda: founded.association.update_association(command))
-    sheet = founded.association.sheet()
-    assert (sheet.name, sheet.city, sheet.postcode) == ("Arvenne Numérique", "Poitiers", "86000")
+    detail = founded.association.detail()
+    assert (detail.name, detail.city, detail.postcode) == ("Arvenne Numérique", "Poitiers", "86000")
     assert founded.association.period().label == "2026-2027"
 
 
 def test_the_account_may_have_another_name_than_the_association(founded: Application) -> None:
-    assert founded.association.sheet().account_holder == ""
+    assert founded.association.detail().account_holder == ""
     founded.association.update_association(update(founded, account_holder=" ARVENNE  NUM ASSOC "))
-    assert founded.association.sheet().account_holder == "ARVENNE NUM ASSOC"
+    assert founded.association.detail().account_holder == "ARVENNE NUM ASSOC"
 
 
 def test_settings_shown_before_another_change_are_refused(founded: Application) -> None:
     stale = update(founded, city="Niort")
     founded.association.update_association(update(founded, city="Poitiers"))
-    with elsewhere(founded) as other, pytest.raises(StaleRecord):
+    with other_workstation(founded) as other, pytest.raises(StaleRecordError):
         other.association.update_association(stale)
 
 
@@ -117,13 +112,13 @@ def test_the_currency_changes_only_while_there_is_no_amount(founded: Application
         scale = unit.add(Scale(name="2027", effective_on=date(2027, 1, 1)))
         category = unit.add(Category(name="Entreprises"))
         unit.add(ScaleLine(scale_id=scale.id, category_id=category.id, amount=Decimal(300)))
-    with pytest.raises(CurrencyInUse):
+    with pytest.raises(CurrencyInUseError):
         founded.association.update_association(update(founded, currency="EUR"))
     founded.association.update_association(update(founded, currency="XPF", city="Nouméa"))
 
 
 def test_the_window_of_an_envelope_has_two_sides(founded: Application) -> None:
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         update(founded, window_side="top")
 
 
@@ -131,7 +126,7 @@ def test_the_window_of_an_envelope_has_two_sides(founded: Application) -> None:
 def test_reminders_have_a_delay_and_are_neither_too_close_nor_too_many(
     founded: Application, wrong: dict[str, int | None]
 ) -> None:
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         update(founded, **wrong)
 
 
@@ -139,7 +134,7 @@ def test_the_logo_is_kept_in_the_file(founded: Application) -> None:
     assert founded.association.logo() is None
     assert_undoable(founded, lambda: founded.association.set_logo(PNG))
     assert founded.association.logo() == PNG
-    with pytest.raises(NotAnImage):
+    with pytest.raises(InvalidImageError):
         founded.association.set_logo(b"%PDF-1.7")
     founded.association.set_logo(None)
     assert founded.association.logo() is None
@@ -151,9 +146,9 @@ def test_an_image_cut_short_is_refused_before_a_paper_needs_it(founded: Applicat
     founded.association.set_logo(whole)
     signatory = founded.association.save_signatory(SaveSignatory(name="Nadia Nasri", title="Secrétaire", position=1))
     for length in (8, len(whole) // 2, len(whole) - 200):
-        with pytest.raises(NotAnImage):
+        with pytest.raises(InvalidImageError):
             founded.association.set_logo(whole[:length])
-        with pytest.raises(NotAnImage):
+        with pytest.raises(InvalidImageError):
             founded.association.set_signature(signatory, whole[:length])
     assert Image.open(io.BytesIO(founded.association.logo() or b"")).size == (300, 200)
 
@@ -206,9 +201,9 @@ def test_the_same_rule_of_the_same_day_is_corrected(founded: Application) -> Non
     ],
 )
 def test_a_rule_that_cannot_be_is_refused(name: str, value: object, field: str) -> None:
-    with pytest.raises(Invalid) as refusal:
+    with pytest.raises(ValidationError) as error:
         SetStatute(meeting_kind=MeetingKind.ORDINARY, name=name, value=value, effective_on=date(2027, 1, 1))
-    assert set(refusal.value.errors) == {field}
+    assert set(error.value.errors) == {field}
 
 
 def test_there_may_be_no_cap_of_proxies_and_no_quorum() -> None:
@@ -248,20 +243,20 @@ def test_signatories_sign_in_their_order(founded: Application) -> None:
         ),
     )
     assert service.signatories()[0].title == "Trésorière"
-    with elsewhere(founded) as other, pytest.raises(StaleRecord):
+    with other_workstation(founded) as other, pytest.raises(StaleRecordError):
         other.association.save_signatory(
             SaveSignatory(id=second, version=version, name="Nadia Nasri", title="Présidente")
         )
     assert_undoable(founded, lambda: service.remove_signatory(second))
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         SaveSignatory(name="", title="Président")
 
 
-def test_a_changed_wording_replaces_the_bundled_one(founded: Application) -> None:
+def test_a_changed_template_replaces_the_bundled_one(founded: Application) -> None:
     service = founded.association
     for body in ("Madame, Monsieur,", "Cher adhérent,"):
-        assert_undoable(founded, lambda body=body: service.set_wording(SetWording(name="salutation", body=body)))
-    assert service.wording("salutation") == "Cher adhérent,"
-    assert_undoable(founded, lambda: service.set_wording(SetWording(name="salutation", body=" ")))
-    with pytest.raises(NotFound):
-        service.wording("salutation")
+        assert_undoable(founded, lambda body=body: service.set_template(SetTemplate(name="salutation", body=body)))
+    assert service.template("salutation") == "Cher adhérent,"
+    assert_undoable(founded, lambda: service.set_template(SetTemplate(name="salutation", body=" ")))
+    with pytest.raises(NotFoundError):
+        service.template("salutation")

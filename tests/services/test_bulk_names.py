@@ -7,10 +7,10 @@ from hypothesis import strategies as st
 from sqlalchemy import Column, Integer, MetaData, Table, create_engine, insert, select
 from sqlalchemy.orm import Session
 
-from secretariat.store.bulk import insert_columns
-from secretariat.store.types import BareName
+from secretariat.db.bulk_insert import insert_columns
+from secretariat.db.column_types import NameKeyType
 
-NAMES = Table("name", MetaData(), Column("id", Integer, primary_key=True), Column("bare", BareName, nullable=False))
+NAMES = Table("name", MetaData(), Column("id", Integer, primary_key=True), Column("bare", NameKeyType, nullable=False))
 
 
 @given(st.lists(st.text("ab1") | st.text("aB '-.\t\n_é’Œ") | st.text(st.characters(max_codepoint=0x17F)), min_size=1))

@@ -10,42 +10,46 @@ import pytest
 from icalendar import Calendar
 
 from secretariat.application import Application
-from secretariat.base.clock import FixedClock
-from secretariat.documents.letter_mail import plain_text
-from secretariat.documents.letter_parts import Letter, Link, Points, Words
-from secretariat.mailing.phrases.wordings import WrongWording
-from secretariat.mailing.printing import Correspondence
+from secretariat.core.clock import FixedClock
+from secretariat.mailing.documents import Correspondence
 from secretariat.mailing.rows import Addressee
+from secretariat.mailing.text.template_engine import InvalidTemplateError
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument
-from secretariat.meetings.phrases import reasons_text
+from secretariat.meetings.text import format_reasons
 from secretariat.members.commands import ChangeState
 from secretariat.members.rules import State
-from tests.helpers.reading import said as read_over
-from tests.services.meetings_sample import assembly, note_left, prepare
-from tests.services.test_convening import board, issue, page_count, pdf
-from tests.services.test_convocations import text_of
+from secretariat.pdf.letter_content import Letter, LetterLink, LetterList, LetterParagraphs
+from secretariat.pdf.letter_to_email import render_letter_text
+from tests.helpers.proofreading import proofread_letter as read_over
+from tests.helpers.services.convening import board, issue, page_count, pdf
+from tests.helpers.services.convocations import text_of
+from tests.helpers.services.meetings_sample import build_assembly, mark_convocations_sent, prepare
 
 
 def reader(letters: Correspondence, name: str) -> Addressee:
-    return next(each for each in letters.addressees if each.name.startswith(name))
+    return next(addressee for addressee in letters.addressees if addressee.name.startswith(name))
 
 
 def aside(letters: Correspondence) -> dict[str, str]:
     """Who is set aside, and why."""
-    return {each.name: reasons_text((each.aside,)) for each in letters.addressees if each.aside}
+    return {
+        addressee.name: format_reasons((addressee.exclusion_reason,))
+        for addressee in letters.addressees
+        if addressee.exclusion_reason
+    }
 
 
-def said(letter: Letter) -> str:
+def letter_text(letter: Letter) -> str:
     """All the words of a letter, with plain spaces."""
-    found = [letter.subject]
+    fragments = [letter.subject]
     for part in letter.parts:
-        if isinstance(part, Words):
-            found += part.paragraphs
-        elif isinstance(part, Points):
-            found += [each.title for each in part.points]
-        elif isinstance(part, Link):
-            found.append(part.address)
-    return "\n".join(found).replace("\u00a0", " ").replace("\u202f", " ")
+        if isinstance(part, LetterParagraphs):
+            fragments += part.paragraphs
+        elif isinstance(part, LetterList):
+            fragments += [point.title for point in part.points]
+        elif isinstance(part, LetterLink):
+            fragments.append(part.address)
+    return "\n".join(fragments).replace("\u00a0", " ").replace("\u202f", " ")
 
 
 def test_who_is_not_written_to_stands_aside_with_the_reason(app: Application, tmp_path: Path) -> None:
@@ -60,10 +64,12 @@ def test_who_is_not_written_to_stands_aside_with_the_reason(app: Application, tm
     }
     issue(app, sample.meeting_id, tmp_path / "a.pdf")
     assert "encore à partir" in aside(app.meetings.convocation_letters(sample.meeting_id))["Abeille Data"]
-    note_left(app, sample.meeting_id)
+    mark_convocations_sent(app, sample.meeting_id)
     letters = app.meetings.convocation_letters(sample.meeting_id)
     assert aside(letters)["Abeille Data"] == "convoqué le 01/06/2027"
-    may_be_included = {each.name for each in letters.addressees if each.aside and each.may_be_included}
+    may_be_included = {
+        addressee.name for addressee in letters.addressees if addressee.exclusion_reason and addressee.may_be_included
+    }
     assert may_be_included == {"Abeille Data", "Atelier Brume", "L’Amie du numérique", "Tramontane", "Bocage Logiciel"}
 
 
@@ -73,8 +79,8 @@ def test_a_corrected_convocation_is_for_those_who_have_the_first_one(app: Applic
     letters = app.meetings.convocation_letters(sample.meeting_id, is_erratum=True)
     assert "Abeille Data" not in aside(letters)
     abeille = reader(letters, "Abeille")
-    assert letters.letter(abeille, by_email=True).subject.startswith("Rectificatif")
-    assert "rectificative" in letters.letter(abeille, by_email=False).subtitle
+    assert letters.build_letter(abeille, by_email=True).subject.startswith("Rectificatif")
+    assert "rectificative" in letters.build_letter(abeille, by_email=False).subtitle
 
 
 def test_an_e_mail_says_all_that_the_letter_says_and_nothing_of_pages(app: Application) -> None:
@@ -82,8 +88,8 @@ def test_an_e_mail_says_all_that_the_letter_says_and_nothing_of_pages(app: Appli
     sample = prepare(app)
     letters = app.meetings.convocation_letters(sample.meeting_id)
     abeille = reader(letters, "Abeille")
-    mail, paper = (said(letters.letter(abeille, by_email=each)) for each in (True, False))
-    for words in (
+    mail, printed = (letter_text(letters.build_letter(abeille, by_email=by_email)) for by_email in (True, False))
+    for phrase in (
         "jeudi 17 juin 2027 à 18 h 30",
         "Amphi Cassin",
         "Rapport moral",
@@ -92,29 +98,29 @@ def test_an_e_mail_says_all_that_the_letter_says_and_nothing_of_pages(app: Appli
         "<b>Pouvoir.</b>",
         "chère adhérente",
     ):
-        assert words in mail
-        assert words in paper
+        assert phrase in mail
+        assert phrase in printed
     assert "https://visio.example.org/ag2027" in mail
     assert "dans la convocation jointe" in mail
-    assert "lien ci-après" in paper
+    assert "lien ci-après" in printed
     assert "page" not in mail
 
 
 def test_nobody_reads_a_gap_a_wrong_article_or_a_passage_of_others(app: Application) -> None:
     """A woman, a man, a company without a contact, with and without a vote; a first call, a second one, a board."""
     sample = prepare(app)
-    second = app.meetings.save_meeting(assembly(rank=2, candidacy_text="Les candidatures sont reçues au siège."))
+    second = app.meetings.save_meeting(build_assembly(rank=2, candidacy_text="Les candidatures sont reçues au siège."))
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=second, title="Rapport moral"))
     for meeting in (sample.meeting_id, second, board(app, sample)):
         for is_erratum in (False, True):
             letters = app.meetings.convocation_letters(meeting, is_erratum=is_erratum)
-            for each in letters.addressees:
-                read_over(letters, each, 1)
+            for addressee in letters.addressees:
+                read_over(letters, addressee, 1)
 
 
 def test_an_e_mail_is_signed_by_the_association(app: Application) -> None:
     letters = app.meetings.convocation_letters(prepare(app).meeting_id)
-    text = plain_text(letters.letter(reader(letters, "Abeille"), by_email=True))
+    text = render_letter_text(letters.build_letter(reader(letters, "Abeille"), by_email=True))
     assert "Hélène Fournier\nLa présidente\n" in text
     assert "Arvenne Numérique\n" in text
     assert "secretariat@arvenne.example.org" in text
@@ -127,15 +133,15 @@ def test_each_e_mail_brings_the_letter_of_its_reader_the_documents_and_the_date(
     )
     app.meetings.save_document(SaveDocument(meeting_id=sample.meeting_id, title="Rapport moral"))
     letters = app.meetings.convocation_letters(sample.meeting_id)
-    assert [each.label for each in letters.enclosures] == [
+    assert [enclosure.label for enclosure in letters.enclosures] == [
         "Convocation et pouvoir",
         "Comptes 2026",
         "Date pour l’agenda",
         "Carte de membre 2027",
     ]
-    keys = [each.key for each in letters.enclosures[:-1]]
+    keys = [enclosure.key for enclosure in letters.enclosures[:-1]]
     for name, other in (("Abeille", "Tramontane"), ("Tramontane", "Abeille")):
-        own, accounts, entry = letters.files(reader(letters, name), keys)
+        own, accounts, entry = letters.build_attachments(reader(letters, name), keys)
         text = text_of(BytesIO(own.content))
         assert name in own.name
         assert name in text
@@ -143,7 +149,7 @@ def test_each_e_mail_brings_the_letter_of_its_reader_the_documents_and_the_date(
         assert accounts.name == "comptes.pdf"
         (event,) = Calendar.from_ical(entry.content).walk("VEVENT")
         assert str(event["url"]) == "https://visio.example.org/ag2027"
-    assert letters.files(reader(letters, "Abeille"), ()) == ()
+    assert letters.build_attachments(reader(letters, "Abeille"), ()) == ()
 
 
 def test_letters_are_printed_in_the_order_of_the_envelopes_with_the_documents_behind(app: Application) -> None:
@@ -155,35 +161,42 @@ def test_letters_are_printed_in_the_order_of_the_envelopes_with_the_documents_be
     chosen = letters.addressees[::-1]
     plain, joined = BytesIO(), BytesIO()
     letters.write_pages(plain, chosen, ())
-    letters.write_pages(joined, chosen, [each.key for each in letters.enclosures])
+    letters.write_pages(joined, chosen, [enclosure.key for enclosure in letters.enclosures])
     assert text_of(plain).index("Pli 1 : lettre 1 sur 2") < text_of(plain).index("Pli 1 : lettre 2 sur 2")
     assert page_count(joined) == page_count(plain) + 1
 
 
 def test_those_who_vote_and_those_who_do_not_read_two_versions(app: Application) -> None:
     letters = app.meetings.convocation_letters(prepare(app).meeting_id)
-    versions = {each.name: letters.version(each) for each in letters.addressees if not each.aside}
+    versions = {
+        addressee.name: letters.format_variant_name(addressee)
+        for addressee in letters.addressees
+        if not addressee.exclusion_reason
+    }
     assert versions["Abeille Data"] == "Votants"
     assert versions["Atelier Brume"] == "Sans voix"
 
 
 def test_the_desk_says_whether_the_statutes_are_kept(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
-    assert app.meetings.convocation_letters(sample.meeting_id).standing(()) == ("Dans les délais", "ok")
+    assert app.meetings.convocation_letters(sample.meeting_id).format_status(()) == ("Dans les délais", "ok")
     clock.instant = clock.instant.replace(day=3)
-    assert app.meetings.convocation_letters(sample.meeting_id).standing(()) == ("Trop tard de 2\u00a0jours", "warn")
+    assert app.meetings.convocation_letters(sample.meeting_id).format_status(()) == (
+        "Trop tard de 2\u00a0jours",
+        "warn",
+    )
 
 
 def test_a_text_that_hides_the_day_or_a_meeting_without_a_place_does_not_leave(app: Application) -> None:
     sample = prepare(app)
     letters = app.meetings.convocation_letters(sample.meeting_id)
     assert letters.obstacle == ""
-    with pytest.raises(WrongWording, match="jour de la réunion"):
+    with pytest.raises(InvalidTemplateError, match="jour de la réunion"):
         letters.with_body(letters.body.replace("{{ day }}", ""))
     changed = letters.with_body(letters.body.replace("Vous êtes", "Voici : vous êtes"))
-    assert "Voici" in said(changed.letter(reader(changed, "Abeille"), by_email=True))
-    assert "Voici" in text_of(BytesIO(changed.enclosed(reader(changed, "Abeille"), ["convocation"])[0].content))
+    assert "Voici" in letter_text(changed.build_letter(reader(changed, "Abeille"), by_email=True))
+    assert "Voici" in text_of(BytesIO(changed.build_enclosures(reader(changed, "Abeille"), ["convocation"])[0].content))
     app.meetings.save_meeting(
-        assembly(meeting_id=sample.meeting_id, room="", street="", city="", video_link="", proxies_due_on=None)
+        build_assembly(meeting_id=sample.meeting_id, room="", street="", city="", video_link="", proxies_due_on=None)
     )
     assert "lieu" in app.meetings.convocation_letters(sample.meeting_id).obstacle

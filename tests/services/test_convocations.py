@@ -3,55 +3,55 @@
 from __future__ import annotations
 
 import hashlib
-import re
 from datetime import date
 from io import BytesIO
 from pathlib import Path
 
-import pypdfium2
 import pytest
 from sqlalchemy import select
 
 from secretariat.application import Application
-from secretariat.association.commands import SetStatute, SetWording
+from secretariat.association.commands import SetStatute, SetTemplate
 from secretariat.association.rules import MeetingKind
-from secretariat.association.rules.codes import is_genuine
-from secretariat.base.errors import Cancelled
-from secretariat.base.progress import Progress
-from secretariat.bodies.commands import SaveBody, SaveMandate
-from secretariat.bodies.rules import BodyKind
-from secretariat.documents.target import CannotWrite
-from secretariat.mailing.phrases.wordings import Wording, WrongWording, check_wording
+from secretariat.association.rules.signed_qr_codes import has_valid_signature
+from secretariat.committees.commands import SaveCommittee, SaveMandate
+from secretariat.committees.rules import CommitteeKind
+from secretariat.core.errors import OperationCancelledError
+from secretariat.core.progress import Progress
 from secretariat.mailing.rules import MessageState
-from secretariat.mailing.service.taking import NothingToSend
+from secretariat.mailing.service.enqueueing import NothingToSendError
+from secretariat.mailing.text.template_engine import CompiledTemplate, InvalidTemplateError, check_template
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument
-from secretariat.meetings.phrases import reasons_text
-from secretariat.meetings.phrases.wordings import CONVOCATION
-from secretariat.meetings.printing import LetterOptions, Letters
-from secretariat.meetings.printing.example import example_values
+from secretariat.meetings.documents import ConvocationBuilder, ConvocationOptions
+from secretariat.meetings.documents.sample_convocation import build_sample_convocation_values
 from secretariat.meetings.rules import MeetingState
-from secretariat.meetings.service.convocations import ConvocationChanged, ConvocationIncomplete
+from secretariat.meetings.service.convocations import ConvocationChangedError, ConvocationIncompleteError
+from secretariat.meetings.text import format_reasons
+from secretariat.meetings.text.letter_templates import CONVOCATION
 from secretariat.members.commands import AddMember, ChangeState, NewAddress, NewContact
-from secretariat.members.records import Membership
-from secretariat.members.rules import AddressKind, Channel, PartyKind, Role, State
-from tests.helpers.tables import tables_of
-from tests.services.meetings_sample import COMPANIES, Sample, add_company, assembly, convoke, note_left, prepare
+from secretariat.members.models import Membership
+from secretariat.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
+from secretariat.pdf.output_file import PdfWriteError
+from tests.helpers.services.convocations import text_of
+from tests.helpers.services.meetings_sample import (
+    COMPANIES,
+    MeetingSample,
+    add_company,
+    build_assembly,
+    convoke,
+    mark_convocations_sent,
+    prepare,
+)
+from tests.helpers.tables import dump_tables
 
 pytestmark = pytest.mark.both_databases
 
 
-def text_of(file: Path | BytesIO) -> str:
-    """The text of all pages on one line, with ordinary spaces."""
-    with pypdfium2.PdfDocument(file) as document:
-        pages = [document[rank].get_textpage().get_text_bounded() for rank in range(len(document))]
-    return re.sub(r"[\s\u00a0\u202f]+", " ", " ".join(pages))
-
-
-def everybody(app: Application, sample: Sample) -> list[int]:
+def everybody(app: Application, sample: MeetingSample) -> list[int]:
     return [row.id for row in app.meetings.convocation_draft(sample.meeting_id).recipients]
 
 
-def issue(app: Application, sample: Sample, target: Path) -> tuple[Path, ...]:
+def issue(app: Application, sample: MeetingSample, target: Path) -> tuple[Path, ...]:
     convoke(app, sample.meeting_id, target)
     return (target,)
 
@@ -93,9 +93,11 @@ def test_who_leaves_before_the_assembly_is_in_none_of_its_lists(app: Application
     assert {entry.party_id for entry in app.meetings.roll(sample.meeting_id).entries} == expected
     assert {row.party_id for row in app.meetings.attendance(sample.meeting_id)} == expected
     assert app.meetings.recipient_count(sample.meeting_id) == len(expected) == draft.quorum.member_count
-    assert [(each.name, reasons_text((each.aside,))) for each in draft.leaving if each.aside] == [
-        ("Abeille Data", "quitte l’association le 16/06/2027")
-    ]
+    assert [
+        (recipient.name, format_reasons((recipient.exclusion_reason,)))
+        for recipient in draft.departing
+        if recipient.exclusion_reason
+    ] == [("Abeille Data", "quitte l’association le 16/06/2027")]
 
 
 def test_a_member_without_a_usable_address_is_listed_with_the_reason(app: Application) -> None:
@@ -125,8 +127,12 @@ def test_the_contact_for_convocations_and_the_postal_address_come_first(app: App
             joined_on=date(2020, 1, 1),
             channel=Channel.PAPER,
             contacts=(
-                NewContact(civility="Monsieur", first_name="Jean", last_name="Chef", roles=(Role.REPRESENTATIVE,)),
-                NewContact(civility="Madame", first_name="Ève", last_name="Courrier", roles=(Role.CONVOCATIONS,)),
+                NewContact(
+                    civility="Monsieur", first_name="Jean", last_name="Chef", roles=(ContactRoleKind.REPRESENTATIVE,)
+                ),
+                NewContact(
+                    civility="Madame", first_name="Ève", last_name="Courrier", roles=(ContactRoleKind.CONVOCATIONS,)
+                ),
             ),
             addresses=(NewAddress(kind=AddressKind.POSTAL, street="BP 12", postcode="63170", city="Aubière"),),
         )
@@ -155,7 +161,7 @@ def test_a_natural_person_receives_the_letter_by_name(app: Application) -> None:
     draft = app.meetings.convocation_draft(sample.meeting_id)
     row = next(row for row in draft.recipients if row.id == party)
     assert row.address_lines[0] == "Madame Inès CARLIER"
-    letter = Letters(draft, LetterOptions()).letter(row)
+    letter = ConvocationBuilder(draft, ConvocationOptions()).build_letter(row)
     assert "représentant" not in letter.giver
 
 
@@ -166,7 +172,7 @@ def test_the_letter_says_all_that_is_mandatory(app: Application, tmp_path: Path)
     )
     (file,) = issue(app, sample, tmp_path / "convocations.pdf")
     text = text_of(file)
-    for words in (
+    for phrase in (
         "Arvenne Numérique",
         "Convocation à l’assemblée générale ordinaire",
         "Sur première convocation",
@@ -189,7 +195,7 @@ def test_the_letter_says_all_that_is_mandatory(app: Application, tmp_path: Path)
         "1 voix",
         "sans droit de vote : cotisation 2027 impayée",
     ):
-        assert words in text, words
+        assert phrase in text, phrase
     for name in ("Abeille Data", "Atelier Brume", "Doyenne", "L’Amie du numérique", "Société Perdue", "Tramontane"):
         assert name in text
 
@@ -197,20 +203,20 @@ def test_the_letter_says_all_that_is_mandatory(app: Application, tmp_path: Path)
 def test_the_pouvoir_carries_a_code_that_verifies(app: Application) -> None:
     sample = prepare(app)
     draft = app.meetings.convocation_draft(sample.meeting_id)
-    letters = Letters(draft, LetterOptions())
-    rows = {row.name: letters.letter(row) for row in draft.recipients}
+    letters = ConvocationBuilder(draft, ConvocationOptions())
+    rows = {row.name: letters.build_letter(row) for row in draft.recipients}
     token = rows["Abeille Data"].proxy_token
     assert token.startswith("POUV1|2027-AGO-01|0001|")
-    assert is_genuine(app.association.sheet().card_key, token)
-    assert is_genuine(app.association.sheet().card_key, rows["Atelier Brume"].proxy_token)
+    assert has_valid_signature(app.association.detail().card_key, token)
+    assert has_valid_signature(app.association.detail().card_key, rows["Atelier Brume"].proxy_token)
     assert rows["L’Amie du numérique"].proxy_token == ""
 
 
 def test_making_the_letters_fills_the_register(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     issue(app, sample, tmp_path / "convocations.pdf")
-    assert app.meetings.sheet(sample.meeting_id).issued_count == 6
-    rows = app.meetings.register(sample.meeting_id)
+    assert app.meetings.detail(sample.meeting_id).issued_count == 6
+    rows = app.meetings.convocation_log(sample.meeting_id)
     assert len(rows) == 6
     by_name = {row.name: row for row in rows}
     assert {row.channel for row in rows} == {Channel.PAPER}
@@ -221,8 +227,8 @@ def test_making_the_letters_fills_the_register(app: Application, tmp_path: Path)
 def test_each_letter_is_kept_with_its_digest(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     issue(app, sample, tmp_path / "convocations.pdf")
-    for row in app.meetings.register(sample.meeting_id):
-        (letter,) = app.outbox.content(row.id).files
+    for row in app.meetings.convocation_log(sample.meeting_id):
+        (letter,) = app.outbox.message_content(row.id).files
         assert hashlib.sha256(letter.content).hexdigest() == row.digest
         assert row.name in text_of(BytesIO(letter.content))
 
@@ -231,19 +237,19 @@ def test_undoing_an_issue_withdraws_it_without_erasing(app: Application, tmp_pat
     sample = prepare(app)
     issue(app, sample, tmp_path / "a.pdf")
     app.undo()
-    sheet = app.meetings.sheet(sample.meeting_id)
-    assert (sheet.state, sheet.issued_count) == (MeetingState.DRAFT, 0)
-    assert all(row.state is MessageState.WITHDRAWN for row in app.meetings.register(sample.meeting_id))
+    detail = app.meetings.detail(sample.meeting_id)
+    assert (detail.state, detail.issued_count) == (MeetingState.DRAFT, 0)
+    assert all(row.state is MessageState.WITHDRAWN for row in app.meetings.convocation_log(sample.meeting_id))
 
 
 def test_withdrawing_a_second_issue_leaves_the_meeting_convened(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     issue(app, sample, tmp_path / "a.pdf")
-    note_left(app, sample.meeting_id)
+    mark_convocations_sent(app, sample.meeting_id)
     issue(app, sample, tmp_path / "b.pdf")
     app.undo()
-    sheet = app.meetings.sheet(sample.meeting_id)
-    assert (sheet.state, sheet.issued_count) == (MeetingState.CONVENED, 6)
+    detail = app.meetings.detail(sample.meeting_id)
+    assert (detail.state, detail.issued_count) == (MeetingState.CONVENED, 6)
 
 
 @pytest.mark.parametrize("left", [0, 1])
@@ -251,78 +257,82 @@ def test_a_meeting_whose_convocations_are_given_up_is_not_convened(app: Applicat
     sample = prepare(app)
     text = app.meetings.convocation_letters(sample.meeting_id, with_candidates=False)
     chosen = {row.id: (Channel.EMAIL,) for row in text.draft.recipients if row.email}
-    mailing = app.write_out(text, chosen, enclosures=(), sender="bureau@asso.example", held_s=0)
-    under_way = [app.outbox.next_message("bureau@asso.example") for _each in range(left)]
-    app.outbox.give_up(mailing)
+    mailing = app.queue_mailing(text, chosen, enclosures=(), sender="bureau@asso.example", held_s=0)
+    under_way = [app.outbox.claim_next_email("bureau@asso.example") for _index in range(left)]
+    app.outbox.cancel_remaining(mailing)
     for due in under_way:
         assert due is not None
-        app.outbox.end(due.number, MessageState.ACCEPTED, "250 ok")
-    assert app.meetings.sheet(sample.meeting_id).state is MeetingState.DRAFT
+        app.outbox.record_outcome(due.number, MessageState.ACCEPTED, "250 ok")
+    assert app.meetings.detail(sample.meeting_id).state is MeetingState.DRAFT
     assert app.meetings.recipient_count(sample.meeting_id) == 6 - left
-    with pytest.raises(NothingToSend):
-        app.outbox.give_up(mailing)
+    with pytest.raises(NothingToSendError):
+        app.outbox.cancel_remaining(mailing)
 
 
 def test_what_changed_meanwhile_is_refused_and_leaves_no_file(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     text = app.meetings.convocation_letters(sample.meeting_id)
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=sample.meeting_id, title="Point ajouté"))
-    before = tables_of(app.store)
-    with pytest.raises(ConvocationChanged):
-        app.write_out(text, {sample.members["Abeille"]: (Channel.PAPER,)}, enclosures=(), letters_to=tmp_path / "a.pdf")
-    assert tables_of(app.store) == before
+    before = dump_tables(app.store)
+    with pytest.raises(ConvocationChangedError):
+        app.queue_mailing(
+            text, {sample.members["Abeille"]: (Channel.PAPER,)}, enclosures=(), letters_to=tmp_path / "a.pdf"
+        )
+    assert dump_tables(app.store) == before
     assert not list(tmp_path.glob("*.pdf"))
 
 
 def test_an_incomplete_convocation_is_refused_with_what_is_missing(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     app.meetings.save_meeting(
-        assembly(meeting_id=sample.meeting_id, room="", street="", city="", video_link="", proxies_due_on=None)
+        build_assembly(meeting_id=sample.meeting_id, room="", street="", city="", video_link="", proxies_due_on=None)
     )
-    with pytest.raises(ConvocationIncomplete, match="lieu"):
+    with pytest.raises(ConvocationIncompleteError, match="lieu"):
         issue(app, sample, tmp_path / "a.pdf")
-    assert len(app.meetings.sheet(sample.meeting_id).gaps) == 1
+    assert len(app.meetings.detail(sample.meeting_id).gaps) == 1
 
 
 def test_stopping_leaves_neither_a_file_nor_an_entry(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     progress = Progress()
     progress.cancel()
-    before = tables_of(app.store)
+    before = dump_tables(app.store)
     text = app.meetings.convocation_letters(sample.meeting_id)
-    with pytest.raises(Cancelled):
-        app.write_out(
+    with pytest.raises(OperationCancelledError):
+        app.queue_mailing(
             text,
             {sample.members["Abeille"]: (Channel.PAPER,)},
             enclosures=(),
             letters_to=tmp_path / "a.pdf",
             progress=progress,
         )
-    assert tables_of(app.store) == before
+    assert dump_tables(app.store) == before
     assert not list(tmp_path.glob("*.pdf"))
 
 
 def test_a_folder_that_does_not_exist_is_refused_before_anything(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
-    with pytest.raises(CannotWrite):
+    with pytest.raises(PdfWriteError):
         issue(app, sample, tmp_path / "nulle part" / "a.pdf")
-    assert app.meetings.register(sample.meeting_id) == ()
+    assert app.meetings.convocation_log(sample.meeting_id) == ()
 
 
 def test_a_returned_letter_is_recorded(app: Application, tmp_path: Path) -> None:
     sample = prepare(app)
     issue(app, sample, tmp_path / "a.pdf")
-    note_left(app, sample.meeting_id)
-    line = app.meetings.register(sample.meeting_id)[0]
+    mark_convocations_sent(app, sample.meeting_id)
+    line = app.meetings.convocation_log(sample.meeting_id)[0]
     app.outbox.record_return(line.id, "n’habite pas à l’adresse")
-    assert app.meetings.register(sample.meeting_id)[0].return_reason == "n’habite pas à l’adresse"
+    assert app.meetings.convocation_log(sample.meeting_id)[0].return_reason == "n’habite pas à l’adresse"
 
 
 def test_who_sits_in_the_board_is_convened_to_it(app: Application) -> None:
     sample = prepare(app)
-    body = app.bodies.save_body(SaveBody(name="CA", kind=BodyKind.BOARD))
-    person = next(each for each in app.bodies.person_choices() if each.organisation_id == sample.members["Abeille"])
-    app.bodies.save_mandate(
+    body = app.committees.save_committee(SaveCommittee(name="CA", kind=CommitteeKind.BOARD))
+    person = next(
+        choice for choice in app.committees.person_choices() if choice.organisation_id == sample.members["Abeille"]
+    )
+    app.committees.save_mandate(
         SaveMandate(
             body_id=body,
             person_id=person.person_id,
@@ -330,23 +340,23 @@ def test_who_sits_in_the_board_is_convened_to_it(app: Application) -> None:
             starts_on=date(2025, 6, 1),
         )
     )
-    meeting = app.meetings.save_meeting(assembly(kind=MeetingKind.BOARD, proxies_due_on=None))
+    meeting = app.meetings.save_meeting(build_assembly(kind=MeetingKind.BOARD, proxies_due_on=None))
     draft = app.meetings.convocation_draft(meeting)
     (row,) = draft.recipients
     assert app.meetings.recipient_count(meeting) == 1
     assert row.name == "Claire Aubert"
     assert row.address_lines[0] == "Abeille Data"
-    letters = Letters(draft, LetterOptions())
-    assert letters.letter(row).proxy_token == ""
-    assert letters.shared.title == "Convocation à la réunion du conseil d’administration"
+    letters = ConvocationBuilder(draft, ConvocationOptions())
+    assert letters.build_letter(row).proxy_token == ""
+    assert letters.shared_content.title == "Convocation à la réunion du conseil d’administration"
 
 
-def test_a_changed_wording_is_printed(app: Application) -> None:
+def test_a_changed_template_is_printed(app: Application) -> None:
     sample = prepare(app)
-    body = app.association.wording("convocation").replace("Vous êtes convoqué", "Chère structure, vous êtes convoqué")
-    app.association.set_wording(SetWording(name="convocation", body=body))
+    body = app.association.template("convocation").replace("Vous êtes convoqué", "Chère structure, vous êtes convoqué")
+    app.association.set_template(SetTemplate(name="convocation", body=body))
     draft = app.meetings.convocation_draft(sample.meeting_id)
-    letter = Letters(draft, LetterOptions()).letter(draft.recipients[0])
+    letter = ConvocationBuilder(draft, ConvocationOptions()).build_letter(draft.recipients[0])
     assert letter.opening[0].startswith("Chère structure")
     assert "<b>jeudi 17 juin 2027" in letter.opening[0]
 
@@ -354,21 +364,24 @@ def test_a_changed_wording_is_printed(app: Application) -> None:
 def test_a_letter_says_what_is_known_of_its_reader(app: Application) -> None:
     """Each fact of a member is a merge field by its one declaration."""
     sample = prepare(app)
-    said = "Ville : {{ member_city }}.\n\n[ordre du jour]"
-    body = app.association.wording("convocation").replace("[ordre du jour]", said)
-    app.association.set_wording(SetWording(name="convocation", body=body))
+    template_text = "Ville : {{ member_city }}.\n\n[ordre du jour]"
+    body = app.association.template("convocation").replace("[ordre du jour]", template_text)
+    app.association.set_template(SetTemplate(name="convocation", body=body))
     draft = app.meetings.convocation_draft(sample.meeting_id)
     row = next(row for row in draft.recipients if row.address.city)
     city = app.members.member(row.id).city
-    assert f"Ville\u00a0: {city}." in Letters(draft, LetterOptions()).letter(row).opening
+    assert f"Ville\u00a0: {city}." in ConvocationBuilder(draft, ConvocationOptions()).build_letter(row).opening
 
 
-def test_a_wording_elides_before_a_name(app: Application) -> None:
+def test_a_template_elides_before_a_name(app: Application) -> None:
     sample = prepare(app)
-    body = app.association.wording("convocation").replace("Vous êtes", "À l’attention de {{ member }} : vous êtes")
-    app.association.set_wording(SetWording(name="convocation", body=body))
+    body = app.association.template("convocation").replace("Vous êtes", "À l’attention de {{ member }} : vous êtes")
+    app.association.set_template(SetTemplate(name="convocation", body=body))
     draft = app.meetings.convocation_draft(sample.meeting_id)
-    opening = {row.name: Letters(draft, LetterOptions()).letter(row).opening[0] for row in draft.recipients}
+    opening = {
+        row.name: ConvocationBuilder(draft, ConvocationOptions()).build_letter(row).opening[0]
+        for row in draft.recipients
+    }
     assert opening["Abeille Data"].startswith("À l’attention d’Abeille Data")
     assert opening["Tramontane"].startswith("À l’attention de Tramontane")
 
@@ -385,25 +398,27 @@ def test_a_convocation_that_does_not_say_when_or_where_is_neither_kept_nor_made(
     app: Application, tmp_path: Path, gone: str, named: str
 ) -> None:
     sample = prepare(app)
-    text = app.association.wording("convocation").replace(gone, "")
-    with pytest.raises(WrongWording, match=f": {named}."):
-        check_wording(CONVOCATION, text, example_values())
-    app.association.set_wording(SetWording(name="convocation", body=text))
-    with pytest.raises(WrongWording, match=f": {named}."):
+    text = app.association.template("convocation").replace(gone, "")
+    with pytest.raises(InvalidTemplateError, match=f": {named}."):
+        check_template(CONVOCATION, text, build_sample_convocation_values())
+    app.association.set_template(SetTemplate(name="convocation", body=text))
+    with pytest.raises(InvalidTemplateError, match=f": {named}."):
         issue(app, sample, tmp_path / "lettres.pdf")
-    assert app.meetings.register(sample.meeting_id) == ()
+    assert app.meetings.convocation_log(sample.meeting_id) == ()
     assert not (tmp_path / "lettres.pdf").exists()
 
 
 def test_a_meeting_held_by_video_only_is_convened_to_its_link(app: Application) -> None:
     prepare(app)
-    meeting = app.meetings.save_meeting(assembly(room="", street="", postcode="", city=""))
+    meeting = app.meetings.save_meeting(build_assembly(room="", street="", postcode="", city=""))
     draft = app.meetings.convocation_draft(meeting)
     assert draft.meeting.place == ""
-    assert "visioconférence" in " ".join(Letters(draft, LetterOptions()).letter(draft.recipients[0]).opening)
+    assert "visioconférence" in " ".join(
+        ConvocationBuilder(draft, ConvocationOptions()).build_letter(draft.recipients[0]).opening
+    )
     silent = "Venez le {{ day }} à {{ hour }} !\n[ordre du jour]\n[encadré]\n[fin de l’encadré]"
-    with pytest.raises(WrongWording, match="lien"):
-        Letters(draft, LetterOptions(), {**draft.wordings, "convocation": silent})
+    with pytest.raises(InvalidTemplateError, match="lien"):
+        ConvocationBuilder(draft, ConvocationOptions(), {**draft.templates, "convocation": silent})
 
 
 @pytest.mark.parametrize(
@@ -416,20 +431,20 @@ def test_a_meeting_held_by_video_only_is_convened_to_its_link(app: Application) 
         ("[ordre du jour]\n[encadré]", 2, "fin de l’encadré"),
     ],
 )
-def test_a_wrong_wording_is_said_in_one_sentence_with_its_line(text: str, line: int, word: str) -> None:
-    with pytest.raises(WrongWording) as refused:
-        check_wording(CONVOCATION, text, {"salutation": "Madame,", "has_quorum": True})
+def test_a_wrong_template_is_said_in_one_sentence_with_its_line(text: str, line: int, word: str) -> None:
+    with pytest.raises(InvalidTemplateError) as refused:
+        check_template(CONVOCATION, text, {"salutation": "Madame,", "has_quorum": True})
     assert refused.value.values["line"] == line
     assert word in str(refused.value)
 
 
 def test_marks_are_recognised_without_accents_or_case_and_names_cannot_inject_marks() -> None:
-    made = CONVOCATION
+    template_type = CONVOCATION
     text = "{{ member }}\n[ORDRE DU JOUR]\n[encadre]\n[fin de l'encadré]\n**Fin.**"
-    check_wording(made, text, {"member": "x"})
-    wording = Wording(made, text)
-    assert wording.paragraphs("opening", {"member": "<b>Ruse** {{ x }}"}) == ("Ruse {{ x }}",)
-    assert wording.paragraphs("closing", {}) == ("<b>Fin.</b>",)
+    check_template(template_type, text, {"member": "x"})
+    template = CompiledTemplate(template_type, text)
+    assert template.render_part("opening", {"member": "<b>Ruse** {{ x }}"}) == ("Ruse {{ x }}",)
+    assert template.render_part("closing", {}) == ("<b>Fin.</b>",)
 
 
 def test_a_convocation_announces_as_there_only_the_documents_that_are(app: Application, tmp_path: Path) -> None:
@@ -441,8 +456,8 @@ def test_a_convocation_announces_as_there_only_the_documents_that_are(app: Appli
     app.meetings.save_document(SaveDocument(meeting_id=sample.meeting_id, title="Rapport moral"))
     draft = app.meetings.convocation_draft(sample.meeting_id)
     row = next(row for row in draft.recipients if row.id == sample.members["Abeille"])
-    for joins_files, said in ((True, "Documents joints ou consultables"), (False, "Documents consultables")):
-        letter = Letters(draft, LetterOptions(joins_files=joins_files)).letter(row)
-        told = letter.closing[0].replace("\u00a0", " ")
-        assert told == f"{said} au siège : Comptes. Documents à venir : Rapport moral."
-    assert draft.meeting.provided == ("Comptes",)
+    for joins_files, expected in ((True, "Documents joints ou consultables"), (False, "Documents consultables")):
+        letter = ConvocationBuilder(draft, ConvocationOptions(joins_files=joins_files)).build_letter(row)
+        closing = letter.closing[0].replace("\u00a0", " ")
+        assert closing == f"{expected} au siège : Comptes. Documents à venir : Rapport moral."
+    assert draft.meeting.attached_titles == ("Comptes",)

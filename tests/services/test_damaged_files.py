@@ -30,55 +30,55 @@ from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen.canvas import Canvas
 from sqlalchemy import func, select
 
-import secretariat.documents.merging
-import secretariat.documents.pictures
-import secretariat.documents.rendering
 import secretariat.dues.service.headcounts
-import secretariat.events.service.lists
-import secretariat.interchange.announcements
-import secretariat.interchange.emails
-import secretariat.interchange.paper_texts
-import secretariat.interchange.reports
-import secretariat.interchange.statements.reading
-import secretariat.interchange.tables
-import secretariat.interchange.votes
-import secretariat.members.transfer.service
-import secretariat.subsidies.service.expenses
+import secretariat.events.service.participant_import
+import secretariat.formats.bounce_parser
+import secretariat.formats.eml_reader
+import secretariat.formats.evoting_exports
+import secretariat.formats.link_preview
+import secretariat.formats.statements.statement_reader
+import secretariat.formats.table_reader
+import secretariat.formats.text_extraction
+import secretariat.grants.service.expenses
+import secretariat.members.importing.service
+import secretariat.pdf.concatenation
+import secretariat.pdf.image_sanitizing
+import secretariat.pdf.page_rasterizer
 from secretariat.application import Application
-from secretariat.base.apart import Apart
-from secretariat.base.clock import FixedClock
-from secretariat.base.errors import SecretariatError
-from secretariat.base.progress import Progress
-from secretariat.documents.merging import put_behind
-from secretariat.documents.rendering import rendered
-from secretariat.dues.commands.scales import NoteHeadcounts
-from secretariat.events.commands.tickets import TakeList
-from secretariat.interchange import announcements
-from secretariat.interchange.foreign import open_file, open_table, open_votes
-from secretariat.interchange.paper_texts import all_words, open_documents
-from secretariat.interchange.writers import write_table
-from secretariat.meetings.voting.rules.online.reading import Answers, examine
-from secretariat.members.records import Membership
-from secretariat.newsletter.service.letters import UnknownReader
-from secretariat.store.seal import digest_apart
-from tests.helpers import reports
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import SecretariatError
+from secretariat.core.progress import Progress
+from secretariat.core.sandbox import SandboxProcess
+from secretariat.db.checksum import compute_checksum_in_worker
+from secretariat.dues.commands.scales import RecordHeadcounts
+from secretariat.events.commands.tickets import ImportParticipants
+from secretariat.formats import link_preview
+from secretariat.formats.sandboxed_readers import open_list_file, open_table, open_votes
+from secretariat.formats.table_writer import write_table
+from secretariat.formats.text_extraction import extract_all_text, extract_document_pages
+from secretariat.meetings.voting.rules.evoting.import_preview import VoteImportOptions, preview_vote_import
+from secretariat.members.models import Membership
+from secretariat.newsletter.service.personalised_letters import UnknownReaderError
+from secretariat.pdf.concatenation import insert_enclosures
+from secretariat.pdf.page_rasterizer import render_pdf_page
+from tests.helpers import bounce_samples
 from tests.helpers.discovery import (
     find_importers,
     find_modules,
     read_sources,
 )
-from tests.helpers.proofs import rounds
+from tests.helpers.formats.statement_samples import CFONB, HELLOASSO, OFX, camt
+from tests.helpers.formats.statement_samples import LISTS as LISTS_OF_BANKS
+from tests.helpers.formats.workbook_samples import HTML, SPREADSHEETML, XLS
+from tests.helpers.services import tickets_sample
+from tests.helpers.services.dues_sample import prepare
+from tests.helpers.services.evoting_sample import FILES, load_sample_votes, prepare_evoting
+from tests.helpers.services.evoting_sample import parse_vote_file as read_votes
+from tests.helpers.services.grants import granted
+from tests.helpers.services.import_files import create_association
 from tests.helpers.statutes_pdf import statutes_pdf
-from tests.helpers.tables import tables_of
-from tests.interchange.shapes import HTML, SPREADSHEETML, XLS
-from tests.interchange.statement_samples import CFONB, HELLOASSO, OFX, camt
-from tests.interchange.statement_samples import LISTS as LISTS_OF_BANKS
-from tests.services import tickets_sample
-from tests.services.dues_sample import prepare
-from tests.services.import_files import found
-from tests.services.online_sample import FILES, online, sample
-from tests.services.online_sample import read as read_votes
-from tests.services.test_subsidies import granted
+from tests.helpers.stress_rounds import rounds
+from tests.helpers.tables import dump_tables
 
 COUNT = rounds(12, 2_000)
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120 + COUNT)]
@@ -116,15 +116,15 @@ LISTS: dict[str, Callable[[], bytes]] = {
 
 
 def damage(data: bytes, chance: Random) -> bytes:
-    """The same file after a bad stick, a cut line or a bad program; of packed files also what they hold."""
+    """Corrupt the data at random; for a ZIP archive, usually corrupt one of its entries."""
     if data.startswith(b"PK") and chance.random() < 0.7:
-        made = io.BytesIO()
-        with zipfile.ZipFile(io.BytesIO(data)) as source, zipfile.ZipFile(made, "w") as target:
+        buffer = io.BytesIO()
+        with zipfile.ZipFile(io.BytesIO(data)) as source, zipfile.ZipFile(buffer, "w") as target:
             hurt = chance.choice(source.namelist())
             for name in source.namelist():
                 content = source.read(name)
                 target.writestr(name, _damage(content, chance) if name == hurt else content)
-        return made.getvalue()
+        return buffer.getvalue()
     return _damage(data, chance)
 
 
@@ -159,23 +159,23 @@ def _damage(data: bytes, chance: Random) -> bytes:
 def tried(kind: str, valid: bytes, read: Callable[[bytes], object]) -> None:
     """Give a reader its damaged files: it may refuse them with a sentence, in time."""
     read(valid)
-    told: Counter[str] = Counter()
+    outcomes: Counter[str] = Counter()
     slowest = 0.0
     for number in range(COUNT):
         data = damage(valid, Random(f"{kind} {number}"))
         start = time.monotonic()
         try:
             read(data)
-            told["taken"] += 1
-        except SecretariatError as refusal:
-            told["refused" if str(refusal) else "refused without a word"] += 1
+            outcomes["taken"] += 1
+        except SecretariatError as expected_error:
+            outcomes["refused" if str(expected_error) else "refused without a word"] += 1
         except Exception as error:
             error.add_note(f"{kind} {number}")
             raise
         slowest = max(slowest, time.monotonic() - start)
         assert slowest < LONGEST, f"{kind} {number}"
-    assert told.keys() <= {"taken", "refused"}
-    print(f"{kind}: {dict(told)}, the slowest in {slowest:.1f} s")
+    assert outcomes.keys() <= {"taken", "refused"}
+    print(f"{kind}: {dict(outcomes)}, the slowest in {slowest:.1f} s")
 
 
 READERS: dict[Callable[..., None], set[Callable[..., object]]] = {}
@@ -193,7 +193,7 @@ def reads(*works: Callable[..., object]) -> Callable[[Callable[..., None]], Call
 
 @pytest.fixture(autouse=True)
 def _readers_reached(request: pytest.FixtureRequest) -> Iterator[None]:
-    with patch.object(Apart, "ask", autospec=True, side_effect=Apart.ask) as asked:
+    with patch.object(SandboxProcess, "run", autospec=True, side_effect=SandboxProcess.run) as asked:
         yield
     assert {resolve_name(call.args[1]) for call in asked.mock_calls} >= READERS.get(request.function, set())
 
@@ -201,27 +201,27 @@ def _readers_reached(request: pytest.FixtureRequest) -> Iterator[None]:
 def test_every_reader_is_given_damaged_files() -> None:
     works = {
         resolve_name(f"{named_module or module.__name__}:{function}")
-        for module in find_modules(re.escape(f"{Apart.__module__} import"))
+        for module in find_modules(re.escape(f"{SandboxProcess.__module__} import"))
         for named_module, function in re.findall(
             r'"(?:\{__name__\}|(secretariat\.[\w.]+)):(\w+)"', read_sources()[module.__name__]
         )
     }
-    assert works == {digest_apart}.union(*READERS.values())  # that one sums up our own file
+    assert works == {compute_checksum_in_worker}.union(*READERS.values())  # that one sums up our own file
 
 
 @pytest.fixture
 def target(tmp_path: Path, empty_file: Path) -> str:
-    """A file: servers read nothing else."""
+    """Use an SQLite file only, since these tests do not depend on the backend."""
     file = tmp_path / "test.secretariat"
     file.write_bytes(empty_file.read_bytes())
     return str(file)
 
 
 @pytest.mark.parametrize("kind", LISTS)
-@reads(secretariat.interchange.tables.parts)
+@reads(secretariat.formats.table_reader.stream_table)
 def test_a_damaged_list_is_read_whole_or_refused(app: Application, tmp_path: Path, kind: str) -> None:
     """IMPORT-05: no crash, no hang, nothing unforeseen."""
-    found(app)
+    create_association(app)
     file = tmp_path / f"liste.{kind}"
 
     def members() -> int:
@@ -250,51 +250,53 @@ Taker = tuple[str, Callable[[Path], object]]
 
 
 def _tickets(app: Application) -> Taker:
-    event_id = tickets_sample.workshop(app)
+    event_id = tickets_sample.prepare_workshop(app)
 
     def take(file: Path) -> None:
-        app.tickets.events_for(file)
-        command = TakeList(event_id=event_id, file=app.tickets.open_list(file))
-        app.tickets.examine(command)
-        app.tickets.take_list(command)
+        app.tickets.guess_events_for_file(file)
+        command = ImportParticipants(event_id=event_id, file=app.tickets.read_participant_file(file))
+        app.tickets.preview_import(command)
+        app.tickets.import_participants(command)
 
-    return "\n".join((tickets_sample.HELLOASSO, *tickets_sample.TWELVE[:4])), take
+    return "\n".join((tickets_sample.HELLOASSO, *tickets_sample.TWELVE_TICKETS[:4])), take
 
 
 def _expenses(app: Application) -> Taker:
-    found(app)
+    create_association(app)
     table = (
         "Date;Compte;Libellé;Réalisé 2026;Prévu\n12/03/2026;641;Salaires;1 000,50;900\n"
         "01/04/2026;6132;Loyer;300;\n;;;1 300,50;900\n;756;Cotisations;9;9\n"
     )
-    return table, partial(app.subsidies.import_expenses, granted(app))
+    return table, partial(app.grants.import_expenses, granted(app))
 
 
 def _headcounts(app: Application) -> Taker:
     prepare(app)
     table = "N° adhérent;Nom;Effectif\n;atelier brume;30\n2;;10 salariés\n;Inconnue;5\n;Nacelle;6\n"
-    return table, lambda file: app.dues.note_headcounts(NoteHeadcounts(counts=app.dues.read_answers(file).counts))
+    return table, lambda file: app.dues.record_headcounts(
+        RecordHeadcounts(counts=app.dues.read_headcount_file(file).counts)
+    )
 
 
 TAKERS = {
-    secretariat.events.service.lists: _tickets,
-    secretariat.subsidies.service.expenses: _expenses,
+    secretariat.events.service.participant_import: _tickets,
+    secretariat.grants.service.expenses: _expenses,
     secretariat.dues.service.headcounts: _headcounts,
 }
 
 
 def test_whatever_takes_a_table_is_given_damaged_ones() -> None:
-    takers = find_importers(open_table, open_file)
-    assert takers == {*TAKERS, secretariat.members.transfer.service}  # that one above, in every format
+    takers = find_importers(open_table, open_list_file)
+    assert takers == {*TAKERS, secretariat.members.importing.service}  # that one above, in every format
 
 
 @pytest.mark.parametrize("module", TAKERS)
-@reads(secretariat.interchange.tables.parts)
+@reads(secretariat.formats.table_reader.stream_table)
 def test_a_damaged_table_is_taken_as_one_action_or_refused(
     app: Application, tmp_path: Path, module: ModuleType
 ) -> None:
     table, take = TAKERS[module](app)
-    file, before = tmp_path / "tableau.csv", tables_of(app.store)
+    file, before = tmp_path / "tableau.csv", dump_tables(app.store)
 
     def read(data: bytes) -> None:
         file.write_bytes(data)
@@ -304,7 +306,7 @@ def test_a_damaged_table_is_taken_as_one_action_or_refused(
             app.undo()
 
     tried(TAKERS[module].__name__, table.encode(), read)
-    assert tables_of(app.store) == before
+    assert dump_tables(app.store) == before
 
 
 STATEMENTS = {
@@ -318,9 +320,9 @@ STATEMENTS = {
 
 
 @pytest.mark.parametrize("kind", STATEMENTS)
-@reads(secretariat.interchange.statements.reading.parts)
+@reads(secretariat.formats.statements.statement_reader.stream_statement)
 def test_a_damaged_statement_is_taken_whole_or_refused(app: Application, kind: str) -> None:
-    found(app)
+    create_association(app)
     times = itertools.count()
 
     def read(data: bytes) -> None:
@@ -335,16 +337,19 @@ def test_a_damaged_statement_is_taken_whole_or_refused(app: Application, kind: s
 
 
 @pytest.mark.parametrize("name", ["limesurvey.csv", "zoom-sondage.csv", "loomio.csv", "belenios-resultat.json"])
-@reads(secretariat.interchange.votes.parts)
+@reads(secretariat.formats.evoting_exports.stream_vote_file)
 def test_a_damaged_vote_file_is_taken_whole_or_refused(app: Application, clock: FixedClock, name: str) -> None:
-    held = online(app, clock)
-    ground, times = app.voting.online_ground(held.meeting), itertools.count()
-    valid, others = (FILES / name).read_bytes(), (sample("belenios-emargement.txt"), sample("belenios-election.json"))
+    held = prepare_evoting(app, clock)
+    context, times = app.voting.load_import_context(held.meeting), itertools.count()
+    valid, others = (
+        (FILES / name).read_bytes(),
+        (load_sample_votes("belenios-emargement.txt"), load_sample_votes("belenios-election.json")),
+    )
 
     def read(data: bytes) -> None:
         files = (*others, read_votes(data))
-        if examine(ground, files, Answers()).hitch is None and not next(times) % 40:
-            held.take(*files)
+        if preview_vote_import(context, files, VoteImportOptions()).blocker is None and not next(times) % 40:
+            held.import_votes(*files)
             app.undo()
 
     assert open_votes(valid).rows == read_votes(valid).rows  # read in this process, nothing unforeseen is a refusal
@@ -352,17 +357,17 @@ def test_a_damaged_vote_file_is_taken_whole_or_refused(app: Application, clock: 
 
 
 @pytest.mark.parametrize("kind", ["PNG", "JPEG"])
-@reads(secretariat.documents.pictures.drawn)
+@reads(secretariat.pdf.image_sanitizing.drawn)
 def test_a_damaged_picture_is_drawn_or_refused(app: Application, kind: str) -> None:
-    found(app)
-    made = io.BytesIO()
-    Image.effect_noise((90, 60), 50).convert("RGB").save(made, kind)
-    tried(kind, made.getvalue(), app.association.set_logo)
+    create_association(app)
+    buffer = io.BytesIO()
+    Image.effect_noise((90, 60), 50).convert("RGB").save(buffer, kind)
+    tried(kind, buffer.getvalue(), app.association.set_logo)
 
 
-@reads(secretariat.documents.merging.rewritten, secretariat.documents.rendering.parts)
+@reads(secretariat.pdf.concatenation.rewritten, secretariat.pdf.page_rasterizer.parts)
 def test_a_damaged_pdf_is_drawn_and_goes_behind_letters_or_is_named(tmp_path: Path) -> None:
-    canvas = Canvas(made := io.BytesIO(), pageCompression=0, invariant=1)  # damage reaches what the page draws
+    canvas = Canvas(buffer := io.BytesIO(), pageCompression=0, invariant=1)  # damage reaches what the page draws
     canvas.beginForm("head")
     canvas.drawImage(ImageReader(Image.linear_gradient("L").resize((9, 9))), 60, 700, 90, 90)
     canvas.endForm()
@@ -371,17 +376,17 @@ def test_a_damaged_pdf_is_drawn_and_goes_behind_letters_or_is_named(tmp_path: Pa
         canvas.drawString(60, 60 * at, "Comptes de l’année")
         canvas.circle(300, 60 * at, 20, fill=1)
     canvas.save()
-    letters, valid = tmp_path / "letters.pdf", made.getvalue()
+    letters, valid = tmp_path / "letters.pdf", buffer.getvalue()
 
     def draw(data: bytes) -> bytes:
-        page = rendered(data, 1, (200, 300), Progress())
+        page = render_pdf_page(data, 1, (200, 300), Progress())
         assert len(page.pixels) in (0, 4 * page.width * page.height)
         return page.pixels
 
     def read(data: bytes) -> None:
         draw(data)
         letters.write_bytes(valid)
-        put_behind(letters, [(0, 1)], [[("Comptes", data)]])
+        insert_enclosures(letters, [(0, 1)], [[("Comptes", data)]])
         draw(letters.read_bytes())
 
     assert len(set(draw(valid))) > 2
@@ -389,42 +394,42 @@ def test_a_damaged_pdf_is_drawn_and_goes_behind_letters_or_is_named(tmp_path: Pa
 
 
 MESSAGES = {
-    "report": reports.arrived(reports.POSTFIX, "<1@asso.example>"),
+    "report": bounce_samples.build_raw_report(bounce_samples.POSTFIX, "<1@asso.example>"),
     "answer": b"From: =?utf-8?q?L=C3=A9a?= <lea@x.example>\r\nDate: Tue, 1 Jun 2027 10:00:00 +0200\r\n"
     b"Subject: =?utf-8?q?Ne_plus_recevoir_la_lettre?=\r\n\r\nMerci.\r\n",
 }
 
 
 @pytest.mark.parametrize("kind", MESSAGES)
-@reads(secretariat.interchange.reports.heads, secretariat.interchange.reports.failure)
+@reads(secretariat.formats.bounce_parser.stream_reply_headers, secretariat.formats.bounce_parser.stream_bounce)
 def test_a_damaged_message_is_read_or_left_alone(app: Application, kind: str) -> None:
-    found(app)
+    create_association(app)
 
     def read(data: bytes) -> None:
-        with suppress(UnknownReader):
-            assert app.outbox.take_report(data) is None
-            assert app.newsletter.take_answer(data) is None
+        with suppress(UnknownReaderError):
+            assert app.outbox.import_bounce_report(data) is None
+            assert app.newsletter.process_unsubscribe_reply(data) is None
 
     tried(kind, MESSAGES[kind], read)
 
 
-@reads(secretariat.interchange.announcements.read)
+@reads(secretariat.formats.link_preview.parse_html_page)
 def test_a_damaged_page_gives_words_or_none(monkeypatch: pytest.MonkeyPatch) -> None:
     def read(data: bytes) -> None:
-        monkeypatch.setattr(announcements, "urlopen", lambda *_, **__: addinfourl(io.BytesIO(data), Message(), ""))
-        "".join(announcements.page_behind("marches.example")).encode()
+        monkeypatch.setattr(link_preview, "urlopen", lambda *_, **__: addinfourl(io.BytesIO(data), Message(), ""))
+        "".join(link_preview.fetch_page_text("marches.example")).encode()
 
     tried("page", HTML.encode(), read)
 
 
-def _word() -> bytes:
-    made = io.BytesIO()
-    with zipfile.ZipFile(made, "w", zipfile.ZIP_DEFLATED) as archive:
+def _build_docx() -> bytes:
+    buffer = io.BytesIO()
+    with zipfile.ZipFile(buffer, "w", zipfile.ZIP_DEFLATED) as archive:
         archive.writestr("word/document.xml", '<w:p><w:t>Bail d&#8217;été</w:t></w:p><w:br w:type="page"/>Fin')
-    return made.getvalue()
+    return buffer.getvalue()
 
 
-def _paper() -> bytes:
+def _build_pdf() -> bytes:
     return statutes_pdf((FINGERPRINT,))
 
 
@@ -433,57 +438,59 @@ def _saved_email() -> bytes:
     message["From"], message["Subject"] = "Léa Roux <lea@x.example>", "Procès-verbal"
     message["Date"] = "Fri, 28 May 2027 09:40:00 +0200"
     message.set_content(f"<p>Voilà&#160;: {FINGERPRINT}</p>", subtype="html", charset="iso-8859-1")
-    message.add_attachment(_word(), "application", "octet-stream", filename="bail d’été.docx")
+    message.add_attachment(_build_docx(), "application", "octet-stream", filename="bail d’été.docx")
     message.set_boundary("partie")
     return message.as_bytes()
 
 
 FINGERPRINT = f"SHA-256 {'0123456789abcdef' * 4}"
-STAMP = Path(__file__).parents[1] / "interchange" / "stamp.tsr"  # by « openssl ts », with a key that was thrown away
-PAPERS = {"pdf": _paper, "eml": _saved_email, "tsr": STAMP.read_bytes}
-DOCUMENTS = {"pdf": _paper, "docx": _word, "xlsx": LISTS["xlsx"], "txt": LISTS["csv"], "eml": _saved_email}
+STAMP = Path(__file__).parents[1] / "formats" / "stamp.tsr"  # by « openssl ts », with a key that was thrown away
+DOCUMENT_BUILDERS = {"pdf": _build_pdf, "eml": _saved_email, "tsr": STAMP.read_bytes}
+DOCUMENTS = {"pdf": _build_pdf, "docx": _build_docx, "xlsx": LISTS["xlsx"], "txt": LISTS["csv"], "eml": _saved_email}
 
 
-@reads(secretariat.documents.merging.texts)
+@reads(secretariat.pdf.concatenation.texts)
 def test_damaged_statutes_are_kept_or_refused(app: Application) -> None:
-    found(app)
-    tried("statutes", statutes_pdf(), lambda data: app.statutes.attach(data, "statuts.pdf", date(2026, 1, 1)))
+    create_association(app)
+    tried("statutes", statutes_pdf(), lambda data: app.statutes.attach_pdf(data, "statuts.pdf", date(2026, 1, 1)))
 
 
-@reads(secretariat.interchange.emails.parts)
+@reads(secretariat.formats.eml_reader.stream_email_parts)
 def test_a_damaged_email_is_kept_with_its_record_or_refused(app: Application, tmp_path: Path) -> None:
     member, file = prepare(app)["Caillou"], tmp_path / "message.eml"
 
     def read(data: bytes) -> None:
         file.write_bytes(data)
-        (kept,) = app.notes.keep_files(member, [file])
+        (kept,) = app.notes.attach_files(member, [file])
         assert app.notes.file_content(kept) == data
         app.undo()
 
     tried("saved e-mail", _saved_email(), read)
 
 
-@pytest.mark.parametrize("kind", PAPERS)
-@reads(secretariat.interchange.paper_texts.parts)
+@pytest.mark.parametrize("kind", DOCUMENT_BUILDERS)
+@reads(secretariat.formats.text_extraction.stream_text_and_stamps)
 def test_a_damaged_paper_is_compared_with_the_register_or_refused(app: Application, tmp_path: Path, kind: str) -> None:
-    found(app)
+    create_association(app)
     file = tmp_path / f"papier.{kind}"
 
     def read(data: bytes) -> None:
         file.write_bytes(data)
-        assert app.register.compare([file]).testimonies
+        assert app.minute_book.verify_against([file]).evidence_checks
 
-    tried(f"witness {kind}", PAPERS[kind](), read)
+    tried(f"witness {kind}", DOCUMENT_BUILDERS[kind](), read)
 
 
 @pytest.mark.parametrize("kind", DOCUMENTS)
-@reads(secretariat.interchange.paper_texts.document, secretariat.interchange.paper_texts.unpacked)
+@reads(
+    secretariat.formats.text_extraction.stream_document_pages, secretariat.formats.text_extraction.stream_nested_texts
+)
 def test_a_damaged_document_gives_words_or_none(kind: str) -> None:
     waiting: list[bytes] = []
-    pages = open_documents(iter(waiting.pop, None))  # one after the other, as the search reads them
+    pages = extract_document_pages(iter(waiting.pop, None))  # one after the other, as the search reads them
 
     def read(data: bytes) -> None:
         waiting.append(data)
-        "".join((*next(pages), all_words(data))).encode()
+        "".join((*next(pages), extract_all_text(data))).encode()
 
     tried(f"document {kind}", DOCUMENTS[kind](), read)

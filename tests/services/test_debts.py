@@ -10,33 +10,33 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.dues.commands import RecordPayment
-from secretariat.dues.reads.debtors import debtors
+from secretariat.dues.queries.letter_recipients import load_debtors
 from secretariat.dues.rows.debtors import Debtor
-from secretariat.dues.rules.reminders import NOTICE, REMINDER, Written
-from secretariat.mailing.records import Mailing, Message
+from secretariat.dues.rules.reminders import NOTICE, REMINDER, PastReminder
+from secretariat.mailing.models import Mailing, Message
 from secretariat.mailing.rules import MessageState
 from secretariat.members.commands import AddContact, ChangeState, NewContact
-from secretariat.members.records import PartyAddress
-from secretariat.members.rules import AddressKind, Channel, Role, State
-from tests.services.dues_sample import called, terms
+from secretariat.members.models import PartyAddress
+from secretariat.members.rules import AddressKind, Channel, ContactRoleKind, State
+from tests.helpers.services.dues_sample import build_dues_call, prepare_with_dues
 
 TODAY = date(2027, 6, 1)
 
 
 @pytest.fixture
 def members(app: Application) -> dict[str, int]:
-    """The sample with the dues of 2026 and 2027 called."""
-    found = called(app)
+    """Create the sample with the dues of 2026 and 2027 called."""
+    party_ids = prepare_with_dues(app)
     scale = app.dues.campaign_draft().scale_id
     assert scale is not None
-    app.dues.call_dues(terms(scale, year=2026, called_on=date(2026, 1, 5)))
-    return found
+    app.dues.call_dues(build_dues_call(scale, year=2026, called_on=date(2026, 1, 5)))
+    return party_ids
 
 
-def found_of(app: Application, party_id: int) -> Debtor:
+def load_debtor(app: Application, party_id: int) -> Debtor:
     with app.store.read() as unit:
         dues = app.dues.debts()
-        return next(each for each in debtors(unit.session, TODAY, dues) if each.reader.party_id == party_id)
+        return next(debtor for debtor in load_debtors(unit.session, TODAY, dues) if debtor.reader.party_id == party_id)
 
 
 def pay(app: Application, party_id: int, amount: str) -> None:
@@ -72,7 +72,11 @@ def test_dues_are_asked_from_the_contact_for_invoicing_at_the_billing_address(
     app: Application, members: dict[str, int]
 ) -> None:
     company = members["Brume"]
-    for first_name, role in (("Claire", Role.REPRESENTATIVE), ("Nadia", Role.INVOICING), ("Paul", Role.CONVOCATIONS)):
+    for first_name, role in (
+        ("Claire", ContactRoleKind.REPRESENTATIVE),
+        ("Nadia", ContactRoleKind.INVOICING),
+        ("Paul", ContactRoleKind.CONVOCATIONS),
+    ):
         person = NewContact(
             first_name=first_name, last_name="Aubert", email=f"{first_name.lower()}@brume.fr", roles=(role,)
         )
@@ -80,13 +84,13 @@ def test_dues_are_asked_from_the_contact_for_invoicing_at_the_billing_address(
     with app.store.write("Sample") as unit:
         for kind, city in ((AddressKind.POSTAL, "Poitiers"), (AddressKind.BILLING, "Niort")):
             unit.add(PartyAddress(party_id=company, kind=kind, street="3 rue Basse", postcode="79000", city=city))
-    reader = found_of(app, company).reader
+    reader = load_debtor(app, company).reader
     assert (reader.email, reader.representative) == ("nadia@brume.fr", "Nadia Aubert")
     assert reader.address_lines == ("Atelier Brume", "Nadia AUBERT", "3 RUE BASSE", "79000 NIORT")
 
 
 def test_without_a_contact_the_company_itself_is_written_to(app: Application, members: dict[str, int]) -> None:
-    reader = found_of(app, members["Nacelle"]).reader
+    reader = load_debtor(app, members["Nacelle"]).reader
     assert (reader.name, reader.representative, reader.civility) == ("Nacelle", "", "")
     assert reader.channel is Channel.PAPER
     assert reader.address_problem is not None
@@ -101,9 +105,9 @@ def test_letters_about_it_are_known_from_the_outbox(app: Application, members: d
     written(app, company, "invitation")
     written(app, members["Nacelle"])
     day = date(2027, 4, 2)
-    assert found_of(app, company).written == (
-        Written(made_on=day, sent_on=day),
-        Written(made_on=day, sent_on=None, is_notice=True),
+    assert load_debtor(app, company).reminder_history == (
+        PastReminder(created_on=day, sent_on=day),
+        PastReminder(created_on=day, sent_on=None, is_notice=True),
     )
 
 
@@ -111,15 +115,15 @@ def test_a_due_tells_when_it_was_last_reminded(app: Application, members: dict[s
     written(app, members["Brume"])
     written(app, members["Brume"], sent_on=date(2027, 5, 3))
     written(app, members["Nacelle"], sent_on=date(2027, 1, 15))  # of the year before
-    said = {(row.name, row.year): row.reminded_on for row in app.dues.debts()}
-    assert said["Atelier Brume", 2027] == date(2027, 5, 3)
-    assert said["Nacelle", 2026] == date(2027, 1, 15)
-    assert said["Nacelle", 2027] is None
-    assert said["Caillou & Fils", 2027] is None
+    reminder_dates = {(row.name, row.year): row.reminded_on for row in app.dues.debts()}
+    assert reminder_dates["Atelier Brume", 2027] == date(2027, 5, 3)
+    assert reminder_dates["Nacelle", 2026] == date(2027, 1, 15)
+    assert reminder_dates["Nacelle", 2027] is None
+    assert reminder_dates["Caillou & Fils", 2027] is None
 
 
 def test_who_left_is_known(app: Application, members: dict[str, int]) -> None:
     company = members["Brume"]
-    assert found_of(app, company).left_on is None
+    assert load_debtor(app, company).left_on is None
     app.members.change_state(ChangeState(party_id=company, state=State.RESIGNED, since=date(2027, 5, 31)))
-    assert found_of(app, company).left_on == date(2027, 5, 31)
+    assert load_debtor(app, company).left_on == date(2027, 5, 31)

@@ -2,21 +2,20 @@
 
 from __future__ import annotations
 
-from datetime import date, time
+from datetime import date
 
 import pytest
 
 from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation
-from secretariat.association.rules import MeetingKind
-from secretariat.base.errors import Invalid, StaleRecord
-from secretariat.meetings.commands import SaveMeeting
+from secretariat.core.errors import StaleRecordError, ValidationError
 from secretariat.meetings.decisions.commands import SaveDecision
-from secretariat.meetings.decisions.rules import DecisionState, Horizon
-from secretariat.meetings.decisions.service import CarriedOverAlready, DecisionStep, NothingCarriedOver
-from tests.helpers.seats import elsewhere
-from tests.helpers.statutes import record_usual
+from secretariat.meetings.decisions.rules import DecisionHorizon, DecisionState
+from secretariat.meetings.decisions.service import DecisionStateError, FollowUpExistsError, NoOpenDecisionsError
+from tests.helpers.services.decisions import board
+from tests.helpers.statutes import record_usual_statutes
 from tests.helpers.tables import assert_undoable
+from tests.helpers.workstations import other_workstation
 
 pytestmark = pytest.mark.both_databases
 
@@ -24,11 +23,7 @@ pytestmark = pytest.mark.both_databases
 @pytest.fixture(autouse=True)
 def association(app: Application) -> None:
     app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
-    record_usual(app)
-
-
-def board(app: Application, held_on: date) -> int:
-    return app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BOARD, held_on=held_on, starts=time(15)))
+    record_usual_statutes(app)
 
 
 def decide(app: Application, meeting_id: int, text: str, due_on: date | None = None, **more: object) -> int:
@@ -62,10 +57,10 @@ def test_late_decisions_come_first_and_closed_ones_last(app: Application) -> Non
     decide(app, meeting, "En retard", date(2027, 5, 15))
     app.decisions.close(decide(app, meeting, "Faite", date(2027, 5, 1)), "Envoyée")
     assert [row.text for row in app.decisions.decisions()] == ["En retard", "À venir", "Sans échéance", "Faite"]
-    assert [row.text for row in app.decisions.late()] == ["En retard"]
-    assert [row.text for row in app.decisions.late(date(2027, 7, 1))] == ["En retard", "À venir"]
+    assert [row.text for row in app.decisions.overdue_decisions()] == ["En retard"]
+    assert [row.text for row in app.decisions.overdue_decisions(date(2027, 7, 1))] == ["En retard", "À venir"]
     assert len(app.decisions.decisions(open_only=True)) == 3
-    assert app.decisions.late(date(2027, 5, 15)) == ()
+    assert app.decisions.overdue_decisions(date(2027, 5, 15)) == ()
 
 
 def test_decisions_are_started_done_dropped_and_taken_up_again(app: Application) -> None:
@@ -74,10 +69,10 @@ def test_decisions_are_started_done_dropped_and_taken_up_again(app: Application)
     assert_undoable(app, lambda: app.decisions.close(decision, " Envoyée ", date(2027, 5, 20)))
     row = app.decisions.decision(decision)
     assert (row.state, row.closed_on, row.outcome) == (DecisionState.DONE, date(2027, 5, 20), "Envoyée")
-    with pytest.raises(DecisionStep):
+    with pytest.raises(DecisionStateError):
         app.decisions.drop(decision)
     assert_undoable(app, lambda: app.decisions.reopen(decision))
-    with pytest.raises(DecisionStep):
+    with pytest.raises(DecisionStateError):
         app.decisions.reopen(decision)
     assert_undoable(app, lambda: app.decisions.drop(decision, "Sans objet"))
     assert app.decisions.decision(decision).closed_on == date(2027, 6, 1)
@@ -87,27 +82,29 @@ def test_a_decision_changed_elsewhere_is_not_overwritten(app: Application) -> No
     meeting = board(app, date(2027, 5, 11))
     decision = decide(app, meeting, "Renvoyer la charte")
     version = app.decisions.decision(decision).version
-    decide(app, meeting, "Renvoyer la charte signée", decision_id=decision, version=version, horizon=Horizon.LONG)
-    with elsewhere(app) as other, pytest.raises(StaleRecord):
+    decide(
+        app, meeting, "Renvoyer la charte signée", decision_id=decision, version=version, horizon=DecisionHorizon.LONG
+    )
+    with other_workstation(app) as other, pytest.raises(StaleRecordError):
         decide(other, meeting, "La mienne", decision_id=decision, version=version)
-    assert app.decisions.decision(decision).horizon is Horizon.LONG
+    assert app.decisions.decision(decision).horizon is DecisionHorizon.LONG
 
 
 def test_a_decision_says_something() -> None:
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         SaveDecision(meeting_id=1, text="  ")
 
 
 def test_open_decisions_are_the_first_item_of_the_next_agenda(app: Application) -> None:
     may, june = board(app, date(2027, 5, 11)), board(app, date(2027, 6, 8))
-    with pytest.raises(NothingCarriedOver):
-        app.decisions.add_carried_over(june)
+    with pytest.raises(NoOpenDecisionsError):
+        app.decisions.add_follow_up_item(june)
     decide(app, may, "Acheter un micro", date(2027, 6, 20), responsible="Karim Khelifi")
     decide(app, may, "Renvoyer la charte", date(2027, 5, 20))
     app.decisions.close(decide(app, may, "Faite"))
     decide(app, june, "De cette réunion")
-    assert_undoable(app, lambda: app.decisions.add_carried_over(june))
-    agenda = app.meetings.sheet(june).agenda
+    assert_undoable(app, lambda: app.decisions.add_follow_up_item(june))
+    agenda = app.meetings.detail(june).agenda
     assert [item.title for item in agenda] == ["Suivi des décisions"]
     assert agenda[0].details.splitlines() == [
         "2027-CA-05-02 · Renvoyer la charte (échéance le 20 mai 2027, en retard)",
@@ -118,7 +115,7 @@ def test_open_decisions_are_the_first_item_of_the_next_agenda(app: Application) 
 def test_decisions_are_followed_up_once_on_an_agenda(app: Application) -> None:
     may, june = board(app, date(2027, 5, 11)), board(app, date(2027, 6, 8))
     decide(app, may, "Renvoyer la charte")
-    app.decisions.add_carried_over(june)
-    with pytest.raises(CarriedOverAlready):
-        app.decisions.add_carried_over(june)
-    assert len(app.meetings.sheet(june).agenda) == 1
+    app.decisions.add_follow_up_item(june)
+    with pytest.raises(FollowUpExistsError):
+        app.decisions.add_follow_up_item(june)
+    assert len(app.meetings.detail(june).agenda) == 1

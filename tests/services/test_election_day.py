@@ -8,15 +8,15 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.association.rules import MeetingKind
-from secretariat.base.clock import FixedClock
-from secretariat.bodies.commands import EndMandate, SaveBody, SaveMandate
-from secretariat.bodies.rows import Watch
-from secretariat.bodies.rules import BodyKind
+from secretariat.committees.commands import EndMandate, SaveCommittee, SaveMandate
+from secretariat.committees.rows import CommitteeWarningKind
+from secretariat.committees.rules import CommitteeKind
+from secretariat.core.clock import FixedClock
 from secretariat.meetings.commands import SaveMeeting
-from secretariat.meetings.sitting.commands import CheckIn
-from secretariat.members.records import Party
+from secretariat.meetings.live_meeting.commands import MeetingCheckIn
+from secretariat.members.models import Party
 from secretariat.members.rules import PartyKind
-from tests.services.board_sample import NAMES, at, prepare_board
+from tests.helpers.services.board_sample import NAMES, at, prepare_board
 
 DAY = date(2027, 6, 17)  # the board meets at 15:00
 NEW = "Rose Vidal"
@@ -31,15 +31,15 @@ def renewed(app: Application, leaver: str = "Hugo") -> int:
     meeting, people = prepare_board(app)
     with app.store.write("People") as unit:
         rose = unit.add(Party(kind=PartyKind.PERSON, name=NEW, sort_key="vidal rose", folded_name=NEW)).id
-    former = {each.person_id: each for each in app.bodies.mandates()}
+    former = {mandate.person_id: mandate for mandate in app.committees.mandates()}
     for leaving, entering in ((people["Basile"], people["Basile"]), (people[leaver], rose)):
-        seat = former[leaving]
-        app.bodies.end_mandate(EndMandate(mandate_id=seat.id, ended_on=DAY))
-        app.bodies.save_mandate(
+        mandate = former[leaving]
+        app.committees.end_mandate(EndMandate(mandate_id=mandate.id, ended_on=DAY))
+        app.committees.save_mandate(
             SaveMandate(
-                body_id=seat.body_id,
+                body_id=mandate.body_id,
                 person_id=entering,
-                function=seat.function,
+                function=mandate.function,
                 starts_on=DAY,
                 planned_end_on=date(2029, 6, 1),
             )
@@ -57,36 +57,36 @@ def test_one_board_meets_on_that_day_not_both(
         plan(app, MeetingKind.ORDINARY, hour)
     roll = app.meetings.roll(meeting)
     expected = {*NAMES, NEW} - {"Hugo Delmas" if is_new else NEW}
-    assert sorted(each.name for each in roll.entries) == sorted(expected)
+    assert sorted(entry.name for entry in roll.entries) == sorted(expected)
     assert app.meetings.recipient_count(meeting) == len(expected)
-    app.sitting.check_in(CheckIn(meeting_id=meeting, party_id=roll.entries[0].party_id))
-    assert {each.name for each in app.meetings.roll(meeting).entries} == expected  # as they are kept from now on
+    app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=roll.entries[0].party_id))
+    assert {entry.name for entry in app.meetings.roll(meeting).entries} == expected  # as they are kept from now on
 
 
 def test_the_seats_are_not_counted_twice_on_that_day(app: Application) -> None:
     renewed(app)
-    (board,) = app.bodies.board(DAY)
+    (board,) = app.committees.committee_details(DAY)
     assert len(board.seats) == board.body.sitting_count == board.body.seats
-    assert Watch.ABOVE_SEATS not in {each.watch for each in board.warned}
+    assert CommitteeWarningKind.ABOVE_SEATS not in {warning.kind for warning in board.warnings}
 
 
 def test_who_leaves_with_nobody_in_his_place_sits_until_the_evening(app: Application) -> None:
     meeting, _people = prepare_board(app)
-    app.bodies.end_mandate(EndMandate(mandate_id=app.bodies.mandates()[-1].id, ended_on=DAY))
+    app.committees.end_mandate(EndMandate(mandate_id=app.committees.mandates()[-1].id, ended_on=DAY))
     assert len(app.meetings.roll(meeting).entries) == len(NAMES)
 
 
 def test_blank_pouvoirs_of_the_new_board_go_to_the_new_president(app: Application) -> None:
     meeting = renewed(app, "Alix")
-    (rose,) = (each.party_id for each in app.meetings.roll(meeting).entries if each.name == NEW)
-    assert app.sitting.sheet(meeting).president_id == rose
+    (rose,) = (entry.party_id for entry in app.meetings.roll(meeting).entries if entry.name == NEW)
+    assert app.live_meeting.detail(meeting).president_id == rose
 
 
 @pytest.mark.parametrize(("hour", "count"), [(14, 1), (16, 2)])
 def test_who_is_elected_to_the_bureau_sits_once_the_board_has_met(app: Application, hour: int, count: int) -> None:
     _meeting, people = prepare_board(app)
     plan(app, MeetingKind.ORDINARY, 10)
-    bureau = app.bodies.save_body(SaveBody(name="Bureau", kind=BodyKind.BUREAU))
+    bureau = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU))
     for name, day in (("Alix", date(2026, 6, 1)), ("Hugo", DAY)):
-        app.bodies.save_mandate(SaveMandate(body_id=bureau, person_id=people[name], starts_on=day))
+        app.committees.save_mandate(SaveMandate(body_id=bureau, person_id=people[name], starts_on=day))
     assert len(app.meetings.roll(plan(app, MeetingKind.BUREAU, hour)).entries) == count

@@ -8,26 +8,26 @@ from typing import Any
 
 import pytest
 
-from secretariat.base.errors import Refusal
-from secretariat.base.money import currency
-from secretariat.subsidies.transfer import listed_expenses
+from secretariat.core.errors import UserError
+from secretariat.core.money import get_currency
+from secretariat.grants.importing import parse_expense_table
 
 
 def read(table: str, year_to: int = 2026, closed_on: date = date(2026, 12, 31)) -> list[tuple[object, ...]]:
-    subsidy: Any = SimpleNamespace(
+    grant: Any = SimpleNamespace(
         year_from=2026,
         year_to=year_to,
         years="2026",
         closed_on=closed_on,
-        currency=currency("EUR"),
+        currency=get_currency("EUR"),
         today=date(2027, 6, 1),
     )
     headers, *rows = (line.split(";") for line in table.split("|"))
-    return [(each.year, each.paid) for each in listed_expenses(headers, rows, subsidy)]
+    return [(expense.year, expense.paid) for expense in parse_expense_table(headers, rows, grant)]
 
 
 @pytest.mark.parametrize(
-    ("table", "said"),
+    ("table", "message"),
     [
         *(
             (f"Libellé;{header}|Eau;1", header)
@@ -55,10 +55,10 @@ def read(table: str, year_to: int = 2026, closed_on: date = date(2026, 12, 31)) 
         ("Libellé;Payé|Eau;1|;900", "900"),
     ],
 )
-def test_what_is_doubtful_is_refused_by_its_name(table: str, said: str) -> None:
-    with pytest.raises(Refusal) as refusal:
+def test_what_is_doubtful_is_refused_by_its_name(table: str, message: str) -> None:
+    with pytest.raises(UserError) as error:
         read(table)
-    assert said in str(refusal.value)
+    assert message in str(error.value)
 
 
 @pytest.mark.parametrize(
@@ -80,5 +80,5 @@ def test_what_is_plain_is_taken(table: str) -> None:
 def test_a_day_or_a_header_tells_the_financial_year() -> None:
     for table in ("Date;Libellé;Payé|12/03/2027;Eau;1", "Libellé;Réalisé 2026-2027|Eau;1"):
         assert read(table, 2027, date(2028, 8, 31)) == [(2026, 1)]
-    with pytest.raises(Refusal, match="Budget 2027"):
+    with pytest.raises(UserError, match="Budget 2027"):
         read("Libellé;Réalisé 2026;Budget 2027|Eau;1;2", 2027)

@@ -11,30 +11,30 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation
-from secretariat.base.clock import FixedClock
-from secretariat.base.errors import Refusal
-from secretariat.directory.transfer import ExportColumn
-from secretariat.interchange.tables import read_table
-from secretariat.interchange.vcards import read_vcards
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import UserError
+from secretariat.db.store import Store
+from secretariat.formats.table_reader import read_table
+from secretariat.formats.vcards import read_vcards
 from secretariat.members.commands import AddMember, EditMember, NewAddress, NewContact, SaveCategory, SaveCollege
-from secretariat.members.records import Consent
-from secretariat.members.rules import AddressKind, Channel, PartyKind, Role, State
-from secretariat.store.store import Store
-from tests.helpers.tables import tables_of
-from tests.services.import_files import counts, csv_file, found
+from secretariat.members.models import Consent
+from secretariat.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
+from secretariat.overview.exporting import ExportColumn
+from tests.helpers.services.import_files import counts, create_association, csv_file
+from tests.helpers.tables import dump_tables
 
 
 @pytest.fixture
 def other(tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
-    """A second, empty association."""
-    application = Application(Store.create(tmp_path / "other.secretariat", clock=clock, actor="A", seat="s"))
+    """Create a second, empty association."""
+    application = Application(Store.create(tmp_path / "other.secretariat", clock=clock, actor="A", workstation="s"))
     application.association.create_association(CreateAssociation(name="L'autre"))
     yield application
     application.close()
 
 
 def _fill(app: Application) -> None:
-    category = found(app).members.save_category(SaveCategory(name="Entreprises"))
+    category = create_association(app).members.save_category(SaveCategory(name="Entreprises"))
     honorary = app.members.save_category(SaveCategory(name="Honneur", is_honorary=True))
     college = app.members.save_college(SaveCollege(name="Fondateurs"))
     parent = app.members.add_member(
@@ -78,7 +78,7 @@ def _fill(app: Application) -> None:
                     email="claire@tonnelier.fr",
                     phone="05 45 00 00 02",
                     mobile="06 12 34 56 78",
-                    roles=(Role.REPRESENTATIVE, Role.CONVOCATIONS),
+                    roles=(ContactRoleKind.REPRESENTATIVE, ContactRoleKind.CONVOCATIONS),
                     since=date(2021, 3, 1),
                     born_on=date(1970, 5, 1),
                     profession="Tonnelière",
@@ -122,10 +122,10 @@ def test_an_export_imported_elsewhere_exports_the_same(
 ) -> None:
     _fill(app)
     first, second = tmp_path / f"un{suffix}", tmp_path / f"deux{suffix}"
-    assert app.directory.export_members(first).count == 4
+    assert app.overview.export_members(first).count == 4
     report = other.imports.import_file(first)
     assert (counts(report), report.warnings, report.notes) == ({"new": 4}, 0, ())
-    other.directory.export_members(second)
+    other.overview.export_members(second)
     mine, theirs = read_table(first), read_table(second)
     assert mine.headers == theirs.headers
     assert [row.cells for row in mine.rows] == [row.cells for row in theirs.rows]
@@ -134,10 +134,10 @@ def test_an_export_imported_elsewhere_exports_the_same(
 
 def test_contact_cards_bring_the_whole_record_back(app: Application, other: Application, tmp_path: Path) -> None:
     _fill(app)
-    app.directory.export_members(tmp_path / "un.vcf")
+    app.overview.export_members(tmp_path / "un.vcf")
     assert counts(other.imports.import_file(tmp_path / "un.vcf")) == {"new": 4}
-    for each, name in ((app, "un.csv"), (other, "deux.csv")):
-        each.directory.export_members(tmp_path / name)
+    for application, name in ((app, "un.csv"), (other, "deux.csv")):
+        application.overview.export_members(tmp_path / name)
     assert (tmp_path / "un.csv").read_bytes() == (tmp_path / "deux.csv").read_bytes()
 
 
@@ -150,29 +150,31 @@ def test_all_the_contacts_of_an_organisation_come_back(
     category = app.members.categories()[0].id
     app.members.add_member(AddMember(name="Équipe nombreuse", category_id=category, contacts=tuple(people)))
     target = tmp_path / f"un{suffix}"
-    app.directory.export_members(target, search="equipe nombreuse")
+    app.overview.export_members(target, search="equipe nombreuse")
     other.imports.import_file(target)
-    (row,) = other.directory.rows()
-    assert {each.email for each in other.members.member(row.id).contacts} == {each.email for each in people}
+    (row,) = other.overview.rows()
+    assert {contact.email for contact in other.members.member(row.id).contacts} == {contact.email for contact in people}
 
 
 def test_an_export_says_what_a_cell_of_excel_does_not_hold(app: Application, tmp_path: Path) -> None:
     _fill(app)
     category = app.members.categories()[0].id
     app.members.add_member(AddMember(name="Roman", category_id=category, notes="x" * 40_000))
-    (note,) = app.directory.export_members(tmp_path / "un.xlsx").notes
+    (note,) = app.overview.export_members(tmp_path / "un.xlsx").notes
     assert note.startswith("Roman\u00a0: «\u00a0Notes\u00a0» est trop long")
-    assert app.directory.export_members(tmp_path / "un.csv").notes == ()
+    assert app.overview.export_members(tmp_path / "un.csv").notes == ()
 
 
 def test_what_the_prefecture_asks_of_persons_comes_back(app: Application, other: Application, tmp_path: Path) -> None:
     _fill(app)
-    app.directory.export_members(tmp_path / "un.csv")
+    app.overview.export_members(tmp_path / "un.csv")
     other.imports.import_file(tmp_path / "un.csv")
-    rows = {row.name: row.id for row in other.directory.rows()}
+    rows = {row.name: row.id for row in other.overview.rows()}
     sailor = other.members.member(rows["Jean Le Goff"])
     assert (sailor.born_on, sailor.profession, sailor.nationality) == (date(1951, 8, 30), "Marin-pêcheur", "Française")
-    claire = next(each for each in other.members.member(rows["Tonnelier"]).contacts if each.first_name == "Claire")
+    claire = next(
+        contact for contact in other.members.member(rows["Tonnelier"]).contacts if contact.first_name == "Claire"
+    )
     assert (claire.born_on, claire.profession, claire.function) == (date(1970, 5, 1), "Tonnelière", "Gérante")
     header = (tmp_path / "un.csv").read_text("utf-8-sig").splitlines()[0]
     assert "Contact 1 – profession" in header
@@ -182,13 +184,15 @@ def test_what_the_prefecture_asks_of_persons_comes_back(app: Application, other:
         "utf-8",
     )
     other.imports.import_file(tmp_path / "maj.csv")
-    claire = next(each for each in other.members.member(rows["Tonnelier"]).contacts if each.first_name == "Claire")
+    claire = next(
+        contact for contact in other.members.member(rows["Tonnelier"]).contacts if contact.first_name == "Claire"
+    )
     assert claire.profession == "Luthière"
 
 
 def test_french_excel_opens_the_csv_as_it_is(app: Application, tmp_path: Path) -> None:
     _fill(app)
-    app.directory.export_members(tmp_path / "export.csv")
+    app.overview.export_members(tmp_path / "export.csv")
     data = (tmp_path / "export.csv").read_bytes()
     assert data.startswith(b"\xef\xbb\xbf")
     first, *_lines = data.decode("utf-8-sig").split("\r\n")
@@ -202,8 +206,8 @@ def test_an_export_is_ready_for_a_mail_merge_of_firms_and_people_alike(app: Appl
         ("Alpha", "Mme", "Claire", "Aubert", "1 rue Haute", "79000", "Niort"),
         ("", "M.", "Luc", "Roux", "2 rue Basse", "64000", "Pau"),
     ]
-    found(app).imports.import_file(csv_file(tmp_path / "a.csv", rows))
-    app.directory.export_members(tmp_path / "un.xlsx")
+    create_association(app).imports.import_file(csv_file(tmp_path / "a.csv", rows))
+    app.overview.export_members(tmp_path / "un.xlsx")
     table = read_table(tmp_path / "un.xlsx")
     assert table.headers[-2:] == ("Publipostage appel", "Publipostage adresse")
     assert [(row.cells[-2], row.cells[-1].splitlines()) for row in table.rows] == [
@@ -214,24 +218,24 @@ def test_an_export_is_ready_for_a_mail_merge_of_firms_and_people_alike(app: Appl
 
 def test_an_export_keeps_what_was_searched(app: Application, tmp_path: Path) -> None:
     _fill(app)
-    assert app.directory.export_members(tmp_path / "export.csv", search="angouleme tonn").count == 1
+    assert app.overview.export_members(tmp_path / "export.csv", search="angouleme tonn").count == 1
 
 
 def test_records_that_were_put_away_are_exported_when_they_are_asked_for(app: Application, tmp_path: Path) -> None:
     _fill(app)
-    row = app.directory.rows()[0]
+    row = app.overview.rows()[0]
     app.members.archive_members([row.id])
-    assert app.directory.export_members(tmp_path / "export.csv", only={row.id}).count == 1
+    assert app.overview.export_members(tmp_path / "export.csv", only={row.id}).count == 1
 
 
 def test_an_export_holds_the_shown_columns_of_the_shown_rows_in_their_order(app: Application, tmp_path: Path) -> None:
     _fill(app)
-    rows = sorted(app.directory.rows(), key=lambda row: row.name, reverse=True)[:2]
+    rows = sorted(app.overview.rows(), key=lambda row: row.name, reverse=True)[:2]
     columns = (
         ExportColumn(title="Nom", value=lambda row: row.name),
         ExportColumn(title="Effectif", value=lambda row: row.headcount),
     )
-    assert app.directory.export_rows(tmp_path / "vue.csv", columns, rows) == 2
+    assert app.overview.export_rows(tmp_path / "vue.csv", columns, rows) == 2
     table = read_table(tmp_path / "vue.csv")
     assert (table.headers, [row.cells for row in table.rows]) == (
         ("Nom", "Effectif"),
@@ -241,7 +245,7 @@ def test_an_export_holds_the_shown_columns_of_the_shown_rows_in_their_order(app:
 
 def test_contact_cards_name_persons_and_the_contacts_of_organisations(app: Application, tmp_path: Path) -> None:
     _fill(app)
-    app.directory.export_members(tmp_path / "contacts.vcf")
+    app.overview.export_members(tmp_path / "contacts.vcf")
     cards = read_vcards((tmp_path / "contacts.vcf").read_bytes())
     assert {(card.full_name, card.organization) for card in cards} == {
         ("Claire Aubert", "Tonnelier"),
@@ -258,10 +262,10 @@ def test_contact_cards_name_persons_and_the_contacts_of_organisations(app: Appli
 
 def test_an_unknown_ending_is_refused_and_nothing_changes(app: Application, tmp_path: Path) -> None:
     _fill(app)
-    before = tables_of(app.store)
-    with pytest.raises(Refusal, match=r"export\.doc.*\.vcf"):
-        app.directory.export_members(tmp_path / "export.doc")
-    assert tables_of(app.store) == before
+    before = dump_tables(app.store)
+    with pytest.raises(UserError, match=r"export\.doc.*\.vcf"):
+        app.overview.export_members(tmp_path / "export.doc")
+    assert dump_tables(app.store) == before
     assert not (tmp_path / "export.doc").exists()
 
 
@@ -270,7 +274,7 @@ def test_who_asked_for_no_letter_gets_none_from_the_next_file(
     app: Application, other: Application, tmp_path: Path, suffix: str
 ) -> None:
     _fill(app)
-    row = app.directory.rows()[0]
+    row = app.overview.rows()[0]
     with app.store.write("Consents") as unit:
         unit.add(
             Consent(
@@ -282,18 +286,20 @@ def test_who_asked_for_no_letter_gets_none_from_the_next_file(
             )
         )
         unit.add(Consent(party_id=row.id, purpose="publication", given_on=date(2026, 1, 12)))
-    app.directory.export_members(tmp_path / f"un{suffix}")
+    app.overview.export_members(tmp_path / f"un{suffix}")
     other.imports.import_file(tmp_path / f"un{suffix}")
-    mine, theirs = (each.members.member(each.directory.rows()[0].id).consents for each in (app, other))
-    assert [replace(each, id=0) for each in theirs] == [replace(each, id=0) for each in mine]
+    original, reimported = (
+        application.members.member(application.overview.rows()[0].id).consents for application in (app, other)
+    )
+    assert [replace(consent, id=0) for consent in reimported] == [replace(contact, id=0) for contact in original]
 
 
 @pytest.mark.parametrize("suffix", [".csv", ".xlsx", ".vcf"])
 def test_former_names_go_to_the_next_file(app: Application, other: Application, tmp_path: Path, suffix: str) -> None:
     _fill(app)
-    record, names = app.members.member(app.directory.rows()[0].id), ("Roy, Petit & Fils", "Atelier ; Cie")
+    record, names = app.members.member(app.overview.rows()[0].id), ("Roy, Petit & Fils", "Atelier ; Cie")
     app.members.edit_member(EditMember(party_id=record.id, version=record.version, former_names=names))
-    app.directory.export_members(tmp_path / f"un{suffix}")
+    app.overview.export_members(tmp_path / f"un{suffix}")
     for _twice in range(2):
         other.imports.import_file(tmp_path / f"un{suffix}")
-    assert other.members.member(other.directory.rows()[0].id).former_names == names
+    assert other.members.member(other.overview.rows()[0].id).former_names == names

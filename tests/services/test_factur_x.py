@@ -10,33 +10,33 @@ import pypdfium2
 import pytest
 
 from secretariat.application import Application
-from secretariat.base.i18n import _
+from secretariat.core.i18n import _
 from secretariat.dues.commands import AdjustDue, CreditInvoice
-from secretariat.dues.phrases.invoices import unaddressed_text
-from secretariat.dues.rules.invoices import Taxation
-from secretariat.mailing.printing import LETTER
-from secretariat.members.records import Party
-from tests.services.dues_letters_sample import owing, pay
-from tests.services.test_invoices import SIRET, due_of, issue, settle
+from secretariat.dues.rules.invoice_tax import Taxation
+from secretariat.dues.text.invoices import format_undeliverable_invoice_warning
+from secretariat.mailing.documents import LETTER
+from secretariat.members.models import Party
+from tests.helpers.services.dues_letters_sample import create_debtors, pay
+from tests.helpers.services.invoices import SIRET, due_of, issue, settle
 
 BUYER = "73282932000074"
 
 
 @pytest.fixture
 def members(app: Application) -> dict[str, int]:
-    made = owing(app)
+    party_ids = create_debtors(app)
     settle(app, siret=SIRET)
     with app.store.write("Sample") as unit:
-        party = unit.load(Party, made["Écume"])
+        party = unit.load(Party, party_ids["Écume"])
         party.siret, party.name = BUYER, "Écume & <Fils>"
-    return made
+    return party_ids
 
 
 def files(app: Application, *invoice_ids: int) -> list[bytes]:
-    """What goes with the e-mails."""
-    letters = app.dues_letters.invoices(invoice_ids)
-    letters.make_ahead(letters.addressees, (LETTER,))
-    return [letters.enclosed(each, (LETTER,))[0].content for each in letters.addressees]
+    """Return the content of each invoice's e-mail attachment."""
+    letters = app.dues_letters.prepare_invoices(invoice_ids)
+    letters.prerender_attachments(letters.addressees, (LETTER,))
+    return [letters.build_enclosures(addressee, (LETTER,))[0].content for addressee in letters.addressees]
 
 
 def held(pdf: bytes) -> Element | None:
@@ -48,10 +48,10 @@ def held(pdf: bytes) -> Element | None:
         return fromstring(bytes(file.get_data()))
 
 
-def said(pdf: bytes, *paths: str) -> list[str]:
+def read_xml_values(pdf: bytes, *paths: str) -> list[str]:
     data = held(pdf)
     assert data is not None
-    return [each.text or "" for path in paths for each in data.findall(".//{*}" + path.replace("/", "/{*}"))]
+    return [element.text or "" for path in paths for element in data.findall(".//{*}" + path.replace("/", "/{*}"))]
 
 
 def test_the_data_are_the_figures_and_the_names_of_the_day_of_issue(app: Application, members: dict[str, int]) -> None:
@@ -63,12 +63,12 @@ def test_the_data_are_the_figures_and_the_names_of_the_day_of_issue(app: Applica
         unit.load(Party, members["Écume"]).name = "Autre"
     (pdf,) = files(app, *ids)
     totals = ("TaxBasisTotalAmount", "TaxTotalAmount", "GrandTotalAmount", "TotalPrepaidAmount", "DuePayableAmount")
-    assert said(pdf, *totals) == ["416.67", "83.33", "500.00", "200.00", "300.00"]
-    assert said(pdf, "BilledQuantity", "ChargeAmount") == ["1", "-1", "500.00", "83.33"]
-    assert said(pdf, "BuyerTradeParty/Name", "URIID") == ["Écume & <Fils>", SIRET[:9], BUYER[:9]]
-    assert said(pdf, "ExchangedDocument/ID", "IssuerAssignedID") == ["FAC-2027-0001", "BC 4471"]
+    assert read_xml_values(pdf, *totals) == ["416.67", "83.33", "500.00", "200.00", "300.00"]
+    assert read_xml_values(pdf, "BilledQuantity", "ChargeAmount") == ["1", "-1", "500.00", "83.33"]
+    assert read_xml_values(pdf, "BuyerTradeParty/Name", "URIID") == ["Écume & <Fils>", SIRET[:9], BUYER[:9]]
+    assert read_xml_values(pdf, "ExchangedDocument/ID", "IssuerAssignedID") == ["FAC-2027-0001", "BC 4471"]
     about = fromstring(pdf[pdf.index(b"<x:xmpmeta") : pdf.index(b"<?xpacket end")])
-    assert [each.text for name in ("part", "ConformanceLevel") for each in about.findall(f".//{{*}}{name}")] == [
+    assert [element.text for name in ("part", "ConformanceLevel") for element in about.findall(f".//{{*}}{name}")] == [
         "1",
         "3",
         "EN 16931",
@@ -83,18 +83,20 @@ def test_a_paid_invoice_asks_for_nothing_and_its_credit_note_names_it(
     (invoice,) = issue(app, members["Écume"], taxation=Taxation.VAT)
     pay(app, members["Écume"], "600")
     process = "BusinessProcessSpecifiedDocumentContextParameter/ID"
-    assert said(files(app, invoice)[0], process, "DuePayableAmount") == ["S2", "0.00"]
+    assert read_xml_values(files(app, invoice)[0], process, "DuePayableAmount") == ["S2", "0.00"]
     (note,) = files(app, app.dues.credit_invoice(CreditInvoice(id=invoice, reason="Erreur")))
-    told = said(note, "ExchangedDocument/TypeCode", "InvoiceReferencedDocument/IssuerAssignedID", "GrandTotalAmount")
-    assert told == ["381", "FAC-2027-0001", "600.00"]
+    values = read_xml_values(
+        note, "ExchangedDocument/TypeCode", "InvoiceReferencedDocument/IssuerAssignedID", "GrandTotalAmount"
+    )
+    assert values == ["381", "FAC-2027-0001", "600.00"]
     assert held(files(app, invoice)[0]) is None
 
 
 def test_only_the_file_of_one_invoice_with_vat_holds_data(app: Application, members: dict[str, int]) -> None:
     ids = (*issue(app, members["Awa"]), *issue(app, members["Écume"], taxation=Taxation.VAT))
-    assert sorted(held(each) is None for each in files(app, *ids)) == [False, True]
+    assert sorted(held(pdf) is None for pdf in files(app, *ids)) == [False, True]
     for some, has_data in ((ids, False), (ids[1:], True)):
-        letters = app.dues_letters.invoices(some)
+        letters = app.dues_letters.prepare_invoices(some)
         letters.write_pages(printed := io.BytesIO(), letters.addressees, ())
         assert (held(printed.getvalue()) is not None) == has_data
 
@@ -102,16 +104,16 @@ def test_only_the_file_of_one_invoice_with_vat_holds_data(app: Application, memb
 def test_a_buyer_is_reached_by_its_siren_or_the_treasurer_is_told(app: Application, members: dict[str, int]) -> None:
     """BR-FR-12."""
     dues = [due_of(app, members[name]) for name in ("Écume", "Awa", "Nuage")]
-    assert ": Nuage IA. " in unaddressed_text(dues, app.dues.invoices(), Taxation.VAT)
-    assert not unaddressed_text(dues, app.dues.invoices(), Taxation.OUTSIDE)
+    assert ": Nuage IA. " in format_undeliverable_invoice_warning(dues, app.dues.invoices(), Taxation.VAT)
+    assert not format_undeliverable_invoice_warning(dues, app.dues.invoices(), Taxation.OUTSIDE)
     with app.store.write("Sample") as unit:
         unit.load(Party, members["Nuage"]).vat_number = "FR44732829320"
-    assert not unaddressed_text(dues, app.dues.invoices(), Taxation.VAT)
-    made = [files(app, *issue(app, due.party_id, taxation=Taxation.VAT))[0] for due in dues]
-    assert [said(pdf, "URIID")[1] for pdf in made] == [BUYER[:9], "awa@exemple.fr", BUYER[:9]]
+    assert not format_undeliverable_invoice_warning(dues, app.dues.invoices(), Taxation.VAT)
+    pdfs = [files(app, *issue(app, due.party_id, taxation=Taxation.VAT))[0] for due in dues]
+    assert [read_xml_values(pdf, "URIID")[1] for pdf in pdfs] == [BUYER[:9], "awa@exemple.fr", BUYER[:9]]
 
 
 def test_who_is_concerned_by_electronic_invoicing_is_told_from_when(app: Application) -> None:
     """EINV-2."""
-    concerned = {each for each in Taxation if "2027" in _(each.reform)}
+    concerned = {taxation for taxation in Taxation if "2027" in _(taxation.e_invoicing_notice)}
     assert concerned == {Taxation.VAT, Taxation.VAT_OVERSEAS, Taxation.FRANCHISE}

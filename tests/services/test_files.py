@@ -13,14 +13,14 @@ import pytest
 from sqlalchemy import text
 
 from secretariat.application import Application
-from secretariat.base.errors import EnvironmentFault, SecretariatError
-from secretariat.members.records import Category
-from secretariat.store.backup import copy_elsewhere, kept, list_backups, make_backup
-from secretariat.store.copying import copy_database
-from secretariat.store.engine import APPLICATION_ID, check_file
-from secretariat.store.faults import WrongFile
-from secretariat.store.restoring import restore_backup
-from secretariat.store.store import Store
+from secretariat.core.errors import InfrastructureError, SecretariatError
+from secretariat.db.backup import export_database_copy, list_backups, make_backup, select_retained_backups
+from secretariat.db.backup_restore import restore_backup
+from secretariat.db.engine import APPLICATION_ID, check_database_file
+from secretariat.db.errors import WrongFileError
+from secretariat.db.store import Store
+from secretariat.db.verified_copy import copy_database
+from secretariat.members.models import Category
 
 pytestmark = pytest.mark.both_databases
 
@@ -52,7 +52,7 @@ def add_category(file: Path, name: str) -> None:
 def test_a_foreign_file_is_refused_and_left_untouched(tmp_path: Path, content: bytes) -> None:
     foreign = tmp_path / "foreign.secretariat"
     foreign.write_bytes(content)
-    with pytest.raises(WrongFile):
+    with pytest.raises(WrongFileError):
         Store.open(foreign)
     assert foreign.read_bytes() == content
     assert sorted(path.name for path in tmp_path.iterdir() if path.is_file()) == ["foreign.secretariat"]
@@ -60,7 +60,7 @@ def test_a_foreign_file_is_refused_and_left_untouched(tmp_path: Path, content: b
 
 def test_a_missing_file_and_a_folder_are_refused(tmp_path: Path) -> None:
     for target in (tmp_path / "nowhere.secretariat", tmp_path):
-        with pytest.raises(WrongFile):
+        with pytest.raises(WrongFileError):
             Store.open(target)
 
 
@@ -78,20 +78,20 @@ def test_a_file_of_a_newer_program_is_refused_and_left_untouched(file: Path) -> 
         connection.execute("UPDATE alembic_version SET version_num = '9999'")
     connection.close()
     before = file.read_bytes()
-    with pytest.raises(WrongFile):
+    with pytest.raises(WrongFileError):
         Store.open(file)
     assert file.read_bytes() == before
 
 
 def test_a_new_file_never_overwrites_another(file: Path) -> None:
     before = file.read_bytes()
-    with pytest.raises(WrongFile):
+    with pytest.raises(WrongFileError):
         Store.create(file)
     assert file.read_bytes() == before
 
 
 def test_a_file_cannot_be_created_in_a_missing_folder(tmp_path: Path) -> None:
-    with pytest.raises(EnvironmentFault):
+    with pytest.raises(InfrastructureError):
         Store.create(tmp_path / "missing" / "a.secretariat")
 
 
@@ -102,9 +102,9 @@ def test_files_carry_our_mark_and_sqlite_is_set_to_be_safe(file: Path) -> None:
         def pragma(name: str) -> object:
             return unit.session.execute(text(f"PRAGMA {name}")).scalar()
 
-        found = {name: pragma(name) for name in ("application_id", "journal_mode", "synchronous", "foreign_keys")}
+        pragmas = {name: pragma(name) for name in ("application_id", "journal_mode", "synchronous", "foreign_keys")}
     store.close()
-    assert found == {"application_id": APPLICATION_ID, "journal_mode": "wal", "synchronous": 2, "foreign_keys": 1}
+    assert pragmas == {"application_id": APPLICATION_ID, "journal_mode": "wal", "synchronous": 2, "foreign_keys": 1}
 
 
 def test_a_closed_file_is_whole_by_itself(file: Path, tmp_path: Path) -> None:
@@ -135,17 +135,17 @@ def test_a_file_broken_off_in_the_middle_of_a_change_opens_as_it_was_before(file
         shutil.copy(f"{file}{end}", f"{broken}{end}")
     connection.close()
     store = Store.open(broken)
-    assert (store.integrity(), store.is_altered) == ("ok", False)
+    assert (store.check_integrity(), store.is_altered) == ("ok", False)
     store.close()
 
 
 def test_a_busy_file_says_so(file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("secretariat.store.engine.BUSY_MS", 50)
-    monkeypatch.setattr("secretariat.store.plain.BUSY_MS", 50)
+    monkeypatch.setattr("secretariat.db.engine.BUSY_MS", 50)
+    monkeypatch.setattr("secretariat.db.raw_sqlite.BUSY_MS", 50)
     blocker = sqlite3.connect(file, isolation_level=None)
     blocker.execute("BEGIN IMMEDIATE")
     store = Store.open(file)
-    with pytest.raises(EnvironmentFault, match=r"another window|autre fenêtre"), store.write("Added") as unit:
+    with pytest.raises(InfrastructureError, match=r"another window|autre fenêtre"), store.write("Added") as unit:
         unit.add(Category(name="Écoles"))
     blocker.rollback()
     blocker.close()
@@ -156,33 +156,33 @@ def test_a_full_disk_says_so_and_nothing_is_half_written(file: Path) -> None:
     store = Store.open(file)
     with store.engine.connect() as connection:
         pages = connection.execute(text("PRAGMA page_count")).scalar_one()
-    with pytest.raises(EnvironmentFault, match=r"full|plein"), store.write("Added") as unit:
+    with pytest.raises(InfrastructureError, match=r"full|plein"), store.write("Added") as unit:
         unit.session.execute(text(f"PRAGMA max_page_count={pages}"))
-        ids = unit.allot_ids(Category, 20_000)
-        unit.insert_rows(Category, [{"id": each, "name": f"Catégorie {each}"} for each in ids])
+        ids = unit.allocate_ids(Category, 20_000)
+        unit.insert_rows(Category, [{"id": category_id, "name": f"Catégorie {category_id}"} for category_id in ids])
     store.close()
     again = Store.open(file)
     with again.read() as unit:
         assert unit.session.query(Category).count() == 0
-    assert again.integrity() == "ok"
+    assert again.check_integrity() == "ok"
     again.close()
 
 
 def test_a_backup_is_listed_looked_at_and_restored(file: Path) -> None:
     add_category(file, "Entreprises")
-    made = make_backup(file, now=datetime(2027, 6, 1, 12), member_count=184)
-    assert [(each.made_at, each.member_count) for each in list_backups(file)] == [(made.made_at, 184)]
-    assert made.size == made.path.stat().st_size > 0
+    backup = make_backup(file, now=datetime(2027, 6, 1, 12), member_count=184)
+    assert [(entry.created_at, entry.member_count) for entry in list_backups(file)] == [(backup.created_at, 184)]
+    assert backup.size == backup.path.stat().st_size > 0
     add_category(file, "Écoles")
 
-    look = Store.open(made.path, read_only=True)
+    look = Store.open(backup.path, read_only=True)
     with look.read() as unit:
         assert [row.name for row in unit.session.query(Category)] == ["Entreprises"]
-    with pytest.raises(EnvironmentFault), look.write("Added") as unit:
+    with pytest.raises(InfrastructureError), look.write("Added") as unit:
         unit.add(Category(name="Labos"))
     look.close()
 
-    replaced = restore_backup(made.path, file, now=datetime(2027, 6, 2))
+    replaced = restore_backup(backup.path, file, now=datetime(2027, 6, 2))
     store = Store.open(file)
     with store.read() as unit:
         assert [row.name for row in unit.session.query(Category)] == ["Entreprises"]
@@ -197,26 +197,26 @@ def test_a_damaged_backup_is_not_restored(file: Path, tmp_path: Path) -> None:
     content[8192:40960] = b"\xa5" * (40960 - 8192)
     broken.write_bytes(content)
     before = file.read_bytes()
-    with pytest.raises(WrongFile):
+    with pytest.raises(WrongFileError):
         restore_backup(broken, file, now=datetime(2027, 6, 2))
     assert file.read_bytes() == before
 
 
 def test_a_restore_waits_for_other_windows(file: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("secretariat.store.engine.BUSY_MS", 50)
-    monkeypatch.setattr("secretariat.store.plain.BUSY_MS", 50)
-    made = make_backup(file, now=datetime(2027, 6, 1, 12), member_count=0)
+    monkeypatch.setattr("secretariat.db.engine.BUSY_MS", 50)
+    monkeypatch.setattr("secretariat.db.raw_sqlite.BUSY_MS", 50)
+    backup = make_backup(file, now=datetime(2027, 6, 1, 12), member_count=0)
     busy = sqlite3.connect(file, isolation_level=None)
     busy.execute("BEGIN IMMEDIATE")
     before = file.read_bytes()
-    with pytest.raises(EnvironmentFault, match=r"another window|autre fenêtre"):
-        restore_backup(made.path, file, now=datetime(2027, 6, 2))
+    with pytest.raises(InfrastructureError, match=r"another window|autre fenêtre"):
+        restore_backup(backup.path, file, now=datetime(2027, 6, 2))
     assert file.read_bytes() == before
     busy.close()
 
 
 def test_a_copy_that_cannot_be_written_leaves_nothing(file: Path, tmp_path: Path) -> None:
-    with pytest.raises(EnvironmentFault):
+    with pytest.raises(InfrastructureError):
         copy_database(file, tmp_path / "missing" / "copy.secretariat")
     assert not (tmp_path / "missing").exists()
 
@@ -224,7 +224,7 @@ def test_a_copy_that_cannot_be_written_leaves_nothing(file: Path, tmp_path: Path
 def test_a_file_on_a_full_disk_can_be_copied_elsewhere(
     file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    class WithoutRoom(sqlite3.Connection):
+    class DiskFullConnection(sqlite3.Connection):
         def execute(self, sql: str, *values: Any) -> sqlite3.Cursor:
             if sql.startswith(("PRAGMA user_version=", "PRAGMA wal_checkpoint")):
                 raise sqlite3.OperationalError("database or disk is full")
@@ -235,8 +235,8 @@ def test_a_file_on_a_full_disk_can_be_copied_elsewhere(
         unit.add(Category(name="Entreprises"))
     copy = tmp_path / "copy.secretariat"
     with monkeypatch.context() as full:
-        full.setattr(sqlite3, "connect", partial(sqlite3.connect, factory=WithoutRoom))
-        copy_elsewhere(file, copy)
+        full.setattr(sqlite3, "connect", partial(sqlite3.connect, factory=DiskFullConnection))
+        export_database_copy(file, copy)
     store.close()
     assert sqlite3.connect(copy).execute("SELECT name FROM category").fetchall() == [("Entreprises",)]
 
@@ -244,11 +244,11 @@ def test_a_file_on_a_full_disk_can_be_copied_elsewhere(
 def test_a_copy_that_was_opened_since_is_replaced_by_a_later_one(file: Path, tmp_path: Path) -> None:
     add_category(file, "Entreprises")
     copy = tmp_path / "copy.secretariat"
-    copy_elsewhere(file, copy)
+    export_database_copy(file, copy)
     Store.open(copy).close()
     for name in ("Écoles", "Labos"):
         add_category(file, name)
-        copy_elsewhere(file, copy)
+        export_database_copy(file, copy)
     assert sqlite3.connect(copy).execute("SELECT count(*) FROM category").fetchone() == (3,)
     assert {path.name for path in tmp_path.glob("copy*")} == {"copy.secretariat"}
 
@@ -261,50 +261,50 @@ def test_another_association_is_neither_replaced_by_a_copy_nor_touched(
     add_category(other, "Labos")
     add_category(file, "Entreprises")
     before = other.read_bytes()
-    with pytest.raises(WrongFile):
-        copy_elsewhere(file, other)
+    with pytest.raises(WrongFileError):
+        export_database_copy(file, other)
     assert (other.read_bytes(), [path.name for path in tmp_path.glob("other*")]) == (before, ["other.secretariat"])
 
 
 def test_a_copy_that_is_open_in_another_window_is_not_replaced(file: Path, tmp_path: Path) -> None:
     add_category(file, "Entreprises")
     copy = tmp_path / "copy.secretariat"
-    copy_elsewhere(file, copy)
+    export_database_copy(file, copy)
     window = Store.open(copy)
-    with pytest.raises(WrongFile):
-        copy_elsewhere(file, copy)
+    with pytest.raises(WrongFileError):
+        export_database_copy(file, copy)
     window.close()
-    copy_elsewhere(file, copy)
+    export_database_copy(file, copy)
 
 
 def test_backups_are_kept_seven_days_four_weeks_twelve_months() -> None:
     now = datetime(2027, 6, 1, 12)
     stamps = [now - timedelta(days=day, hours=hour) for day in range(500) for hour in (0, 3)]
-    stay = sorted(kept(stamps), reverse=True)
+    stay = sorted(select_retained_backups(stamps), reverse=True)
     assert stay[:7] == [now - timedelta(days=day) for day in range(7)]
-    assert len({each.isocalendar()[:2] for each in stay}) >= 4
-    assert len({(each.year, each.month) for each in stay}) == 12
+    assert len({instant.isocalendar()[:2] for instant in stay}) >= 4
+    assert len({(instant.year, instant.month) for instant in stay}) == 12
     assert len(stay) <= 7 + 4 + 12
 
 
 def test_an_application_reports_the_integrity_of_its_file(file: Path) -> None:
     app = Application(Store.open(file))
-    assert app.store.integrity() == "ok"
+    assert app.store.check_integrity() == "ok"
     app.close()
 
 
 def test_an_address_of_another_kind_of_server_is_refused() -> None:
-    with pytest.raises(WrongFile, match="mysql"):
+    with pytest.raises(WrongFileError, match="mysql"):
         Store.open("mysql://localhost/asso")
 
 
-@pytest.mark.parametrize(("name", "said"), [("amis.secretariat", "backup"), ("notes.txt", "ending in")])
-def test_a_file_that_lost_its_beginning_leads_to_the_backups(tmp_path: Path, name: str, said: str) -> None:
+@pytest.mark.parametrize(("name", "message"), [("amis.secretariat", "backup"), ("notes.txt", "ending in")])
+def test_a_file_that_lost_its_beginning_leads_to_the_backups(tmp_path: Path, name: str, message: str) -> None:
     file = tmp_path / name
     file.write_bytes(bytes(4096))
-    with pytest.raises(WrongFile) as refused:
-        check_file(file)
-    assert said in refused.value.message
+    with pytest.raises(WrongFileError) as refused:
+        check_database_file(file)
+    assert message in refused.value.message
 
 
 def test_what_is_deleted_cannot_be_read_in_the_file(tmp_path: Path) -> None:

@@ -11,10 +11,10 @@ import pytest
 from secretariat.application import Application
 from secretariat.dues.commands import CancelPayment, RecordPayment
 from secretariat.dues.rules import PaymentMethod
-from secretariat.members.transfer.rows import ImportReport
+from secretariat.members.importing.rows import ImportReport
+from tests.helpers.services.dues_sample import prepare_with_dues
+from tests.helpers.services.import_files import create_association, csv_file
 from tests.helpers.tables import assert_undoable
-from tests.services.dues_sample import called
-from tests.services.import_files import csv_file, found
 
 NAMES = ("Atelier Brume", "Caillou & Fils", "Nacelle")  # 600, 300 and 1 200 € are called from them
 
@@ -24,18 +24,18 @@ def imported(app: Application, path: Path, *, answer: bool | None = True) -> Imp
 
 
 def listed(tmp_path: Path, headers: str, *lines: str, names: tuple[str, ...] = NAMES) -> Path:
-    """A list of the three members with more columns; « ; » parts their cells."""
+    """Write a member CSV with extra columns, given as semicolon-separated strings."""
     rows = [(name, *line.split(";")) for name, line in zip(names, lines, strict=True)]
     return csv_file(tmp_path / "liste.csv", [("Société", *headers.split(";")), *rows])
 
 
 def paid(app: Application) -> dict[str, Decimal]:
-    """What was received for 2027, by member."""
-    return {row.name: row.paid for row in app.dues.campaign_sheet(2027).rows if row.paid}
+    """Return the non-zero amounts paid for 2027 by member name."""
+    return {row.name: row.paid for row in app.dues.campaign_detail(2027).rows if row.paid}
 
 
 def asked(app: Application, path: Path) -> str:
-    return app.imports.prepare(app.imports.read_source(path)).question
+    return app.imports.preview(app.imports.read_source(path)).question
 
 
 LISTS = {
@@ -121,7 +121,7 @@ LISTS = {
 
 @pytest.mark.parametrize("name", LISTS)
 def test_what_a_list_says_was_paid_is_recorded(app: Application, tmp_path: Path, name: str) -> None:
-    called(app)
+    prepare_with_dues(app)
     headers, lines, expected = LISTS[name]
     path = listed(tmp_path, headers, *lines)
     assert "2027" in asked(app, path)
@@ -139,13 +139,13 @@ def test_what_a_list_says_was_paid_is_recorded(app: Application, tmp_path: Path,
     ["Reste à payer", "Solde", "Don", "N° de chèque", "À jour jusqu'au", "Mode de paiement", "Montant dû", "Tarif"],
 )
 def test_money_that_is_no_payment_of_dues_is_kept_as_it_is(app: Application, tmp_path: Path, headers: str) -> None:
-    called(app)
+    prepare_with_dues(app)
     cells = {"À jour jusqu'au": "31/12/2027", "Mode de paiement": "chèque", "Tarif": "réduit"}.get(headers, "300")
     path = listed(tmp_path, headers, cells, cells, cells)
     assert asked(app, path) == ""
     imported(app, path)
     assert paid(app) == {}
-    row = next(row for row in app.directory.rows() if row.name == "Nacelle")
+    row = next(row for row in app.overview.rows() if row.name == "Nacelle")
     assert app.members.member(row.id).extra == {headers: cells}
 
 
@@ -170,7 +170,7 @@ def test_money_that_is_no_payment_of_dues_is_kept_as_it_is(app: Application, tmp
 def test_what_is_owed_denied_or_paid_for_something_else_is_no_payment(
     app: Application, tmp_path: Path, headers: str, cells: str
 ) -> None:
-    called(app)
+    prepare_with_dues(app)
     path = listed(tmp_path, headers, cells, cells, cells)
     assert asked(app, path) == ""
     imported(app, path)
@@ -178,7 +178,7 @@ def test_what_is_owed_denied_or_paid_for_something_else_is_no_payment(
 
 
 def test_the_year_in_the_title_of_a_list_is_the_one_that_was_paid(app: Application, tmp_path: Path) -> None:
-    called(app)
+    prepare_with_dues(app)
     rows = [("Société", "Ville", "Payé"), *((name, "", "oui") for name in NAMES)]
     imported(app, csv_file(tmp_path / "a.csv", rows, above="Adhérents 2026\r\n"))
     assert paid(app) == {}
@@ -187,7 +187,7 @@ def test_the_year_in_the_title_of_a_list_is_the_one_that_was_paid(app: Applicati
 
 
 def test_two_lines_of_one_member_add_up_where_they_are_of_two_days(app: Application, tmp_path: Path) -> None:
-    called(app)
+    prepare_with_dues(app)
     lines = ("200;04/01/2027", "100;05/01/2027", "100;05/01/2027")
     path = listed(tmp_path, "Montant réglé;Payé le", *lines, names=("Nacelle",) * 3)
     assert "300,00" in asked(app, path)
@@ -197,23 +197,23 @@ def test_two_lines_of_one_member_add_up_where_they_are_of_two_days(app: Applicat
 
 
 def test_on_the_first_day_it_is_said_how_payments_come_in(app: Application, tmp_path: Path) -> None:
-    report = found(app).imports.import_file(listed(tmp_path, "Payé", "oui", "non", "oui"))
+    report = create_association(app).imports.import_file(listed(tmp_path, "Payé", "oui", "non", "oui"))
     assert any("appelez l’année" in note for note in report.notes)
 
 
 def test_nothing_is_recorded_before_the_answer_or_against_it(app: Application, tmp_path: Path) -> None:
-    called(app)
+    prepare_with_dues(app)
     path = listed(tmp_path, "Payé", "oui", "non", "oui")
     for answer in (None, False):
         imported(app, path, answer=answer)
         assert paid(app) == {}
-    assert {row.name for row in app.directory.rows()} >= set(NAMES)
+    assert {row.name for row in app.overview.rows()} >= set(NAMES)
 
 
 def test_the_import_with_its_payments_is_undone_at_once_and_their_numbers_are_given_again(
     app: Application, tmp_path: Path
 ) -> None:
-    called(app)
+    prepare_with_dues(app)
     names = ("Atelier Brume", "Caillou & Fils", "Une nouvelle")
     path = listed(tmp_path, "Effectif;Payé", "12;oui", "9;non", "8;oui", names=names)
     assert_undoable(app, lambda: imported(app, path))
@@ -224,33 +224,33 @@ def test_the_import_with_its_payments_is_undone_at_once_and_their_numbers_are_gi
 
 
 def test_a_new_member_who_paid_is_called_and_has_paid(app: Application, tmp_path: Path) -> None:
-    called(app)
+    prepare_with_dues(app)
     rows = [("Société", "Effectif", "Cotisation 2027"), ("Une nouvelle", "8", "300")]
     imported(app, csv_file(tmp_path / "a.csv", rows))
-    (row,) = (row for row in app.dues.campaign_sheet(2027).rows if row.name == "Une nouvelle")
+    (row,) = (row for row in app.dues.campaign_detail(2027).rows if row.name == "Une nouvelle")
     assert (row.called, row.paid) == (Decimal(300), Decimal(300))
 
 
 def test_a_year_that_was_never_called_is_history(app: Application, tmp_path: Path) -> None:
-    called(app)
+    prepare_with_dues(app)
     path = listed(tmp_path, "Cotisation 2024", "600", "300", "1200")
     assert asked(app, path) == ""
     report = imported(app, path)
     assert any("appelée" in note for note in report.notes)
     assert app.dues.payments() == ()
-    row = next(row for row in app.directory.rows() if row.name == "Nacelle")
+    row = next(row for row in app.overview.rows() if row.name == "Nacelle")
     assert app.members.member(row.id).extra == {"Cotisation 2024": "1200"}
 
 
 def test_more_than_what_is_owed_is_said_and_not_recorded(app: Application, tmp_path: Path) -> None:
-    called(app)
+    prepare_with_dues(app)
     report = imported(app, listed(tmp_path, "Montant réglé", "650", "300", "1200"))
     assert paid(app)["Atelier Brume"] == 600
     assert "650" in report.lines[0].summary
 
 
 def test_a_payment_that_somebody_recorded_or_cancelled_by_hand_stays_as_it_is(app: Application, tmp_path: Path) -> None:
-    ids = called(app)
+    ids = prepare_with_dues(app)
     by_hand = RecordPayment(party_id=ids["Brume"], paid_on=date(2027, 1, 4), amount=Decimal(200))
     app.dues.record_payment(by_hand)
     path = listed(tmp_path, "Cotisation 2027;Mode de paiement", "600;CB", ";", "1200;Espèces")
@@ -268,7 +268,7 @@ def test_a_payment_that_somebody_recorded_or_cancelled_by_hand_stays_as_it_is(ap
 
 
 def test_a_cheque_with_its_day_is_recorded_so_and_an_unclear_cell_is_told(app: Application, tmp_path: Path) -> None:
-    called(app)
+    prepare_with_dues(app)
     report = imported(app, listed(tmp_path, "Cotisation 2027;Payé", "600;chq 12/01", "300;moitié", "1200;non"))
     assert [(row.paid_on, row.method) for row in app.dues.payments()] == [(date(2027, 1, 12), PaymentMethod.CHEQUE)]
     assert "moitié" in report.lines[1].warnings[0]
@@ -277,7 +277,7 @@ def test_a_cheque_with_its_day_is_recorded_so_and_an_unclear_cell_is_told(app: A
 def test_two_parts_of_one_day_add_up_and_days_are_read_as_their_list_writes_them(
     app: Application, tmp_path: Path
 ) -> None:
-    called(app)
+    prepare_with_dues(app)
     lines = ("100;01/13/2027", "200;01/13/2027", "200;01/13/2027", "300;01/02/2027")
     imported(app, listed(tmp_path, "Montant payé;Payé le", *lines, names=(*[NAMES[0]] * 3, NAMES[1])))
     assert sorted((row.paid_on.day, row.amount) for row in app.dues.payments()) == [(2, 300), (13, 300)]
@@ -285,7 +285,7 @@ def test_two_parts_of_one_day_add_up_and_days_are_read_as_their_list_writes_them
 
 @pytest.mark.parametrize("headers", ["Payé;Mode;Date paiement", "Payé;Mode de règlement;Date"])
 def test_how_and_when_are_those_of_the_list_or_not_known(app: Application, tmp_path: Path, headers: str) -> None:
-    called(app)
+    prepare_with_dues(app)
     path = listed(tmp_path, headers, "oui;chèque n°1234567;12/01", "oui;espèces;13/01/2027", "oui;Pass’Sport;bientôt")
     assert "datés d’aujourd’hui" in asked(app, path)
     report = imported(app, path)
@@ -301,20 +301,20 @@ def test_how_and_when_are_those_of_the_list_or_not_known(app: Application, tmp_p
 
 
 def test_a_list_in_which_no_payment_is_understood_says_so(app: Application, tmp_path: Path) -> None:
-    called(app)
+    prepare_with_dues(app)
     report = imported(app, listed(tmp_path, "Cotisation 2027;Payé", "600;relancé", "300;à voir", "1200;non"))
     assert any(note.startswith("Aucun paiement n’a été trouvé") for note in report.notes)
 
 
 def test_a_cheque_that_came_back_gets_one_remark(app: Application, tmp_path: Path) -> None:
-    called(app)
+    prepare_with_dues(app)
     imported(app, listed(tmp_path, "Payé", "oui", "oui", "non"))
     (remark,) = imported(app, listed(tmp_path, "Payé", "oui (chèque rejeté)", "oui", "non")).lines[0].warnings
     assert "un paiement est enregistré ici" in remark
 
 
 def test_the_next_list_leaves_no_stale_word_and_tells_who_is_paid_here_only(app: Application, tmp_path: Path) -> None:
-    members = called(app)
+    members = prepare_with_dues(app)
     imported(app, listed(tmp_path, "Payé", "oui", "non", ""))
     report = imported(app, listed(tmp_path, "Payé", "non", "oui", ""))
     assert "un paiement est enregistré ici" in report.lines[0].warnings[0]
@@ -322,52 +322,52 @@ def test_the_next_list_leaves_no_stale_word_and_tells_who_is_paid_here_only(app:
 
 
 def test_instalments_keep_their_days(app: Application, tmp_path: Path) -> None:
-    called(app)
+    prepare_with_dues(app)
     imported(app, listed(tmp_path, "Montant payé;Payé le", "100;13/01/2027", "200;14/02/2027", names=NAMES[:1] * 2))
     assert sorted((row.paid_on.month, row.amount) for row in app.dues.payments()) == [(1, 100), (2, 200)]
 
 
 def test_the_same_amount_on_another_day_may_be_one_more_payment_and_is_told(app: Application, tmp_path: Path) -> None:
-    called(app)
-    for day, told in (("13/01", 0), ("13/01", 0), ("14/02", 1), ("14/03", 1)):
+    prepare_with_dues(app)
+    for day, expected_count in (("13/01", 0), ("13/01", 0), ("14/02", 1), ("14/03", 1)):
         report = imported(app, listed(tmp_path, "Montant payé;Payé le", f"100;{day}/2027", names=NAMES[:1]))
-        assert report.warnings == told
+        assert report.warnings == expected_count
 
 
 def test_amounts_below_a_title_of_debts_are_not_paid(app: Application, tmp_path: Path) -> None:
-    called(app)
+    prepare_with_dues(app)
     names = (*NAMES[:2], "IMPAYÉS", NAMES[2])
     imported(app, listed(tmp_path, "Cotisation 2027", "600", "300", "", "1200", names=names))
     assert sorted(paid(app)) == list(NAMES[:2])
 
 
 def test_who_cannot_be_called_and_stands_twice_is_told_once(app: Application, tmp_path: Path) -> None:
-    called(app)
+    prepare_with_dues(app)
     report = imported(app, listed(tmp_path, "Payé", "oui", "", names=("Une nouvelle",) * 2))
     assert "".join(report.notes).count("Une nouvelle") == 1
 
 
 def test_the_answer_is_remembered_for_the_next_list_of_the_same_columns(app: Application, tmp_path: Path) -> None:
-    called(app)
+    prepare_with_dues(app)
     imported(app, listed(tmp_path, "Payé", "oui", "non", "non"))
     later = app.imports.read_source(listed(tmp_path, "Payé", "oui", "oui", "non"))
     assert later.mapping.records_dues is True
 
 
 def test_what_cannot_be_a_payment_stays_on_the_record_with_the_reason(app: Application, tmp_path: Path) -> None:
-    called(app)
+    prepare_with_dues(app)
     rows = [("Société", "Payé", "Montant"), ("Une nouvelle", "oui", "300")]
     report = imported(app, csv_file(tmp_path / "a.csv", rows))
     assert paid(app) == {}
-    row = next(row for row in app.directory.rows() if row.name == "Une nouvelle")
+    row = next(row for row in app.overview.rows() if row.name == "Une nouvelle")
     assert app.members.member(row.id).extra == {"Payé": "oui", "Montant": "300"}
     assert any("Une nouvelle" in note and "effectif" in note for note in report.notes)
 
 
 def test_no_payment_is_promised_of_a_newcomer_whom_the_scale_cannot_call(app: Application, tmp_path: Path) -> None:
-    called(app)
+    prepare_with_dues(app)
     path = listed(tmp_path, "Effectif;Cotisation 2027", "12;payé", ";450", names=("Optilux", "Biolab"))
-    before = app.imports.prepare(app.imports.read_source(path))
+    before = app.imports.preview(app.imports.read_source(path))
     assert "un adhérent a réglé" in before.question
     assert ["effectif n’est pas connu" in " ".join(line.warnings) for line in before.lines] == [False, True]
     imported(app, path)

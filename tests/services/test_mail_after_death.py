@@ -8,15 +8,15 @@ from datetime import date
 import pytest
 
 from secretariat.application import Application
-from secretariat.application.moot import DOUBTS
-from secretariat.lives.commands import RecordDeath
-from secretariat.mailing.records import Mailing
+from secretariat.application.stale_mail import STALE_CHECKS
+from secretariat.mailing.models import Mailing
 from secretariat.mailing.rules import MessageState
 from secretariat.members.commands import AddContact, AddMember, ChangeState, NewContact
-from secretariat.members.records import Category
-from secretariat.members.rules import Channel, PartyKind, Role, State
+from secretariat.members.models import Category
+from secretariat.members.rules import Channel, ContactRoleKind, PartyKind, State
+from secretariat.merge.commands import RecordDeath
 from tests.helpers.mail_server import USER
-from tests.services.mail_sample import founded, take, to
+from tests.helpers.services.mail_sample import add_association, build_email, queue_messages
 
 pytestmark = pytest.mark.both_databases
 
@@ -26,7 +26,7 @@ JOINED_ON = date(2020, 1, 1)
 
 @pytest.fixture(autouse=True)
 def association(app: Application) -> None:
-    founded(app)
+    add_association(app)
     with app.store.write("Category added") as unit:
         unit.add(Category(id=1, name="Adhérents"))
 
@@ -50,7 +50,12 @@ def add_firm(app: Application, since: date = JOINED_ON, person_id: int | None = 
         AddMember(category_id=1, name="Abeille", street="1 rue Haute", postcode="46000", city="Cahors")
     )
     marc = NewContact(
-        person_id=person_id, first_name="Marc", last_name="Roux", email=ADDRESS, since=since, roles=(Role.CONVOCATIONS,)
+        person_id=person_id,
+        first_name="Marc",
+        last_name="Roux",
+        email=ADDRESS,
+        since=since,
+        roles=(ContactRoleKind.CONVOCATIONS,),
     )
     return firm, app.members.add_contact(AddContact(organisation_id=firm, contact=marc))
 
@@ -62,15 +67,15 @@ def mark_deceased(app: Application, party_id: int) -> None:
 def send_all(app: Application) -> list[str]:
     """Empty the queue and return the names on the e-mails that left."""
     names = []
-    while (due := app.outbox.next_message(USER)) is not None:
+    while (due := app.outbox.claim_next_email(USER)) is not None:
         names.append(due.content.name)
-        app.outbox.end(due.number, MessageState.ACCEPTED)
+        app.outbox.record_outcome(due.number, MessageState.ACCEPTED)
     return names
 
 
 def test_no_kind_of_email_leaves_for_a_deceased_member(app: Application) -> None:
     marc = add_person(app, "Marc")
-    mailings = {take(app, to(marc, "Marc", ADDRESS)): kind for kind in DOUBTS}
+    mailings = {queue_messages(app, build_email(marc, "Marc", ADDRESS)): kind for kind in STALE_CHECKS}
     with app.store.write("Kinds set") as unit:  # queuing each kind as such would need its meeting, debt or event
         for mailing, kind in mailings.items():
             row = unit.get(Mailing, mailing)
@@ -82,7 +87,7 @@ def test_no_kind_of_email_leaves_for_a_deceased_member(app: Application) -> None
 
 def test_an_email_shared_with_a_deceased_member_leaves_for_the_survivor(app: Application) -> None:
     marc, anne = add_person(app, "Marc"), add_person(app, "Anne")
-    take(app, replace(to(marc, "Marc", ADDRESS), also_for=(to(anne, "Anne", ADDRESS),)))
+    queue_messages(app, replace(build_email(marc, "Marc", ADDRESS), also_for=(build_email(anne, "Anne", ADDRESS),)))
     mark_deceased(app, marc)
     assert send_all(app) == ["Anne"]
 
@@ -91,31 +96,31 @@ def test_an_email_shared_with_a_deceased_member_leaves_for_the_survivor(app: App
 def test_no_email_leaves_for_a_deceased_contact(app: Application, is_new: bool) -> None:
     firm, contact = add_firm(app, since=app.today if is_new else JOINED_ON)
     person = app.members.member(firm).contacts[0].person_id
-    take(app, to(firm, "Firm", ADDRESS))
-    take(app, to(person, "Board member", "marc@home.example"))
-    take(app, to(0, "Guest", ADDRESS.upper()))
-    take(app, to(firm, "Colleague", "lucas@abeille.example"))
-    app.lives.record_death(RecordDeath(contact_id=contact, died_on=app.today))
-    take(app, to(firm, "Successor", ADDRESS))
+    queue_messages(app, build_email(firm, "Firm", ADDRESS))
+    queue_messages(app, build_email(person, "Board member", "marc@home.example"))
+    queue_messages(app, build_email(0, "Guest", ADDRESS.upper()))
+    queue_messages(app, build_email(firm, "Colleague", "lucas@abeille.example"))
+    app.merge.record_death(RecordDeath(contact_id=contact, died_on=app.today))
+    queue_messages(app, build_email(firm, "Successor", ADDRESS))
     assert send_all(app) == ["Colleague", "Successor"]
 
 
 def test_no_email_leaves_for_a_deceased_member_as_the_contact_of_a_firm(app: Application) -> None:
     marc = add_person(app, "Marc")
     firm, _contact = add_firm(app, person_id=marc)
-    take(app, to(firm, "Firm", ADDRESS))
+    queue_messages(app, build_email(firm, "Firm", ADDRESS))
     mark_deceased(app, marc)
     assert send_all(app) == []
 
 
 def test_a_letter_to_a_deceased_contact_is_flagged_until_the_death_is_undone(app: Application) -> None:
     firm, contact = add_firm(app)
-    text = app.member_letters.to([firm]).with_body("Bonjour")
-    mailing = app.write_out(text, {firm: (Channel.PAPER,)}, enclosures=(), sender=USER)
-    app.lives.record_death(RecordDeath(contact_id=contact, died_on=app.today))
-    assert len(app.outbox.untrue_letters(mailing)) == 1
+    text = app.member_letters.build_letters([firm]).with_body("Bonjour")
+    mailing = app.queue_mailing(text, {firm: (Channel.PAPER,)}, enclosures=(), sender=USER)
+    app.merge.record_death(RecordDeath(contact_id=contact, died_on=app.today))
+    assert len(app.outbox.find_stale_letters(mailing)) == 1
     app.undo()
-    assert app.outbox.untrue_letters(mailing) == ()
+    assert app.outbox.find_stale_letters(mailing) == ()
 
 
 def test_an_email_to_the_general_address_is_held_if_it_greets_the_deceased(app: Application) -> None:
@@ -124,7 +129,7 @@ def test_an_email_to_the_general_address_is_held_if_it_greets_the_deceased(app: 
     marc = NewContact(first_name="Marc", last_name="Roux", since=JOINED_ON)
     contact = app.members.add_contact(AddContact(organisation_id=firm, contact=marc))
     for greeted in ("Marc", "Monsieur Roux", "Lucas", "Abeille"):
-        take(app, replace(to(firm, greeted, general), name="Abeille"))
-    app.lives.record_death(RecordDeath(contact_id=contact, died_on=app.today))
-    sent = iter(lambda: app.outbox.next_message(USER), None)
+        queue_messages(app, replace(build_email(firm, greeted, general), name="Abeille"))
+    app.merge.record_death(RecordDeath(contact_id=contact, died_on=app.today))
+    sent = iter(lambda: app.outbox.claim_next_email(USER), None)
     assert [due.content.text.splitlines()[0] for due in sent] == ["Bonjour Lucas,", "Bonjour Abeille,"]

@@ -11,26 +11,26 @@ import pytest
 from secretariat.application import Application
 from secretariat.association.commands import SetStatute
 from secretariat.association.rules import MeetingKind
-from secretariat.base.clock import FixedClock
-from secretariat.base.errors import Invalid, NotFound, StaleRecord
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import NotFoundError, StaleRecordError, ValidationError
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
 from secretariat.meetings.rules import DocumentState, MeetingState
-from secretariat.meetings.service import MeetingInUse, WrongStep
-from secretariat.meetings.service.base import MeetingEnded
-from tests.helpers.seats import elsewhere
+from secretariat.meetings.service import MeetingInUseError, MeetingStateError
+from secretariat.meetings.service.base import MeetingEndedError
+from tests.helpers.services.board_sample import prepare_board
+from tests.helpers.services.meetings_sample import build_assembly, prepare
 from tests.helpers.tables import assert_undoable
-from tests.services.board_sample import prepare_board
-from tests.services.meetings_sample import assembly, prepare
+from tests.helpers.workstations import other_workstation
 
 pytestmark = pytest.mark.both_databases
 
 
 def add(app: Application, **changes: object) -> int:
-    return app.meetings.save_meeting(assembly(**changes))
+    return app.meetings.save_meeting(build_assembly(**changes))
 
 
 def titles(app: Application, meeting_id: int) -> list[str]:
-    return [item.title for item in app.meetings.sheet(meeting_id).agenda]
+    return [item.title for item in app.meetings.detail(meeting_id).agenda]
 
 
 def test_references_are_counted_by_kind_and_year(app: Application) -> None:
@@ -38,13 +38,13 @@ def test_references_are_counted_by_kind_and_year(app: Application) -> None:
     second = add(app)
     board = add(app, kind=MeetingKind.BOARD)
     later = add(app, held_on=date(2028, 6, 1), proxies_due_on=None)
-    assert [app.meetings.sheet(id_).reference for id_ in (second, board, later)] == [
+    assert [app.meetings.detail(id_).reference for id_ in (second, board, later)] == [
         "2027-AGO-02",
         "2027-CA-01",
         "2028-AGO-01",
     ]
     assert app.meetings.find("2027-ca-01") == board
-    with pytest.raises(NotFound, match="2030"):
+    with pytest.raises(NotFoundError, match="2030"):
         app.meetings.find("2030-AGO-01")
 
 
@@ -73,7 +73,7 @@ def test_every_action_that_prepares_a_meeting_is_undoable(app: Application) -> N
 
 def test_the_typical_agenda_of_an_ordinary_assembly_speaks_of_the_right_years(app: Application) -> None:
     prepare(app)
-    agenda = app.meetings.sheet(add(app, with_typical_agenda=True)).agenda
+    agenda = app.meetings.detail(add(app, with_typical_agenda=True)).agenda
     assert len(agenda) == 11
     assert any("2026" in item.title for item in agenda)
     assert any("2028" in item.title for item in agenda)
@@ -81,37 +81,37 @@ def test_the_typical_agenda_of_an_ordinary_assembly_speaks_of_the_right_years(ap
 
 def test_items_keep_their_order_when_one_is_moved_or_removed(app: Application) -> None:
     meeting = prepare(app).meeting_id
-    first, second, third = (item.id for item in app.meetings.sheet(meeting).agenda)
+    first, second, third = (item.id for item in app.meetings.detail(meeting).agenda)
     app.meetings.move_agenda_item(third, 1)
-    assert [item.id for item in app.meetings.sheet(meeting).agenda] == [third, first, second]
+    assert [item.id for item in app.meetings.detail(meeting).agenda] == [third, first, second]
     app.meetings.remove_agenda_item(first)
-    assert [(item.id, item.position) for item in app.meetings.sheet(meeting).agenda] == [(third, 1), (second, 2)]
+    assert [(item.id, item.position) for item in app.meetings.detail(meeting).agenda] == [(third, 1), (second, 2)]
 
 
 def test_an_item_added_after_the_convocations_is_marked(app: Application) -> None:
     meeting = prepare(app).meeting_id
     app.meetings.convene(meeting)
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Oublié"))
-    assert [item.is_late for item in app.meetings.sheet(meeting).agenda] == [False, False, False, True]
+    assert [item.is_late for item in app.meetings.detail(meeting).agenda] == [False, False, False, True]
 
 
 def test_an_older_version_of_a_meeting_is_refused(app: Application) -> None:
     meeting = prepare(app).meeting_id
     add(app, meeting_id=meeting, version=1, room="Salle 2")
-    with elsewhere(app) as other, pytest.raises(StaleRecord):
+    with other_workstation(app) as other, pytest.raises(StaleRecordError):
         add(other, meeting_id=meeting, version=1, room="Salle 3")
 
 
 def test_a_document_is_expected_then_attached(app: Application) -> None:
     meeting = prepare(app).meeting_id
     document = app.meetings.save_document(SaveDocument(meeting_id=meeting, title="Comptes 2026"))
-    assert app.meetings.sheet(meeting).documents[0].state is DocumentState.EXPECTED
+    assert app.meetings.detail(meeting).documents[0].state is DocumentState.EXPECTED
     app.meetings.save_document(
         SaveDocument(
             meeting_id=meeting, document_id=document, title="Comptes 2026", content=b"%PDF-", file_name="comptes.pdf"
         )
     )
-    row = app.meetings.sheet(meeting).documents[0]
+    row = app.meetings.detail(meeting).documents[0]
     assert (row.state, row.file_name) == (DocumentState.ATTACHED, "comptes.pdf")
     assert app.meetings.document_content(row.digest or "") == b"%PDF-"
 
@@ -123,18 +123,18 @@ def test_a_meeting_keeps_the_rules_of_the_day_it_was_convened(app: Application) 
         app.association.set_statute(
             SetStatute(meeting_kind=MeetingKind.ORDINARY, name="quorum", value=value, effective_on=on)
         )
-    assert str(app.meetings.sheet(meeting).statutes.quorum) == "1/4"
-    assert str(app.meetings.sheet(add(app)).statutes.quorum) == "1/2"
+    assert str(app.meetings.detail(meeting).statutes.quorum) == "1/4"
+    assert str(app.meetings.detail(add(app)).statutes.quorum) == "1/2"
 
 
 def test_the_last_sending_day_is_said_and_being_late_blocks_nothing(app: Application) -> None:
     meeting = prepare(app).meeting_id
-    sending = app.meetings.sheet(meeting).sending
+    sending = app.meetings.detail(meeting).sending
     assert (sending.last_on, sending.days_left, sending.is_late) == (date(2027, 6, 1), 0, False)
     late = add(app, held_on=date(2027, 6, 10), proxies_due_on=None)
-    assert app.meetings.sheet(late).sending.is_late
+    assert app.meetings.detail(late).sending.is_late
     app.meetings.convene(late)
-    assert app.meetings.sheet(late).state is MeetingState.CONVENED
+    assert app.meetings.detail(late).state is MeetingState.CONVENED
 
 
 def test_meetings_to_come_stand_before_past_ones(app: Application) -> None:
@@ -148,21 +148,21 @@ def test_meetings_to_come_stand_before_past_ones(app: Application) -> None:
 def test_a_meeting_without_papers_is_removed_others_are_cancelled(app: Application) -> None:
     meeting = prepare(app).meeting_id
     app.meetings.convene(meeting)
-    with pytest.raises(MeetingInUse):
+    with pytest.raises(MeetingInUseError):
         app.meetings.remove_meeting(meeting)
     app.meetings.end_meeting(meeting, MeetingState.CANCELLED)
-    with pytest.raises(MeetingEnded):
+    with pytest.raises(MeetingEndedError):
         app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Trop tard"))
 
 
 def test_a_meeting_is_not_held_before_its_day_nor_convened_twice(app: Application) -> None:
     meeting = prepare(app).meeting_id
-    with pytest.raises(WrongStep):
+    with pytest.raises(MeetingStateError):
         app.meetings.end_meeting(meeting, MeetingState.CLOSED)
-    with pytest.raises(WrongStep):
+    with pytest.raises(MeetingStateError):
         app.meetings.end_meeting(meeting, MeetingState.OPEN)
     app.meetings.convene(meeting)
-    with pytest.raises(WrongStep):
+    with pytest.raises(MeetingStateError):
         app.meetings.convene(meeting)
 
 
@@ -172,14 +172,14 @@ def test_a_meeting_may_end_after_midnight(app: Application, tmp_path: Path) -> N
     app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.BOARD, held_on=date(2027, 6, 17), starts=time(20), ends=time(0, 30))
     )
-    app.preparing.export_calendar(tmp_path / "meetings.ics")
+    app.planning.export_calendar(tmp_path / "meetings.ics")
     written = (tmp_path / "meetings.ics").read_text(encoding="utf-8")
     assert "DTSTART:20270617T180000Z" in written  # 20 h in Paris
     assert "DTEND:20270617T223000Z" in written  # 0 h 30 of the next day
 
 
 def test_a_meeting_says_which_fields_are_wrong() -> None:
-    with pytest.raises(Invalid) as refused:
+    with pytest.raises(ValidationError) as refused:
         SaveMeeting(
             kind=MeetingKind.BOARD,
             held_on=date(2027, 6, 17),
@@ -190,11 +190,11 @@ def test_a_meeting_says_which_fields_are_wrong() -> None:
             rank=3,
         )
     assert set(refused.value.errors) == {"ends", "proxies_due_on", "roll_on", "rank"}
-    with pytest.raises(Invalid) as refused:
+    with pytest.raises(ValidationError) as refused:
         SaveMeeting(kind=MeetingKind.BOARD, held_on=None, starts=None)
     assert set(refused.value.errors) == {"held_on", "starts"}
     day = date(9999, 12, 31)
-    with pytest.raises(Invalid, match="de 1800 à 2200") as refused:
+    with pytest.raises(ValidationError, match="de 1800 à 2200") as refused:
         SaveMeeting(
             kind=MeetingKind.BOARD,
             held_on=day,
@@ -204,9 +204,9 @@ def test_a_meeting_says_which_fields_are_wrong() -> None:
             candidacies_due_on=date(1, 1, 1),
         )
     assert set(refused.value.errors) == {"held_on", "proxies_due_on", "roll_on", "candidacies_due_on"}
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         SaveAgendaItem(meeting_id=1, title=" ")
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         SaveDocument(meeting_id=1, title="")
 
 
@@ -224,6 +224,6 @@ def test_who_convenes_follows_from_the_statutes_unless_it_is_said(
         )
     )
     asked = SaveMeeting(kind=MeetingKind.ORDINARY, held_on=date(2027, 9, 20), starts=time(18, 0))
-    assert app.meetings.sheet(app.meetings.save_meeting(asked)).convened_by == expected
-    said = replace(asked, convened_by="un dixième des membres")
-    assert app.meetings.sheet(app.meetings.save_meeting(said)).convened_by == "un dixième des membres"
+    assert app.meetings.detail(app.meetings.save_meeting(asked)).convened_by == expected
+    with_convener = replace(asked, convened_by="un dixième des membres")
+    assert app.meetings.detail(app.meetings.save_meeting(with_convener)).convened_by == "un dixième des membres"

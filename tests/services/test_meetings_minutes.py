@@ -9,19 +9,19 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
-from secretariat.base.clock import FixedClock
-from secretariat.base.errors import StaleRecord
-from secretariat.documents.attendance_sheet import write_attendance_sheet
-from secretariat.documents.minutes import write_minutes
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import StaleRecordError
 from secretariat.meetings.commands import RecordPresence, SaveMinutes
-from secretariat.meetings.printing.minutes import minutes_document
-from secretariat.meetings.rules import MinutesState, Presence
-from secretariat.meetings.service import WrongStep
-from secretariat.meetings.service.sealing import MinutesLocked
-from tests.helpers.seats import elsewhere
-from tests.helpers.tables import assert_undoable, tables_of
-from tests.services.meetings_sample import prepare
-from tests.services.test_convocations import text_of
+from secretariat.meetings.documents.minutes import build_minutes_document
+from secretariat.meetings.rules import AttendanceStatus, MinutesState
+from secretariat.meetings.service import MeetingStateError
+from secretariat.meetings.service.minutes_lock import MinutesLockedError
+from secretariat.pdf.attendance_sheet import write_attendance_sheet
+from secretariat.pdf.minutes import write_minutes
+from tests.helpers.services.convocations import text_of
+from tests.helpers.services.meetings_sample import prepare
+from tests.helpers.tables import assert_undoable, dump_tables
+from tests.helpers.workstations import other_workstation
 
 pytestmark = pytest.mark.both_databases
 
@@ -51,37 +51,37 @@ def test_the_text_is_kept_as_typed_and_saving_is_undoable(app: Application) -> N
     assert_undoable(app, lambda: save(app, meeting))
     row = app.meetings.minutes(meeting)
     assert row.body == BODY
-    assert app.meetings.sheet(meeting).minutes_state is MinutesState.DRAFT
+    assert app.meetings.detail(meeting).minutes_state is MinutesState.DRAFT
     assert_undoable(app, lambda: save(app, meeting, "Autre", row.version))
 
 
 def test_saving_the_same_text_again_writes_nothing(app: Application) -> None:
     meeting = prepare(app).meeting_id
     version = save(app, meeting)
-    before = tables_of(app.store), app.undo_log.next_undo()
+    before = dump_tables(app.store), app.undo_log.next_undo()
     assert save(app, meeting, version=version) == version
-    assert (tables_of(app.store), app.undo_log.next_undo()) == before
+    assert (dump_tables(app.store), app.undo_log.next_undo()) == before
 
 
 def test_minutes_written_elsewhere_meanwhile_are_not_overwritten(app: Application) -> None:
     meeting = prepare(app).meeting_id
     version = save(app, meeting)
     save(app, meeting, "Une autre version", version)
-    with elsewhere(app) as other, pytest.raises(StaleRecord):
+    with other_workstation(app) as other, pytest.raises(StaleRecordError):
         save(other, meeting, "La mienne", version)
-    with pytest.raises(StaleRecord):
+    with pytest.raises(StaleRecordError):
         save(app, meeting, "La mienne")
 
 
 def test_minutes_follow_their_steps_and_are_locked_once_signed(app: Application, clock: FixedClock) -> None:
     meeting = prepare(app).meeting_id
     version = save(app, meeting)
-    with pytest.raises(WrongStep, match="pas encore eu lieu"):
-        app.register.sign(meeting, is_held=True)
+    with pytest.raises(MeetingStateError, match="pas encore eu lieu"):
+        app.minute_book.sign(meeting, is_held=True)
     clock.instant += timedelta(days=30)
-    for step in (lambda: app.register.sign(meeting, is_held=True), lambda: app.register.approve(meeting)):
+    for step in (lambda: app.minute_book.sign(meeting, is_held=True), lambda: app.minute_book.approve(meeting)):
         assert_undoable(app, step)
-        with pytest.raises(MinutesLocked):
+        with pytest.raises(MinutesLockedError):
             save(app, meeting, "Trop tard", version)
 
 
@@ -89,14 +89,16 @@ def test_the_printed_minutes_hold_text_attendance_quorum_and_signatures(app: App
     sample = prepare(app)
     for name in ("Abeille", "Tramontane"):
         app.meetings.record_presence(
-            RecordPresence(meeting_id=sample.meeting_id, party_id=sample.members[name], presence=Presence.PRESENT)
+            RecordPresence(
+                meeting_id=sample.meeting_id, party_id=sample.members[name], presence=AttendanceStatus.PRESENT
+            )
         )
     save(app, sample.meeting_id)
-    document = minutes_document(app.meetings.minutes_draft(sample.meeting_id))
+    document = build_minutes_document(app.meetings.minutes_draft(sample.meeting_id))
     target = tmp_path / "pv.pdf"
     write_minutes(target, document)
     text = text_of(target)
-    for words in (
+    for phrase in (
         "Procès-verbal de l’assemblée générale ordinaire",
         "La séance est ouverte à 18 h 35.",
         "Claire Aubert",
@@ -106,12 +108,12 @@ def test_the_printed_minutes_hold_text_attendance_quorum_and_signatures(app: App
         "Président de séance",
         "Brouillon",
     ):
-        assert words in text, words
+        assert phrase in text, phrase
 
 
 def test_the_attendance_sheet_lists_who_counts_in_the_order_of_names(app: Application) -> None:
     sample = prepare(app)
-    sheet = app.writing.attendance_sheet(sample.meeting_id)
+    sheet = app.minutes.attendance_sheet(sample.meeting_id)
     assert [row.name for row in sheet.rows] == [
         "Abeille Data",
         "Atelier Brume",

@@ -10,8 +10,8 @@ from sqlalchemy import event
 
 from secretariat.application import Application
 from secretariat.association.rules import Territory
-from secretariat.base.dates import WrongDate
-from secretariat.base.errors import Invalid, NotFound, StaleRecord
+from secretariat.core.dates import InvalidDateError
+from secretariat.core.errors import NotFoundError, StaleRecordError, ValidationError
 from secretariat.members.commands import (
     AddConsent,
     AddMember,
@@ -20,19 +20,25 @@ from secretariat.members.commands import (
     EditMember,
     NewAddress,
     NewContact,
-    NewMember,
+    NewMemberData,
     Readmit,
     SaveCategory,
     SaveCollege,
-    SaveOwnField,
+    SaveCustomField,
     SetHeadcount,
 )
-from secretariat.members.records import Party
-from secretariat.members.rules import AddressKind, Channel, PartyKind, Role, State
-from secretariat.members.rules.extra import ExtraKind
-from secretariat.members.rules.refusals import InUse, NameTaken, NoCategory, NumberTaken, WrongState
-from tests.helpers.seats import elsewhere
-from tests.helpers.tables import assert_undoable, tables_of
+from secretariat.members.models import Party
+from secretariat.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
+from secretariat.members.rules.errors import (
+    InUseError,
+    NameTakenError,
+    NoCategoryError,
+    NumberTakenError,
+    WrongStateError,
+)
+from secretariat.members.rules.extra_fields import ExtraKind
+from tests.helpers.tables import assert_undoable, dump_tables
+from tests.helpers.workstations import other_workstation
 
 pytestmark = pytest.mark.both_databases
 
@@ -66,9 +72,9 @@ def full(companies: int) -> AddMember:
                 first_name="Julien",
                 last_name="Marchand",
                 email="j.marchand@cobalt.fr",
-                roles=(Role.REPRESENTATIVE, Role.CONVOCATIONS),
+                roles=(ContactRoleKind.REPRESENTATIVE, ContactRoleKind.CONVOCATIONS),
             ),
-            NewContact(first_name="Céline", last_name="Weber", roles=(Role.INVOICING,)),
+            NewContact(first_name="Céline", last_name="Weber", roles=(ContactRoleKind.INVOICING,)),
         ),
         addresses=(NewAddress(kind=AddressKind.BILLING, street="BP 12", postcode="16000", city="Angoulême"),),
     )
@@ -76,27 +82,27 @@ def full(companies: int) -> AddMember:
 
 def test_a_whole_member_is_added_in_one_step(app: Application, companies: int) -> None:
     party_id = assert_undoable(app, lambda: app.members.add_member(full(companies)))
-    found = app.members.member(party_id)
-    assert found.membership is not None
-    assert (found.name, found.siret, found.email, found.phone) == (
+    detail = app.members.member(party_id)
+    assert detail.membership is not None
+    assert (detail.name, detail.siret, detail.email, detail.phone) == (
         "Cobalt Sécurité",
         "12345678200010",
         "Contact@cobalt.fr",
         "+33549000000",
     )
-    assert (found.departement, found.is_departement_manual) == ("16", False)
-    assert (found.membership.state, found.membership.state_since) == (State.ACTIVE, date(2019, 3, 1))
-    assert [(each.name, each.roles) for each in found.contacts] == [
-        ("Julien Marchand", (Role.REPRESENTATIVE, Role.CONVOCATIONS)),
-        ("Céline Weber", (Role.INVOICING,)),
+    assert (detail.departement, detail.is_departement_manual) == ("16", False)
+    assert (detail.membership.state, detail.membership.state_since) == (State.ACTIVE, date(2019, 3, 1))
+    assert [(contact.name, contact.roles) for contact in detail.contacts] == [
+        ("Julien Marchand", (ContactRoleKind.REPRESENTATIVE, ContactRoleKind.CONVOCATIONS)),
+        ("Céline Weber", (ContactRoleKind.INVOICING,)),
     ]
-    assert len(found.domains) == 2
-    assert [(each.counted_on, each.count) for each in found.headcounts] == [(date(2027, 1, 1), 22)]
-    assert [address.kind for address in found.addresses] == [AddressKind.BILLING]
+    assert len(detail.domains) == 2
+    assert [(headcount.counted_on, headcount.count) for headcount in detail.headcounts] == [(date(2027, 1, 1), 22)]
+    assert [address.kind for address in detail.addresses] == [AddressKind.BILLING]
 
 
 def test_every_wrong_field_is_told_at_once(companies: int) -> None:
-    with pytest.raises(Invalid) as refusal:
+    with pytest.raises(ValidationError) as error:
         member(
             companies,
             name="",
@@ -107,7 +113,7 @@ def test_every_wrong_field_is_told_at_once(companies: int) -> None:
             left_on=date(2018, 1, 1),
             contacts=(NewContact(first_name="Zoé", email="zoe"),),
         )
-    assert set(refusal.value.errors) == {
+    assert set(error.value.errors) == {
         "name",
         "siret",
         "postcode",
@@ -121,11 +127,11 @@ def test_every_wrong_field_is_told_at_once(companies: int) -> None:
 
 def test_a_person_may_be_a_member(app: Application, companies: int) -> None:
     command = member(companies, kind=PartyKind.PERSON, name="", first_name="Anne", last_name="Le Goff")
-    found = app.members.member(app.members.add_member(command))
-    assert found.name == "Anne Le Goff"
+    detail = app.members.member(app.members.add_member(command))
+    assert detail.name == "Anne Le Goff"
     with app.store.read() as unit:
-        assert unit.get(Party, found.id).sort_key == "le goff anne"
-    with pytest.raises(Invalid):
+        assert unit.get(Party, detail.id).sort_key == "le goff anne"
+    with pytest.raises(ValidationError):
         member(companies, kind=PartyKind.PERSON, last_name="")
 
 
@@ -138,8 +144,8 @@ def test_caledonian_members_have_six_digit_phones_and_a_ridet(app: Application, 
         postcode="98800",
         city="Nouméa",
     )
-    found = app.members.member(app.members.add_member(command))
-    assert (found.phone, found.ridet, found.departement) == ("+687261234", "0123456001", "Sud")
+    detail = app.members.member(app.members.add_member(command))
+    assert (detail.phone, detail.ridet, detail.departement) == ("+687261234", "0123456001", "Sud")
 
 
 def test_numbers_follow_each_other_and_those_supplied(app: Application, companies: int) -> None:
@@ -173,37 +179,37 @@ def test_a_number_that_was_no_number_does_not_spoil_the_next_ones(
 
 def test_a_number_is_held_by_one_member(app: Application, companies: int) -> None:
     first = app.members.add_member(member(companies))
-    with pytest.raises(NumberTaken):
+    with pytest.raises(NumberTakenError):
         app.members.add_member(member(companies, name="Autre", number="0001"))
-    with pytest.raises(NumberTaken):
-        app.members.add_members_in_bulk([NewMember(name=name, number="9", category_id=companies) for name in "ab"])
+    with pytest.raises(NumberTakenError):
+        app.members.add_members_in_bulk([NewMemberData(name=name, number="9", category_id=companies) for name in "ab"])
     second = app.members.add_member(member(companies, name="Autre"))
-    with pytest.raises(NumberTaken):
+    with pytest.raises(NumberTakenError):
         app.members.edit_member(EditMember(party_id=second, version=1, number="0001"))
     app.members.edit_member(EditMember(party_id=first, version=1, number="0001"))
 
 
 def test_a_member_needs_a_category_that_exists(app: Application) -> None:
-    with pytest.raises(NoCategory):
+    with pytest.raises(NoCategoryError):
         app.members.add_member(member(12))
 
 
 def test_many_members_are_one_undo_step(app: Application, companies: int) -> None:
-    before = tables_of(app.store)
+    before = dump_tables(app.store)
     rows = [
-        NewMember(
+        NewMemberData(
             name=f"Société {index}",
             category_id=companies,
             headcount=index,
             domains=("Cloud", f"Domaine {index % 3}"),
-            contacts=(NewContact(first_name="Ada", last_name=f"Roy{index}", roles=(Role.REPRESENTATIVE,)),),
+            contacts=(NewContact(first_name="Ada", last_name=f"Roy{index}", roles=(ContactRoleKind.REPRESENTATIVE,)),),
         )
         for index in range(40)
     ]
     ids = assert_undoable(app, lambda: app.members.add_members_in_bulk(rows))
     assert [app.members.member(id_).name for id_ in (ids[0], ids[39])] == ["Société 0", "Société 39"]
     app.undo()
-    assert tables_of(app.store) == before
+    assert dump_tables(app.store) == before
 
 
 def test_bulk_insertion_takes_the_same_number_of_statements_for_ten_and_for_a_hundred(
@@ -212,7 +218,7 @@ def test_bulk_insertion_takes_the_same_number_of_statements_for_ten_and_for_a_hu
     counted = []
     for size in (10, 100):
         rows = [
-            NewMember(name=f"S{size} {index}", category_id=companies, headcount=3, domains=("Cloud",))
+            NewMemberData(name=f"S{size} {index}", category_id=companies, headcount=3, domains=("Cloud",))
             for index in range(size)
         ]
         counted.append(statements_of(app, lambda rows=rows: app.members.add_members_in_bulk(rows)))
@@ -220,12 +226,14 @@ def test_bulk_insertion_takes_the_same_number_of_statements_for_ten_and_for_a_hu
 
 
 def test_the_same_person_may_represent_several_organisations(app: Application, companies: int) -> None:
-    someone = NewContact(first_name="Julien", last_name="Marchand", email="jm@cobalt.fr", roles=(Role.REPRESENTATIVE,))
+    someone = NewContact(
+        first_name="Julien", last_name="Marchand", email="jm@cobalt.fr", roles=(ContactRoleKind.REPRESENTATIVE,)
+    )
     first = app.members.add_member(member(companies, contacts=(someone,)))
     second = app.members.add_member(member(companies, name="Corail", contacts=(someone,)))
     persons = {app.members.member(id_).contacts[0].person_id for id_ in (first, second)}
     assert len(persons) == 1
-    assert [each.organisation_id for each in app.members.member(persons.pop()).represents] == [first, second]
+    assert [contact.organisation_id for contact in app.members.member(persons.pop()).represents] == [first, second]
 
 
 def test_only_the_given_fields_change(app: Application, companies: int) -> None:
@@ -241,15 +249,15 @@ def test_only_the_given_fields_change(app: Application, companies: int) -> None:
         domains=("Data",),
     )
     assert_undoable(app, lambda: app.members.edit_member(command))
-    found = app.members.member(party)
-    assert found.membership is not None
-    assert (found.name, found.city, found.departement, found.email) == (
+    detail = app.members.member(party)
+    assert detail.membership is not None
+    assert (detail.name, detail.city, detail.departement, detail.email) == (
         "Cobalt SAS",
         "Niort",
         "79",
         "Contact@cobalt.fr",
     )
-    assert (found.domains, found.membership.college) == (("Data",), "Collège A")
+    assert (detail.domains, detail.membership.college) == (("Data",), "Collège A")
 
 
 def test_a_departement_set_by_hand_stays(app: Application, companies: int) -> None:
@@ -274,12 +282,12 @@ def test_addresses_are_replaced(app: Application, companies: int) -> None:
 def test_a_record_changed_elsewhere_is_refused(app: Application, companies: int) -> None:
     party = app.members.add_member(member(companies))
     app.members.edit_member(EditMember(party_id=party, version=1, city="Niort"))
-    with elsewhere(app) as other, pytest.raises(StaleRecord):
+    with other_workstation(app) as other, pytest.raises(StaleRecordError):
         other.members.edit_member(EditMember(party_id=party, version=1, city="Poitiers"))
 
 
 def test_a_member_is_not_its_own_group() -> None:
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         EditMember(party_id=4, version=1, parent_id=4)
 
 
@@ -289,15 +297,15 @@ def test_headcounts_keep_their_history(app: Application, companies: int) -> None
         command = SetHeadcount(party_id=party, count=count, counted_on=day)
         assert_undoable(app, lambda command=command: app.members.set_headcount(command))
     assert [row.count for row in app.members.member(party).headcounts] == [26, 22, 18]
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         SetHeadcount(party_id=party, count=-3, counted_on=date(2027, 1, 1))
 
 
 def test_striking_off_needs_a_decision(app: Application, companies: int) -> None:
     party = app.members.add_member(member(companies))
-    with pytest.raises(Invalid) as refusal:
+    with pytest.raises(ValidationError) as error:
         ChangeState(party_id=party, state=State.STRUCK_OFF, since=date(2027, 5, 1))
-    assert set(refusal.value.errors) == {"decided_by", "reason"}
+    assert set(error.value.errors) == {"decided_by", "reason"}
     command = ChangeState(
         party_id=party,
         state=State.STRUCK_OFF,
@@ -325,19 +333,19 @@ def test_striking_off_needs_a_decision(app: Application, companies: int) -> None
 )
 def test_a_state_that_cannot_follow_is_refused(app: Application, companies: int, state: State, since: date) -> None:
     party = app.members.add_member(member(companies))
-    with pytest.raises((WrongState, WrongDate)):
+    with pytest.raises((WrongStateError, InvalidDateError)):
         app.members.change_state(ChangeState(party_id=party, state=state, since=since))
 
 
 def test_who_comes_back_keeps_the_record_and_gets_a_new_period(app: Application, companies: int) -> None:
     party = app.members.add_member(member(companies))
     comeback = Readmit(party_id=party, category_id=companies, joined_on=date(2027, 5, 1))
-    with pytest.raises(WrongState):
+    with pytest.raises(WrongStateError):
         app.members.readmit(comeback)
     app.members.change_state(ChangeState(party_id=party, state=State.RESIGNED, since=date(2026, 12, 31)))
-    with pytest.raises(WrongState):
+    with pytest.raises(WrongStateError):
         app.members.change_state(ChangeState(party_id=party, state=State.ACTIVE, since=date(2027, 1, 2)))
-    with pytest.raises(WrongState):
+    with pytest.raises(WrongStateError):
         app.members.readmit(Readmit(party_id=party, category_id=companies, joined_on=date(2026, 6, 1)))
     assert_undoable(app, lambda: app.members.readmit(comeback))
     periods = app.members.member(party).memberships
@@ -345,14 +353,14 @@ def test_who_comes_back_keeps_the_record_and_gets_a_new_period(app: Application,
         ("0001", date(2027, 5, 1), None),
         ("0001", date(2019, 3, 1), date(2026, 12, 31)),
     ]
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         Readmit(party_id=party, category_id=companies, joined_on=date(2027, 5, 1), state=State.RESIGNED)
 
 
 def test_an_imported_former_member_has_both_its_states(app: Application, companies: int) -> None:
     (party,) = app.members.add_members_in_bulk(
         [
-            NewMember(
+            NewMemberData(
                 name="Ancien",
                 category_id=companies,
                 joined_on=date(2015, 1, 1),
@@ -385,7 +393,7 @@ def test_a_bulk_change_says_what_it_will_do_and_is_one_step(app: Application, co
         state=State.SUSPENDED,
         since=date(2027, 5, 1),
     )
-    summary = app.members.describe_bulk(command)
+    summary = app.members.preview_bulk_change(command)
     assert (summary.member_count, summary.changed_count, summary.refused) == (3, 3, ())
     assert [(line.field, line.changed_count, line.same_count) for line in summary.lines] == [
         ("category_id", 2, 1),
@@ -397,29 +405,29 @@ def test_a_bulk_change_says_what_it_will_do_and_is_one_step(app: Application, co
     ]
     assert assert_undoable(app, lambda: app.members.bulk_change(command)) == 3
     for party in ids:
-        found = app.members.member(party)
-        assert found.membership is not None
-        assert (found.membership.category, found.membership.state) == ("Écoles", State.SUSPENDED)
-        assert (found.channel, found.domains) == (Channel.PAPER, ("Cloud", "Data"))
+        detail = app.members.member(party)
+        assert detail.membership is not None
+        assert (detail.membership.category, detail.membership.state) == ("Écoles", State.SUSPENDED)
+        assert (detail.channel, detail.domains) == (Channel.PAPER, ("Cloud", "Data"))
 
 
 def test_a_bulk_change_names_those_whose_state_forbids_it(app: Application, companies: int) -> None:
     ids = tuple(app.members.add_member(member(companies, name=name)) for name in ("Alpilo", "Baliza"))
     app.members.change_state(ChangeState(party_id=ids[0], state=State.RESIGNED, since=date(2027, 1, 1)))
     command = BulkChange(party_ids=ids, state=State.SUSPENDED, since=date(2027, 5, 1))
-    assert app.members.describe_bulk(command).refused == ("Alpilo",)
-    before = tables_of(app.store)
-    with pytest.raises(WrongState):
+    assert app.members.preview_bulk_change(command).refused == ("Alpilo",)
+    before = dump_tables(app.store)
+    with pytest.raises(WrongStateError):
         app.members.bulk_change(command)
-    assert tables_of(app.store) == before
+    assert dump_tables(app.store) == before
 
 
 def test_a_bulk_change_needs_members_and_something_to_change() -> None:
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         BulkChange(party_ids=(), channel=Channel.PAPER)
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         BulkChange(party_ids=(1,))
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         BulkChange(party_ids=(1,), state=State.STRUCK_OFF, since=date(2027, 1, 1))
 
 
@@ -431,39 +439,41 @@ def test_members_are_put_away_and_brought_back(app: Application, companies: int)
 
 
 def test_a_deleted_member_leaves_nothing_and_comes_back_whole(app: Application, companies: int) -> None:
-    empty = tables_of(app.store)
+    empty = dump_tables(app.store)
     party = app.members.add_member(full(companies))
     assert_undoable(app, lambda: app.members.delete_members([party]))
-    left = tables_of(app.store)
+    left = dump_tables(app.store)
     left.pop("competence_domain")
     empty.pop("competence_domain")
     assert left == empty
-    with pytest.raises(NotFound):
+    with pytest.raises(NotFoundError):
         app.members.member(party)
 
 
 def test_a_deleted_member_leaves_the_persons_whom_others_know(app: Application, companies: int) -> None:
-    someone = NewContact(first_name="Julien", last_name="Marchand", email="jm@cobalt.fr", roles=(Role.REPRESENTATIVE,))
+    someone = NewContact(
+        first_name="Julien", last_name="Marchand", email="jm@cobalt.fr", roles=(ContactRoleKind.REPRESENTATIVE,)
+    )
     first = app.members.add_member(member(companies, contacts=(someone,)))
     second = app.members.add_member(member(companies, name="Corail", contacts=(someone,), parent_id=first))
     app.members.delete_members([first])
-    found = app.members.member(second)
-    assert (found.contacts[0].name, found.parent_id) == ("Julien Marchand", None)
+    detail = app.members.member(second)
+    assert (detail.contacts[0].name, detail.parent_id) == ("Julien Marchand", None)
 
 
 def test_a_member_who_was_at_a_meeting_is_not_deleted(app: Application, companies: int) -> None:
-    from secretariat.bodies.records import Body, Mandate
-    from secretariat.bodies.rules import BodyKind
+    from secretariat.committees.models import Committee, Mandate
+    from secretariat.committees.rules import CommitteeKind
 
     party = app.members.add_member(full(companies))
     person = app.members.member(party).contacts[0].person_id
     with app.store.write("Mandate") as unit:
-        body = unit.add(Body(kind=BodyKind.BOARD, name="CA"))
+        body = unit.add(Committee(kind=CommitteeKind.BOARD, name="CA"))
         unit.add(Mandate(body_id=body.id, person_id=person, organisation_id=party, starts_on=date(2026, 1, 1)))
-    before = tables_of(app.store)
-    with pytest.raises(InUse):
+    before = dump_tables(app.store)
+    with pytest.raises(InUseError):
         app.members.delete_members([party])
-    assert tables_of(app.store) == before
+    assert dump_tables(app.store) == before
 
 
 def test_consents_are_kept_with_their_words(app: Application, companies: int) -> None:
@@ -471,36 +481,36 @@ def test_consents_are_kept_with_their_words(app: Application, companies: int) ->
     person = app.members.member(party).contacts[0].person_id
     command = AddConsent(party_id=person, purpose="Lettre d’information", given_on=date(2027, 1, 5))
     assert_undoable(app, lambda: app.members.add_consent(command))
-    refusal = AddConsent(party_id=person, purpose=command.purpose, given_on=date(2027, 6, 1), is_refused=True)
-    assert_undoable(app, lambda: app.members.add_consent(refusal))
+    opt_out = AddConsent(party_id=person, purpose=command.purpose, given_on=date(2027, 6, 1), is_refused=True)
+    assert_undoable(app, lambda: app.members.add_consent(opt_out))
     assert [row.withdrawn_on for row in app.members.member(person).consents] == [date(2027, 6, 1)]
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         AddConsent(party_id=person, purpose="", given_on=date(2027, 1, 5))
 
 
 def test_a_similar_record_is_told(app: Application, companies: int) -> None:
-    known = app.members.add_member(
+    existing_id = app.members.add_member(
         member(companies, name="Tramontane I.A.", siret="12345678200010", postcode="86000", city="Poitiers")
     )
     app.members.add_member(member(companies, name="Abeille Data"))
-    similar = app.members.similar
-    assert [row.party_id for row in similar("Tramontane IA", postcode="86000")] == [known]
+    similar = app.members.find_similar
+    assert [row.party_id for row in similar("Tramontane IA", postcode="86000")] == [existing_id]
     assert [row.score for row in similar("Autre nom", siret="12345678200010")] == [100]
-    assert similar("Tramontane IA", except_id=known) == ()
+    assert similar("Tramontane IA", except_id=existing_id) == ()
     assert similar("Mistral") == ()
     assert similar("Tramontagne", postcode="17000") == ()
 
 
 def test_categories_are_named_once_and_removed_while_empty(app: Application, companies: int) -> None:
     schools = assert_undoable(app, lambda: app.members.save_category(SaveCategory(name="Écoles", position=2)))
-    with pytest.raises(NameTaken):
+    with pytest.raises(NameTakenError):
         app.members.save_category(SaveCategory(name="ecoles"))
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         SaveCategory(name=" ")
     version = app.members.categories()[1].version
     app.members.save_category(SaveCategory(id=schools, version=version, name="Écoles", votes=2, position=1))
     app.members.add_member(member(companies))
-    with pytest.raises(InUse):
+    with pytest.raises(InUseError):
         app.members.remove_category(companies)
     assert_undoable(app, lambda: app.members.remove_category(schools))
     assert [(row.name, row.used_count) for row in app.members.categories()] == [("Entreprises", 1)]
@@ -508,12 +518,12 @@ def test_categories_are_named_once_and_removed_while_empty(app: Application, com
 
 def test_colleges_are_named_once_and_removed_while_empty(app: Application, companies: int) -> None:
     college = assert_undoable(app, lambda: app.members.save_college(SaveCollege(name="Collège A")))
-    with pytest.raises(NameTaken):
+    with pytest.raises(NameTakenError):
         app.members.save_college(SaveCollege(name="college a"))
-    with pytest.raises(Invalid):
+    with pytest.raises(ValidationError):
         SaveCollege(name="")
     party = app.members.add_member(member(companies, college_id=college))
-    with pytest.raises(InUse):
+    with pytest.raises(InUseError):
         app.members.remove_college(college)
     app.members.edit_member(EditMember(party_id=party, version=1, college_id=None))
     assert_undoable(app, lambda: app.members.remove_college(college))
@@ -546,15 +556,15 @@ def test_one_member_is_read_with_the_same_number_of_statements_however_much_it_h
 def test_a_record_turns_into_a_person_and_back(app: Application, companies: int) -> None:
     """A list with « AUBERT Claire » in its only column of names made an organisation of her."""
     party_id = app.members.add_member(member(companies, name="AUBERT Claire", email="claire@example.org"))
-    app.members.save_own_field(SaveOwnField(name="Jumeau", kind=ExtraKind.MEMBER))
+    app.members.save_custom_field(SaveCustomField(name="Jumeau", kind=ExtraKind.MEMBER))
     friend = app.members.add_member(member(companies, name="Tannerie", extra={"Jumeau": "AUBERT Claire"}))
-    app.members.turn_member(party_id)
+    app.members.toggle_member_kind(party_id)
     seen = app.members.member(party_id)
     assert (seen.kind, seen.first_name, seen.last_name) == (PartyKind.PERSON, "Claire", "AUBERT")
     assert (seen.name, seen.email) == ("Claire AUBERT", "claire@example.org")
-    assert [row.name for row in app.members.similar("Claire Aubert")] == ["Claire AUBERT"]
+    assert [row.name for row in app.members.find_similar("Claire Aubert")] == ["Claire AUBERT"]
     assert app.members.member(friend).extra == {"Jumeau": "Claire AUBERT"}
-    app.members.turn_member(party_id)
+    app.members.toggle_member_kind(party_id)
     seen = app.members.member(party_id)
     assert (seen.kind, seen.name, seen.last_name) == (PartyKind.ORGANISATION, "Claire AUBERT", "")
     app.undo()
@@ -563,7 +573,7 @@ def test_a_record_turns_into_a_person_and_back(app: Application, companies: int)
 
 def test_a_record_that_turns_into_a_person_keeps_what_its_name_told(app: Application, companies: int) -> None:
     party_id = app.members.add_member(member(companies, name="AUBERT Claire, architecte"))
-    app.members.turn_member(party_id)
+    app.members.toggle_member_kind(party_id)
     seen = app.members.member(party_id)
     assert (seen.name, seen.profession) == ("Claire AUBERT", "architecte")
 
@@ -571,5 +581,5 @@ def test_a_record_that_turns_into_a_person_keeps_what_its_name_told(app: Applica
 def test_an_organisation_with_contacts_is_no_person(app: Application, companies: int) -> None:
     contact = NewContact(first_name="Claire", last_name="Aubert")
     party_id = app.members.add_member(member(companies, name="Tannerie du Port", contacts=(contact,)))
-    with pytest.raises(InUse, match="contacts"):
-        app.members.turn_member(party_id)
+    with pytest.raises(InUseError, match="contacts"):
+        app.members.toggle_member_kind(party_id)

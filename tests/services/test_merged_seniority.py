@@ -8,17 +8,17 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.members.commands import AddMember, ChangeState
-from secretariat.members.records import Category
+from secretariat.members.models import Category
 from secretariat.members.rules import State
-from tests.services.mail_sample import founded
-from tests.services.twins_sample import merge
+from tests.helpers.services.duplicates_sample import merge
+from tests.helpers.services.mail_sample import add_association
 
 EARLY, LATE = date(2015, 1, 1), date(2026, 12, 1)
 
 
 def add_duplicates(app: Application, older_state: State) -> tuple[int, int]:
     """Return the ids of the older record and of the newer one."""
-    founded(app)
+    add_association(app)
     with app.store.write("Category added") as unit:
         unit.add(Category(id=1, name="Adhérents"))
     older = app.members.add_member(AddMember(category_id=1, name="Quillon", joined_on=EARLY))
@@ -34,7 +34,7 @@ def test_a_merge_keeps_the_earlier_joining_date(app: Application, older_state: S
     kept, absorbed = (older, newer) if keeps_older else (newer, older)
     merge_id = merge(app, kept, absorbed)
     assert app.members.member(kept).membership.joined_on == EARLY
-    app.lives.separate(merge_id)
+    app.merge.unmerge(merge_id)
     assert [app.members.member(party).membership.joined_on for party in (older, newer)] == [EARLY, LATE]
 
 

@@ -7,41 +7,36 @@ from datetime import date, datetime, timedelta
 
 from secretariat.application import Application
 from secretariat.association.rules import MeetingKind
-from secretariat.base.clock import FixedClock
+from secretariat.core.clock import FixedClock
 from secretariat.meetings.commands import SaveAgendaItem, SaveMeeting
-from secretariat.meetings.preparing.commands import CallSecond
-from secretariat.meetings.rules import Part
-from secretariat.meetings.sitting.commands import CheckIn, CheckOut, OpenSitting
-from secretariat.meetings.voting.commands import RecordNamedVotes, SaveResolution, TakeOnlineVotes
-from secretariat.meetings.voting.rules.majority import Tally
-from secretariat.meetings.voting.rules.words import Choice
-from tests.helpers.meetings import generate_minutes, vote_all_for
-from tests.services.board_sample import at
-from tests.services.meetings_sample import prepare
-from tests.services.online_sample import file_of
-from tests.services.test_minutes_written import flat
-from tests.services.test_voting_colleges import by_college, count
-from tests.services.test_voting_prepare import in_session
-from tests.services.voting_sample import Room, add_resolution, board_in_session, called, set_rule
+from secretariat.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
+from secretariat.meetings.planning.commands import CallSecondMeeting
+from secretariat.meetings.rules import AssemblyPart
+from secretariat.meetings.voting.commands import ImportOnlineVotes, RecordNamedVotes, SaveResolution
+from secretariat.meetings.voting.rules.enums import BallotChoice
+from secretariat.meetings.voting.rules.majority import VoteTally
+from tests.helpers.meetings import vote_all_for
+from tests.helpers.services.board_sample import at
+from tests.helpers.services.evoting_sample import build_vote_file
+from tests.helpers.services.meetings_sample import prepare
+from tests.helpers.services.minutes_votes import written
+from tests.helpers.services.voting_colleges import by_college, count
+from tests.helpers.services.voting_prepare import in_session
+from tests.helpers.services.voting_sample import VotingSample, add_resolution, board_in_session, open_vote_by, set_rule
 
 
-def written(app: Application, meeting: int, begin: str = "") -> str:
-    text = flat(generate_minutes(app, meeting))
-    return text[text.index(begin) :]
-
-
-def leave(room: Room, clock: FixedClock, when: datetime, *names: str) -> None:
+def leave(board: VotingSample, clock: FixedClock, when: datetime, *names: str) -> None:
     clock.instant = when
     for name in names:
-        room.app.sitting.check_out(CheckOut(meeting_id=room.meeting, party_id=room.people[name]))
+        board.app.live_meeting.check_out(MeetingCheckOut(meeting_id=board.meeting, party_id=board.people[name]))
 
 
 def test_who_voted_before_the_sitting_is_said_to_have(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
     set_rule(app, "electronic_vote_allowed", True, MeetingKind.ORDINARY)
     resolution = add_resolution(app, sample.meeting_id)
-    file = file_of("Nom;Choix", "Abeille Data;Pour")
-    app.voting.take_online_votes(TakeOnlineVotes(meeting_id=sample.meeting_id, files=(file,)))
+    file = build_vote_file("Nom;Choix", "Abeille Data;Pour")
+    app.voting.import_online_votes(ImportOnlineVotes(meeting_id=sample.meeting_id, files=(file,)))
     in_session(app, clock, sample.meeting_id, sample.members["Perdue"], sample.members["Tramontane"])
     app.voting.open_vote(resolution)
     vote_all_for(app, resolution)
@@ -59,8 +54,8 @@ def test_who_voted_before_and_came_makes_up_the_number_of_voters(app: Applicatio
     sample = prepare(app)
     set_rule(app, "electronic_vote_allowed", True, MeetingKind.ORDINARY)
     add_resolution(app, sample.meeting_id)
-    file = file_of("Nom;Choix", "Abeille Data;Pour", "Tramontane;Pour")
-    app.voting.take_online_votes(TakeOnlineVotes(meeting_id=sample.meeting_id, files=(file,)))
+    file = build_vote_file("Nom;Choix", "Abeille Data;Pour", "Tramontane;Pour")
+    app.voting.import_online_votes(ImportOnlineVotes(meeting_id=sample.meeting_id, files=(file,)))
     in_session(app, clock, sample.meeting_id, sample.members["Perdue"], sample.members["Tramontane"])
     text = written(app, sample.meeting_id)
     assert "un qui a seulement voté avant la séance" in text
@@ -68,33 +63,35 @@ def test_who_voted_before_and_came_makes_up_the_number_of_voters(app: Applicatio
 
 
 def test_who_leaves_while_a_vote_is_open_is_told_at_that_vote(app: Application, clock: FixedClock) -> None:
-    room = board_in_session(app, clock)
+    board = board_in_session(app, clock)
     clock.instant = at(15, 10)
-    app.voting.open_vote(room.resolution)
-    leave(room, clock, at(15, 11), "Hugo")
+    app.voting.open_vote(board.resolution)
+    leave(board, clock, at(15, 11), "Hugo")
     clock.instant = at(15, 12)
-    room.vote(16)
-    app.voting.proclaim(room.resolution)
-    other = add_resolution(app, room.meeting, "Siège")
+    board.vote(16)
+    app.voting.proclaim(board.resolution)
+    other = add_resolution(app, board.meeting, "Siège")
     app.voting.open_vote(other)
-    room.vote(16, resolution=other)
+    board.vote(16, resolution=other)
     app.voting.proclaim(other)
-    first, second = written(app, room.meeting, "[15 h 11]").split("### Deuxième")
+    first, second = written(app, board.meeting, "[15 h 11]").split("### Deuxième")
     assert "M. Hugo Delmas quitte la séance à 15 h 11 et n’a pas pris part au vote. [15 h 12] ### Première" in first
     assert "Le quorum demeure" in first
     assert "Hugo" not in second
 
 
 def test_who_voted_by_name_and_left_is_not_said_to_have_missed_the_vote(app: Application, clock: FixedClock) -> None:
-    room = board_in_session(app, clock)
-    called(room)
-    hugo = room.people["Hugo"]
-    app.voting.record_named_votes(RecordNamedVotes(resolution_id=room.resolution, choices={hugo: Choice.FOR}))
-    leave(room, clock, at(15, 11), "Hugo", "Basile")
-    others = {party_id: Choice.FOR for name, party_id in room.people.items() if name not in ("Hugo", "Basile", "Jules")}
-    app.voting.record_named_votes(RecordNamedVotes(resolution_id=room.resolution, choices=others))
-    app.voting.proclaim(room.resolution, explanation="Un administrateur ne répond pas")
-    text = written(app, room.meeting, "[15 h 11]")
+    board = board_in_session(app, clock)
+    open_vote_by(board)
+    hugo = board.people["Hugo"]
+    app.voting.record_named_votes(RecordNamedVotes(resolution_id=board.resolution, choices={hugo: BallotChoice.FOR}))
+    leave(board, clock, at(15, 11), "Hugo", "Basile")
+    others = {
+        party_id: BallotChoice.FOR for name, party_id in board.people.items() if name not in ("Hugo", "Basile", "Jules")
+    }
+    app.voting.record_named_votes(RecordNamedVotes(resolution_id=board.resolution, choices=others))
+    app.voting.proclaim(board.resolution, explanation="Un administrateur ne répond pas")
+    text = written(app, board.meeting, "[15 h 11]")
     assert "M. Hugo Delmas quitte la séance à 15 h 11. " in text
     assert "M. Basile Cordier quitte la séance à 15 h 11 et n’a pas pris part au vote." in text
     assert text.count("pris part au vote") == 2  # and Jules, who stayed
@@ -102,16 +99,16 @@ def test_who_voted_by_name_and_left_is_not_said_to_have_missed_the_vote(app: App
 
 
 def test_a_quorum_lost_in_the_middle_is_told_with_its_figures(app: Application, clock: FixedClock) -> None:
-    room = board_in_session(app, clock)
-    add_resolution(app, room.meeting, "Siège")
-    names = list(room.people)
-    leave(room, clock, at(15, 10), *names[5:14])
+    board = board_in_session(app, clock)
+    add_resolution(app, board.meeting, "Siège")
+    names = list(board.people)
+    leave(board, clock, at(15, 10), *names[5:14])
     clock.instant = at(15, 20)
-    app.voting.not_put(room.resolution, "La séance est abrégée")
+    app.voting.mark_not_put_to_vote(board.resolution, "La séance est abrégée")
     clock.instant = at(15, 30)
-    app.sitting.close_sitting(room.meeting)
+    app.live_meeting.close_meeting(board.meeting)
     lost = "Le quorum n’étant plus atteint (8 présents ou représentés sur 17, pour 9 requis), cette résolution n’est"
-    first, second = written(app, room.meeting, "[15 h 10]").split("### Deuxième")
+    first, second = written(app, board.meeting, "[15 h 10]").split("### Deuxième")
     assert f"{lost} pas mise aux voix. La séance est abrégée." in first
     assert first.count("quitte la séance à 15 h 10") == 9
     assert "pris part au vote" not in first
@@ -120,15 +117,15 @@ def test_a_quorum_lost_in_the_middle_is_told_with_its_figures(app: Application, 
 
 
 def test_what_is_not_put_to_the_vote_with_a_quorum_says_nothing_of_it(app: Application, clock: FixedClock) -> None:
-    room = board_in_session(app, clock)
-    app.voting.not_put(room.resolution, "Le texte sera revu.")
+    board = board_in_session(app, clock)
+    app.voting.mark_not_put_to_vote(board.resolution, "Le texte sera revu.")
     clock.instant = at(15, 30)
-    app.sitting.close_sitting(room.meeting)
-    assert "Cette résolution n’est pas mise aux voix. Le texte sera revu." in written(app, room.meeting)
+    app.live_meeting.close_meeting(board.meeting)
+    assert "Cette résolution n’est pas mise aux voix. Le texte sera revu." in written(app, board.meeting)
 
 
 def mixed(app: Application) -> tuple[int, dict[str, int], tuple[int, int]]:
-    """A mixed assembly: a quarter for its ordinary part, three quarters for the extraordinary one."""
+    """Create a mixed assembly with quorums of 1/4 (ordinary part) and 3/4 (extraordinary part)."""
     sample = prepare(app)
     for kind, value in (
         (MeetingKind.ORDINARY, "1/4"),
@@ -140,7 +137,7 @@ def mixed(app: Application) -> tuple[int, dict[str, int], tuple[int, int]]:
         SaveMeeting(kind=MeetingKind.MIXED, held_on=date(2027, 6, 17), starts=at(18, 30).time(), room="Amphi")
     )
     resolutions = []
-    for title, part in (("Comptes", Part.ORDINARY), ("Statuts", Part.EXTRAORDINARY)):
+    for title, part in (("Comptes", AssemblyPart.ORDINARY), ("Statuts", AssemblyPart.EXTRAORDINARY)):
         item = app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title=title, part=part))
         command = SaveResolution(meeting_id=meeting, title=title, text="Texte.", agenda_item_id=item, part=part)
         resolutions.append(app.voting.save_resolution(command))
@@ -150,8 +147,8 @@ def mixed(app: Application) -> tuple[int, dict[str, int], tuple[int, int]]:
 def seated(app: Application, clock: FixedClock, meeting: int, members: dict[str, int], *names: str) -> None:
     clock.instant = at(18, 30)
     for name in names:
-        app.sitting.check_in(CheckIn(meeting_id=meeting, party_id=members[name]))
-    app.sitting.open_sitting(OpenSitting(meeting_id=meeting))
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=members[name]))
+    app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting))
 
 
 def voted(app: Application, resolution: int) -> None:
@@ -175,7 +172,7 @@ def test_an_extraordinary_part_without_its_quorum_is_said_to_lack_it(app: Applic
     meeting, members, (ordinary, extraordinary) = mixed(app)
     seated(app, clock, meeting, members, "Abeille", "Tramontane")
     voted(app, ordinary)
-    app.voting.not_put(extraordinary, "Faute de quorum")
+    app.voting.mark_not_put_to_vote(extraordinary, "Faute de quorum")
     text = written(app, meeting, "# Partie extraordinaire")
     assert (
         "Le quorum est fixé aux trois quarts au moins des membres (art. 9)."
@@ -189,14 +186,14 @@ def test_a_second_convocation_decides_whatever_the_number(app: Application, cloc
     set_rule(app, "quorum", "3/4", MeetingKind.ORDINARY)
     app.meetings.convene(sample.meeting_id)
     seated(app, clock, sample.meeting_id, sample.members, "Abeille")
-    app.sitting.close_sitting(sample.meeting_id, without_quorum=True)
-    second = app.preparing.call_second(
-        CallSecond(meeting_id=sample.meeting_id, held_on=date(2027, 7, 5), starts=at(18, 30).time())
+    app.live_meeting.close_meeting(sample.meeting_id, without_quorum=True)
+    second = app.planning.call_second_meeting(
+        CallSecondMeeting(meeting_id=sample.meeting_id, held_on=date(2027, 7, 5), starts=at(18, 30).time())
     )
     app.meetings.convene(second)
     clock.instant += timedelta(days=18)
-    app.sitting.check_in(CheckIn(meeting_id=second, party_id=sample.members["Abeille"]))
-    app.sitting.open_sitting(OpenSitting(meeting_id=second))
+    app.live_meeting.check_in(MeetingCheckIn(meeting_id=second, party_id=sample.members["Abeille"]))
+    app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=second))
     text = written(app, second)
     assert "Sur seconde convocation, l’assemblée peut valablement délibérer quel que soit le nombre" in text
     assert "ne fixent pas de quorum" not in text
@@ -204,12 +201,12 @@ def test_a_second_convocation_decides_whatever_the_number(app: Application, cloc
 
 def test_a_vote_by_college_gives_the_score_that_decides(app: Application, clock: FixedClock) -> None:
     resolution = by_college(app, clock)
-    count(app, resolution, Entreprises=Tally(for_count=2), Écoles=Tally(abstention_count=1, blank_count=1))
+    count(app, resolution, Entreprises=VoteTally(for_count=2), Écoles=VoteTally(abstention_count=1, blank_count=1))
     app.voting.proclaim(resolution)
-    meeting = app.voting.vote_sheet(resolution).resolution.meeting_id
+    meeting = app.voting.vote_detail(resolution).resolution.meeting_id
     other = add_resolution(app, meeting, "Siège", explanation="Demandée en séance")
     app.voting.open_vote(other)
-    count(app, other, Entreprises=Tally(for_count=1, against_count=1), Écoles=Tally(for_count=2))
+    count(app, other, Entreprises=VoteTally(for_count=1, against_count=1), Écoles=VoteTally(for_count=2))
     app.voting.proclaim(other)
     first, second = written(app, meeting, "### Première").split("### Deuxième")
     lost = "aucune voix pour et une abstention ; un blanc ; faute de suffrage exprimé, son poids est perdu"
@@ -219,30 +216,37 @@ def test_a_vote_by_college_gives_the_score_that_decides(app: Application, clock:
 
 def test_the_vote_by_college_that_fails_says_with_which_score(app: Application, clock: FixedClock) -> None:
     resolution = by_college(app, clock)
-    count(app, resolution, Entreprises=Tally(for_count=1, against_count=1), Écoles=Tally(against_count=1, for_count=1))
+    count(
+        app,
+        resolution,
+        Entreprises=VoteTally(for_count=1, against_count=1),
+        Écoles=VoteTally(against_count=1, for_count=1),
+    )
     app.voting.proclaim(resolution)
-    text = written(app, app.voting.vote_sheet(resolution).resolution.meeting_id)
+    text = written(app, app.voting.vote_detail(resolution).resolution.meeting_id)
     assert "est **rejetée** : pondérées par collège, les voix pour font 1/2 (2 voix pour et 2 contre)." in text
 
 
 def test_what_a_lost_quorum_left_unvoted_is_told_after_the_votes_that_had_one(
     app: Application, clock: FixedClock
 ) -> None:
-    room = board_in_session(app, clock)
-    items = (app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=room.meeting, title=each)) for each in "AB")
-    _passed_over, voted = (add_resolution(app, room.meeting, f"Siège {each}", agenda_item_id=each) for each in items)
+    board = board_in_session(app, clock)
+    items = (app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=board.meeting, title=title)) for title in "AB")
+    _passed_over, voted = (
+        add_resolution(app, board.meeting, f"Siège {item_id}", agenda_item_id=item_id) for item_id in items
+    )
     app.voting.open_vote(voted)
     vote_all_for(app, voted)
     app.voting.proclaim(voted)
-    leave(room, clock, at(15, 40), *list(room.people)[5:14])
+    leave(board, clock, at(15, 40), *list(board.people)[5:14])
     clock.instant = at(15, 50)
-    app.sitting.close_sitting(room.meeting)
-    text = written(app, room.meeting)
+    app.live_meeting.close_meeting(board.meeting)
+    text = written(app, board.meeting)
     assert text.index("**adoptée**") < text.rindex("quitte la séance") < text.index("n’étant plus atteint")
 
 
 def test_a_member_without_a_vote_is_named_as_one_with_who_came_for_it(app: Application, clock: FixedClock) -> None:
     sample = prepare(app)
-    in_session(app, clock, sample.meeting_id, *(sample.members[each] for each in ("Perdue", "Tramontane", "Amie")))
-    app.sitting.close_sitting(sample.meeting_id)
+    in_session(app, clock, sample.meeting_id, *(sample.members[name] for name in ("Perdue", "Tramontane", "Amie")))
+    app.live_meeting.close_meeting(sample.meeting_id)
     assert re.match(r"sans voix : [^,(]*Amie[^,(]* \([^,)]+\)\.", written(app, sample.meeting_id, "sans voix"))

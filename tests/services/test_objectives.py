@@ -10,21 +10,21 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.association.rules import MeetingKind
-from secretariat.base.clock import FixedClock
-from secretariat.base.errors import Invalid
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import ValidationError
 from secretariat.meetings.commands import SaveMeeting
-from secretariat.meetings.decisions.rules import DecisionState, Horizon
-from secretariat.meetings.records import Meeting
+from secretariat.meetings.decisions.rules import DecisionHorizon, DecisionState
+from secretariat.meetings.models import Meeting
 from secretariat.meetings.rules import MeetingState
-from secretariat.meetings.voting.records import Resolution
-from secretariat.meetings.voting.rules.words import ResolutionState
+from secretariat.meetings.voting.models import Resolution
+from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.objectives.commands import SaveAction, SaveObjective
-from secretariat.objectives.phrases import vote_text
-from secretariat.objectives.service import NothingToTell, ObjectiveInUse
-from tests.helpers.reading import pages_of
+from secretariat.objectives.service import ObjectiveInUseError, ProgressReportUnavailableError
+from secretariat.objectives.text import format_objective_vote
+from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.services.board_sample import prepare_board
+from tests.helpers.services.voting_sample import add_resolution
 from tests.helpers.tables import assert_undoable
-from tests.services.board_sample import prepare_board
-from tests.services.voting_sample import add_resolution
 
 pytestmark = pytest.mark.both_databases
 
@@ -36,21 +36,21 @@ def assembly(app: Application, held_on: date) -> int:
 def test_an_objective_is_voted_by_an_assembly_and_by_nothing_else(app: Application) -> None:
     board, _people = prepare_board(app)
     resolution = add_resolution(app, assembly(app, date(2026, 6, 18)))
-    with pytest.raises(Invalid, match="assemblée générale"):
+    with pytest.raises(ValidationError, match="assemblée générale"):
         app.objectives.save_objective(SaveObjective(title="Grandir", meeting_id=board))
     voted = SaveObjective(title="Grandir", resolution_id=resolution)
-    with pytest.raises(Invalid, match="pas été adoptée"):
+    with pytest.raises(ValidationError, match="pas été adoptée"):
         app.objectives.save_objective(voted)
     with app.store.write("Adopted") as unit:
         unit.get(Resolution, resolution).state = ResolutionState.ADOPTED
     objective = assert_undoable(app, lambda: app.objectives.save_objective(voted))
     app.objectives.save_objective(SaveObjective(title="Durer", meeting_id=assembly(app, date(2027, 6, 24))))
-    assert [" ".join(vote_text(each).split()) for each in app.objectives.plan().objectives] == [
+    assert [" ".join(format_objective_vote(objective).split()) for objective in app.objectives.plan().objectives] == [
         "Voté par l’assemblée du 18 juin 2026, résolution 1",
         "Proposé à l’assemblée du 24 juin 2027",
     ]
     action = app.objectives.save_action(SaveAction(name="Salon", objective_id=objective))
-    with pytest.raises(ObjectiveInUse):
+    with pytest.raises(ObjectiveInUseError):
         app.objectives.remove_objective(objective)
     assert_undoable(app, lambda: app.objectives.remove_action(action))
     assert_undoable(app, lambda: app.objectives.remove_objective(objective))
@@ -60,45 +60,50 @@ def test_an_action_is_late_until_it_ends_and_keeps_the_day_of_its_end(app: Appli
     _board, people = prepare_board(app)
     command = SaveAction(name="Salon", person_id=people["Léa"], responsible="Lé", due_on=date(2027, 5, 31))
     command = replace(command, action_id=assert_undoable(app, lambda: app.objectives.save_action(command)))
-    assert [each.responsible for each in app.objectives.late()] == ["Léa Guérin"]
+    assert [action.responsible for action in app.objectives.late_actions()] == ["Léa Guérin"]
     app.objectives.save_action(replace(command, state=DecisionState.DONE))
     clock.instant += timedelta(days=3)
     app.objectives.save_action(replace(command, state=DecisionState.DONE, standing="Deux cents visiteurs."))
     (row,) = app.objectives.plan().actions
     assert (row.is_late, row.closed_on, row.noted_on) == (False, date(2027, 6, 1), date(2027, 6, 4))
     app.objectives.save_action(command)
-    assert app.objectives.late()[0].closed_on is None
-    with pytest.raises(Invalid, match="pourquoi"):
+    assert app.objectives.late_actions()[0].closed_on is None
+    with pytest.raises(ValidationError, match="pourquoi"):
         replace(command, state=DecisionState.DROPPED)
     for unnamed in (lambda: SaveAction(name=" "), lambda: SaveObjective(title="")):
-        with pytest.raises(Invalid):
+        with pytest.raises(ValidationError):
             unnamed()
 
 
 def test_the_page_tells_what_the_last_assembly_did_not_hear_and_is_attached_once(app: Application) -> None:
     prepare_board(app)
-    with pytest.raises(NothingToTell, match="rien à dire"):
-        app.objectives.print_page(io.BytesIO())
+    with pytest.raises(ProgressReportUnavailableError, match="rien à dire"):
+        app.objectives.write_progress_report(io.BytesIO())
     held = assembly(app, date(2026, 6, 18))
     objective = app.objectives.save_objective(SaveObjective(title="Grandir", meeting_id=held))
     save, base = app.objectives.save_action, SaveAction(name="Siège")
     save(base)
     base = replace(base, objective_id=objective)
     save(replace(base, name="Ancienne", state=DecisionState.DONE, closed_on=date(2026, 5, 1)))
-    save(replace(base, name="Locaux", horizon=Horizon.LONG, responsible="Le bureau"))
+    save(replace(base, name="Locaux", horizon=DecisionHorizon.LONG, responsible="Le bureau"))
     save(replace(base, name="Annuaire", state=DecisionState.DONE, standing="En ligne."))
     save(replace(base, name="Guide", due_on=date(2027, 3, 1)))
-    with pytest.raises(NothingToTell, match="Aucune assemblée"):
-        app.objectives.page_to_attach()
+    with pytest.raises(ProgressReportUnavailableError, match="Aucune assemblée"):
+        app.objectives.build_attach_report_command()
     coming = assembly(app, date(2027, 6, 24))
     for _twice in range(2):
-        app.meetings.save_document(app.objectives.page_to_attach())
-    (document,) = app.meetings.sheet(coming).documents
-    page = " ".join(pages_of(app.meetings.document_content(document.digest or "")).split())
-    for each in ("assemblée du 24 juin 2027", "3 actions : 1 faite, 1 à faire, 1 en retard", "Le bureau", "En ligne."):
-        assert each in page
+        app.meetings.save_document(app.objectives.build_attach_report_command())
+    (document,) = app.meetings.detail(coming).documents
+    page = " ".join(extract_pdf_text(app.meetings.document_content(document.digest or "")).split())
+    for phrase in (
+        "assemblée du 24 juin 2027",
+        "3 actions : 1 faite, 1 à faire, 1 en retard",
+        "Le bureau",
+        "En ligne.",
+    ):
+        assert phrase in page
     assert page.index("Guide") < page.index("Annuaire") < page.index("Locaux")
-    assert not any(each in page for each in ("Ancienne", "Siège"))
+    assert not any(phrase in page for phrase in ("Ancienne", "Siège"))
 
 
 def test_what_was_done_is_not_lost_to_an_extraordinary_assembly(app: Application) -> None:
@@ -108,8 +113,8 @@ def test_what_was_done_is_not_lost_to_an_extraordinary_assembly(app: Application
         SaveAction(name="Salon", objective_id=objective, state=DecisionState.DONE, closed_on=date(2026, 11, 1))
     )
     app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.EXTRAORDINARY, held_on=date(2027, 3, 4), starts=time(18)))
-    app.objectives.print_page(page := io.BytesIO())
-    assert "Salon" in pages_of(page.getvalue())
+    app.objectives.write_progress_report(page := io.BytesIO())
+    assert "Salon" in extract_pdf_text(page.getvalue())
 
 
 def test_an_objective_goes_with_its_assembly_to_the_second_call(app: Application) -> None:

@@ -15,13 +15,13 @@ import pytest
 from secretariat.application import Application
 from secretariat.association.commands import SetStatute
 from secretariat.association.rules import PARAMETERS, MeetingKind, ParameterType
-from secretariat.base.clock import FixedClock
-from secretariat.bodies.commands import EndMandate, SaveBody, SaveMandate
-from secretariat.bodies.rules import BodyKind, Function
+from secretariat.committees.commands import EndMandate, SaveCommittee, SaveMandate
+from secretariat.committees.rules import CommitteeKind, MandateFunction
+from secretariat.core.clock import FixedClock
 from secretariat.dues.commands import CancelPayment, RecordPayment
+from secretariat.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.rules import MeetingState
-from secretariat.meetings.sitting.commands import CheckIn, CheckOut, OpenSitting
 from secretariat.meetings.voting.commands import (
     RecordCounts,
     RecordRound,
@@ -29,26 +29,26 @@ from secretariat.meetings.voting.commands import (
     SaveElection,
     SaveResolution,
 )
-from secretariat.meetings.voting.rules.figures import Counted
-from secretariat.meetings.voting.rules.majority import Tally
+from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.members.commands import BulkChange, ChangeState, EditContact, EditMember, SaveCategory, SaveCollege
 from secretariat.members.rules import State
 from tests.helpers.meetings import generate_minutes
-from tests.helpers.remembered import remembered
-from tests.services.board_sample import at as board_at
-from tests.services.meetings_sample import COMPANIES, prepare
-from tests.services.test_board_story import play
+from tests.helpers.services.board_meeting_scenario import play
+from tests.helpers.services.board_sample import at as board_at
+from tests.helpers.services.meetings_sample import COMPANIES, prepare
+from tests.helpers.setup_cache import cached_setup
 
 PARIS = ZoneInfo("Europe/Paris")
 LONG_AGO = date(2019, 1, 1)
 
 
 def at(hour: int, minute: int = 0) -> datetime:
-    """An hour of the evening of the assembly."""
+    """Return the given Paris time on the day of the assembly."""
     return datetime(2027, 6, 17, hour, minute, tzinfo=PARIS)
 
 
-@remembered
+@cached_setup
 def hold_assembly(app: Application, clock: FixedClock) -> tuple[int, dict[str, int]]:
     """Three members there, one pouvoir, one departure, a vote by colleges, an election; its id and the members'."""
     first = app.members.save_college(SaveCollege(name="Entreprises", weight="3/5"))
@@ -63,14 +63,16 @@ def hold_assembly(app: Application, clock: FixedClock) -> tuple[int, dict[str, i
     )
     for name, value in (("votes_by_college", True), ("blank_proxies", "to_president")):
         app.association.set_statute(rule(MeetingKind.ORDINARY, name, value, date(2020, 1, 1)))
-    board = app.bodies.save_body(SaveBody(name="Conseil d’administration", kind=BodyKind.BOARD, seats=9))
-    choices = {choice.organisation_id: choice for choice in app.bodies.person_choices()}
-    app.bodies.save_mandate(
+    board = app.committees.save_committee(
+        SaveCommittee(name="Conseil d’administration", kind=CommitteeKind.BOARD, seats=9)
+    )
+    choices = {choice.organisation_id: choice for choice in app.committees.person_choices()}
+    app.committees.save_mandate(
         SaveMandate(
             body_id=board,
             person_id=choices[members["Abeille"]].person_id,
             organisation_id=members["Abeille"],
-            function=Function.PRESIDENT,
+            function=MandateFunction.PRESIDENT,
             starts_on=date(2026, 1, 1),
             planned_end_on=date(2029, 1, 1),
         )
@@ -88,16 +90,18 @@ def hold_assembly(app: Application, clock: FixedClock) -> tuple[int, dict[str, i
     app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=members["Perdue"]))
     clock.instant = at(18, 30)
     for name in ("Abeille", "Tramontane", "Doyenne"):
-        app.sitting.check_in(CheckIn(meeting_id=meeting, party_id=members[name]))
-    app.sitting.open_sitting(OpenSitting(meeting_id=meeting, chaired_by="Claire Aubert", secretary="Karim Khelifi"))
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=members[name]))
+    app.live_meeting.open_meeting(
+        OpenLiveMeeting(meeting_id=meeting, chaired_by="Claire Aubert", secretary="Karim Khelifi")
+    )
     clock.instant = at(18, 40)
     app.voting.open_vote(resolution)
     app.voting.record_counts(
         RecordCounts(
             resolution_id=resolution,
             counts=(
-                Counted(college="Entreprises", tally=Tally(for_count=2)),
-                Counted(college="Territoires", tally=Tally(for_count=1, against_count=1)),
+                GroupTally(college="Entreprises", tally=VoteTally(for_count=2)),
+                GroupTally(college="Territoires", tally=VoteTally(for_count=1, against_count=1)),
             ),
         )
     )
@@ -108,9 +112,9 @@ def hold_assembly(app: Application, clock: FixedClock) -> tuple[int, dict[str, i
     app.voting.close_round(round_)
     app.voting.close_election(election)
     clock.instant = at(19, 10)
-    app.sitting.check_out(CheckOut(meeting_id=meeting, party_id=members["Doyenne"]))
+    app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=members["Doyenne"]))
     clock.instant = at(19, 30)
-    app.sitting.close_sitting(meeting)
+    app.live_meeting.close_meeting(meeting)
     return meeting, members
 
 
@@ -120,26 +124,31 @@ def rule(kind: MeetingKind, name: str, value: Any, since: date) -> SetStatute:
 
 def picture(app: Application, meeting: int, hours: tuple[datetime, ...]) -> dict[str, Any]:
     """Everything that a meeting tells of itself; what names the present day is left out."""
-    sheet = app.sitting.sheet(meeting)
+    detail = app.live_meeting.detail(meeting)
     roll = app.meetings.roll(meeting)
     return {
         "roll": roll,
-        "electors": sheet.electors,
-        "figures": sheet.figures,
-        "statutes": sheet.statutes,
-        "moments": [app.sitting.moment(meeting, hour) for hour in hours],
-        "last": replace(app.sitting.moment(meeting), at=hours[-1]),
-        "movements": sheet.movements,
-        "pouvoirs": sheet.pouvoirs,
-        "president": sheet.president_id,
+        "electors": detail.electors,
+        "figures": detail.figures,
+        "statutes": detail.statutes,
+        "moments": [app.live_meeting.snapshot(meeting, hour) for hour in hours],
+        "last": replace(app.live_meeting.snapshot(meeting), at=hours[-1]),
+        "movements": detail.movements,
+        "pouvoirs": detail.proxies,
+        "president": detail.president_id,
         "attendance": app.meetings.attendance(meeting),
         "resolutions": app.voting.resolutions(meeting),
         "votes": [
             (vote.voters, vote.votes_present, vote.colleges, vote.quorum, vote.counts, vote.decision)
-            for vote in (app.voting.vote_sheet(row.id) for row in app.voting.resolutions(meeting))
+            for vote in (app.voting.vote_detail(row.id) for row in app.voting.resolutions(meeting))
         ],
         "elections": [
-            (row.seats, row.round_rows, row.vacant, [(each.name, each.elected_in) for each in row.candidates])
+            (
+                row.seats,
+                row.round_rows,
+                row.vacant,
+                [(candidate.name, candidate.elected_in) for candidate in row.candidates],
+            )
             for row in app.voting.elections(meeting)
         ],
         "minutes": generate_minutes(app, meeting),
@@ -159,7 +168,7 @@ def change_statutes(app: Application, _members: dict[str, int]) -> None:
                 ParameterType.LIMIT: 0 if now is None else None,
                 ParameterType.YES_NO: not now,
                 ParameterType.FRACTION: Fraction(9, 10),
-                ParameterType.WORD: next((word for word in parameter.words if word != now), now),
+                ParameterType.WORD: next((choice for choice in parameter.words if choice != now), now),
             }
             for since in (LONG_AGO, date(2021, 1, 1)):
                 rules.append(rule(kind, parameter.name, values[parameter.type], since))
@@ -181,7 +190,7 @@ def change_categories(app: Application, _members: dict[str, int]) -> None:
 def change_colleges(app: Application, _members: dict[str, int]) -> None:
     for row, weight in zip(app.members.colleges(), ("1/10", "9/10"), strict=True):
         app.members.save_college(SaveCollege(id=row.id, version=row.version, name=f"Ex-{row.name}", weight=""))
-        row = next(each for each in app.members.colleges() if each.id == row.id)
+        row = next(college for college in app.members.colleges() if college.id == row.id)
         app.members.save_college(SaveCollege(id=row.id, version=row.version, name=row.name, weight=weight))
 
 
@@ -203,20 +212,21 @@ def change_names(app: Application, members: dict[str, int]) -> None:
 
 
 def change_mandates(app: Application, _members: dict[str, int]) -> None:
-    """The president was another one, from long before."""
-    for row in app.bodies.mandates():
-        app.bodies.end_mandate(EndMandate(mandate_id=row.id, ended_on=row.starts_on, reason="Erreur"))
-    other = next(body.id for body in app.bodies.bodies() if body.kind is BodyKind.BOARD)
-    seated = {row.person_id for row in app.bodies.mandates()}
+    """End all mandates and add a president with a backdated mandate."""
+    for row in app.committees.mandates():
+        app.committees.end_mandate(EndMandate(mandate_id=row.id, ended_on=row.starts_on, reason="Erreur"))
+    other = next(body.id for body in app.committees.committees() if body.kind is CommitteeKind.BOARD)
+    seated = {row.person_id for row in app.committees.mandates()}
     choice = next(
-        (each for each in app.bodies.person_choices() if each.person_id not in seated), app.bodies.person_choices()[0]
+        (choice for choice in app.committees.person_choices() if choice.person_id not in seated),
+        app.committees.person_choices()[0],
     )
-    app.bodies.save_mandate(
+    app.committees.save_mandate(
         SaveMandate(
             body_id=other,
             person_id=choice.person_id,
             organisation_id=choice.organisation_id,
-            function=Function.PRESIDENT,
+            function=MandateFunction.PRESIDENT,
             starts_on=date(2026, 9, 1),
             planned_end_on=date(2030, 1, 1),
         )
@@ -241,7 +251,7 @@ def test_an_assembly_held_tells_the_same_after_any_change(
     meeting, members = hold_assembly(app, clock)
     hours = (at(18, 31), at(18, 45), at(19, 20), at(19, 30))
     before = picture(app, meeting, hours)
-    assert app.meetings.sheet(meeting).state is MeetingState.CLOSED
+    assert app.meetings.detail(meeting).state is MeetingState.CLOSED
     assert before["moments"][0].votes == 4
     clock.instant += timedelta(days=40)
     change(app, members)
@@ -249,7 +259,7 @@ def test_an_assembly_held_tells_the_same_after_any_change(
     after = picture(app, meeting, hours)
     if change is change_names:  # a draft made years later may lack a civility, never a name or a figure
         text = after.pop("minutes")
-        assert all(words in text for words in ("Claire Aubert", "Abeille Data", "Doyenne"))
+        assert all(name in text for name in ("Claire Aubert", "Abeille Data", "Doyenne"))
         del before["minutes"]
     assert [name for name in before if before[name] != after[name]] == []
 
@@ -260,7 +270,7 @@ def test_a_board_held_tells_the_same_after_any_change(
 ) -> None:
     meeting, people, _figures = play(app, clock)
     clock.instant = board_at(17, 0)
-    app.sitting.close_sitting(meeting)
+    app.live_meeting.close_meeting(meeting)
     hours = (board_at(15, 10), board_at(15, 30), board_at(16, 0), board_at(16, 15), board_at(17, 0))
     before = picture(app, meeting, hours)
     clock.instant += timedelta(days=40)

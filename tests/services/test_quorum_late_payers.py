@@ -10,29 +10,29 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.association.rules import MeetingKind
-from secretariat.base.clock import FixedClock
+from secretariat.core.clock import FixedClock
+from secretariat.db.model_base import Base
+from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.store import Store
 from secretariat.meetings.commands import RecordPresence
-from secretariat.meetings.printing.minutes import minutes_document
+from secretariat.meetings.documents.minutes import build_minutes_document
+from secretariat.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
+from secretariat.meetings.live_meeting.service.proxies import InvalidProxyError, NoProxyToDistributeError
 from secretariat.meetings.proxies.commands import RecordProxy
-from secretariat.meetings.rules import Part, Presence
-from secretariat.meetings.sitting.commands import CheckIn, CheckOut, OpenSitting
-from secretariat.meetings.sitting.service.desk import NothingToShare, PouvoirRefused
-from secretariat.meetings.voting.service.base import NoQuorum
-from secretariat.store.base import Base
-from secretariat.store.plain import raw_connection
-from secretariat.store.store import Store
-from tests.documents.papers import texts
+from secretariat.meetings.rules import AssemblyPart, AttendanceStatus
+from secretariat.meetings.voting.service.base import NoQuorumError
 from tests.helpers.meetings import generate_minutes
-from tests.helpers.revisions import of_revision
-from tests.services.meetings_sample import Sample, assembly, convoke, prepare
-from tests.services.voting_sample import Room, add_resolution, set_rule
+from tests.helpers.pdf.pdf_samples import texts
+from tests.helpers.revisions import create_at_revision
+from tests.helpers.services.meetings_sample import MeetingSample, build_assembly, convoke, prepare
+from tests.helpers.services.voting_sample import VotingSample, add_resolution, set_rule
 
 pytestmark = pytest.mark.both_databases
 
 VOTERS = ("Abeille", "Tramontane", "Perdue")
 
 
-def prepare_two_thirds(app: Application) -> Sample:
+def prepare_two_thirds(app: Application) -> MeetingSample:
     """Require four members of five. Brume has not paid; Amie has no vote and is outside the base."""
     sample = prepare(app)
     set_rule(app, "quorum", "2/3", MeetingKind.ORDINARY)
@@ -40,30 +40,30 @@ def prepare_two_thirds(app: Application) -> Sample:
 
 
 @pytest.fixture
-def sample(app: Application) -> Sample:
+def sample(app: Application) -> MeetingSample:
     return prepare_two_thirds(app)
 
 
-def open_with(app: Application, clock: FixedClock, sample: Sample, *names: str) -> None:
+def open_with(app: Application, clock: FixedClock, sample: MeetingSample, *names: str) -> None:
     clock.instant = datetime(2027, 6, 17, 16, 30, tzinfo=UTC)
     for name in names:
-        app.sitting.check_in(CheckIn(meeting_id=sample.meeting_id, party_id=sample.members[name]))
-    app.sitting.open_sitting(OpenSitting(meeting_id=sample.meeting_id))
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=sample.meeting_id, party_id=sample.members[name]))
+    app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=sample.meeting_id))
     clock.instant += timedelta(minutes=5)
 
 
-def give_proxy(app: Application, sample: Sample, giver: str = "Brume", holder: str = "Abeille") -> None:
+def give_proxy(app: Application, sample: MeetingSample, giver: str = "Brume", holder: str = "Abeille") -> None:
     app.proxies.record(
         RecordProxy(meeting_id=sample.meeting_id, giver_id=sample.members[giver], holder_id=sample.members.get(holder))
     )
 
 
-def read_quorum(app: Application, sample: Sample) -> tuple[int, int, int | None]:
-    quorum = app.sitting.moment(sample.meeting_id).quorum
+def read_quorum(app: Application, sample: MeetingSample) -> tuple[int, int, int | None]:
+    quorum = app.live_meeting.snapshot(sample.meeting_id).quorum
     return quorum.counted, quorum.base, quorum.threshold
 
 
-def read_minutes(app: Application, sample: Sample) -> str:
+def read_minutes(app: Application, sample: MeetingSample) -> str:
     return " ".join(generate_minutes(app, sample.meeting_id).split())
 
 
@@ -71,17 +71,17 @@ def read_minutes(app: Application, sample: Sample) -> str:
     ("base", "expected"), [("roll", (5, 5, 4)), ("roll_up_to_date", (4, 4, 3)), ("votes", (4, 4, 3))]
 )
 def test_a_full_room_counts_the_whole_base(
-    app: Application, clock: FixedClock, sample: Sample, base: str, expected: tuple[int, int, int]
+    app: Application, clock: FixedClock, sample: MeetingSample, base: str, expected: tuple[int, int, int]
 ) -> None:
     set_rule(app, "quorum_base", base, MeetingKind.ORDINARY)
     open_with(app, clock, sample, *VOTERS, "Doyenne", "Brume", "Amie")
     assert read_quorum(app, sample) == expected
-    assert app.sitting.moment(sample.meeting_id).votes == 4
+    assert app.live_meeting.snapshot(sample.meeting_id).votes == 4
 
 
 @pytest.mark.parametrize("is_represented", [False, True])
 def test_a_late_payer_makes_the_quorum_without_voting(
-    app: Application, clock: FixedClock, sample: Sample, is_represented: bool
+    app: Application, clock: FixedClock, sample: MeetingSample, is_represented: bool
 ) -> None:
     meeting_id = sample.meeting_id
     resolution = add_resolution(app, meeting_id)
@@ -89,44 +89,48 @@ def test_a_late_payer_makes_the_quorum_without_voting(
         give_proxy(app, sample)
     open_with(app, clock, sample, *VOTERS, *(() if is_represented else ("Brume",)))
     app.voting.open_vote(resolution)
-    Room(app=app, meeting=meeting_id, people={}, resolution=resolution).vote(2, 1)
+    VotingSample(app=app, meeting=meeting_id, people={}, resolution=resolution).vote(2, 1)
     figures = app.voting.proclaim(resolution)
     assert (figures.quorum.counted, figures.votes_present, figures.is_adopted) == (4, 3, True)
-    app.sitting.close_sitting(meeting_id)
+    app.live_meeting.close_meeting(meeting_id)
 
     minutes = read_minutes(app, sample)
     assert "4 présents ou représentés sur 5, pour 4 requis" in minutes
     assert f"{3 if is_represented else 4} membres présents en salle" in minutes
     assert "Un des membres présents ou représentés n’a pas le droit de vote." in minutes
-    sheet = app.writing.attendance_sheet(meeting_id)
+    sheet = app.minutes.attendance_sheet(meeting_id)
     assert [total for _label, total in sheet.totals] == (
         ["3", "0", "1", "3"] if is_represented else ["4", "0", "0", "3"]
     )
     assert [(row.name, row.votes) for row in sheet.rows[:2]] == [("Abeille Data", "1"), ("Atelier Brume", "—")]
     assert ("sans droit de vote" in sheet.rows[0].proxies) is is_represented
     presences = {row.party_id: row.presence for row in app.meetings.attendance(meeting_id)}
-    assert presences[sample.members["Brume"]] is (Presence.REPRESENTED if is_represented else Presence.PRESENT)
+    assert presences[sample.members["Brume"]] is (
+        AttendanceStatus.REPRESENTED if is_represented else AttendanceStatus.PRESENT
+    )
 
 
-def test_the_quorum_is_lost_when_a_late_payer_leaves(app: Application, clock: FixedClock, sample: Sample) -> None:
+def test_the_quorum_is_lost_when_a_late_payer_leaves(
+    app: Application, clock: FixedClock, sample: MeetingSample
+) -> None:
     resolution = add_resolution(app, sample.meeting_id)
     open_with(app, clock, sample, *VOTERS, "Brume")
     assert read_quorum(app, sample) == (4, 5, 4)
-    app.sitting.check_out(CheckOut(meeting_id=sample.meeting_id, party_id=sample.members["Brume"]))
-    with pytest.raises(NoQuorum):
+    app.live_meeting.check_out(MeetingCheckOut(meeting_id=sample.meeting_id, party_id=sample.members["Brume"]))
+    with pytest.raises(NoQuorumError):
         app.voting.open_vote(resolution)
 
 
 def test_a_holder_who_arrives_late_brings_a_late_payer_but_no_extra_vote(
-    app: Application, clock: FixedClock, sample: Sample
+    app: Application, clock: FixedClock, sample: MeetingSample
 ) -> None:
     give_proxy(app, sample)
-    assert app.guard.findings(sample.meeting_id).votes == 4
+    assert app.related_members.findings(sample.meeting_id).votes == 4
     open_with(app, clock, sample, "Tramontane", "Perdue")
-    app.sitting.check_in(CheckIn(meeting_id=sample.meeting_id, party_id=sample.members["Abeille"]))
+    app.live_meeting.check_in(MeetingCheckIn(meeting_id=sample.meeting_id, party_id=sample.members["Abeille"]))
     clock.instant += timedelta(minutes=5)
     assert read_quorum(app, sample) == (4, 5, 4)
-    assert "(1 voix)" in " ".join(app.writing.attendance_sheet(sample.meeting_id).rows[0].hours.split())
+    assert "(1 voix)" in " ".join(app.minutes.attendance_sheet(sample.meeting_id).rows[0].hours.split())
     assert "Atelier Brume" in read_minutes(app, sample)
 
 
@@ -134,55 +138,59 @@ def test_a_holder_who_arrives_late_brings_a_late_payer_but_no_extra_vote(
     ("rule", "value"), [("quorum_base", "roll_up_to_date"), ("quorum", None), ("quorum_counts_represented", False)]
 )
 def test_a_late_payers_proxy_is_refused_when_no_quorum_counts_it(
-    app: Application, sample: Sample, rule: str, value: object
+    app: Application, sample: MeetingSample, rule: str, value: object
 ) -> None:
     set_rule(app, rule, value, MeetingKind.ORDINARY)
-    with pytest.raises(PouvoirRefused):
+    with pytest.raises(InvalidProxyError):
         give_proxy(app, sample)
 
 
 def test_a_late_payers_proxy_counts_towards_the_holders_limit(
-    app: Application, clock: FixedClock, sample: Sample
+    app: Application, clock: FixedClock, sample: MeetingSample
 ) -> None:
     set_rule(app, "max_proxies", 1, MeetingKind.ORDINARY)
     set_rule(app, "blank_proxies", "shared", MeetingKind.ORDINARY)
     give_proxy(app, sample)
     give_proxy(app, sample, "Perdue", holder="")
     open_with(app, clock, sample, "Abeille")
-    with pytest.raises(NothingToShare):
-        app.proxies.share(sample.meeting_id)
+    with pytest.raises(NoProxyToDistributeError):
+        app.proxies.distribute(sample.meeting_id)
 
 
-def test_each_part_of_a_mixed_assembly_counts_its_own_base(app: Application, clock: FixedClock, sample: Sample) -> None:
+def test_each_part_of_a_mixed_assembly_counts_its_own_base(
+    app: Application, clock: FixedClock, sample: MeetingSample
+) -> None:
     for kind, base in ((MeetingKind.MIXED, "roll_up_to_date"), (MeetingKind.EXTRAORDINARY, "roll")):
         set_rule(app, "quorum", "2/3", kind)
         set_rule(app, "quorum_base", base, kind)
-    mixed = Sample(members=sample.members, meeting_id=app.meetings.save_meeting(assembly(kind=MeetingKind.MIXED)))
-    resolution = add_resolution(app, mixed.meeting_id, part=Part.EXTRAORDINARY)
+    mixed = MeetingSample(
+        members=sample.members, meeting_id=app.meetings.save_meeting(build_assembly(kind=MeetingKind.MIXED))
+    )
+    resolution = add_resolution(app, mixed.meeting_id, part=AssemblyPart.EXTRAORDINARY)
     give_proxy(app, mixed)
     open_with(app, clock, mixed, *VOTERS)
     assert read_quorum(app, mixed) == (3, 4, 3)
-    quorum = app.voting.vote_sheet(resolution).quorum
+    quorum = app.voting.vote_detail(resolution).quorum
     assert (quorum.counted, quorum.base) == (4, 5)
 
 
-def test_attendance_typed_without_a_sitting_counts_a_late_payer(app: Application, sample: Sample) -> None:
+def test_attendance_typed_without_a_sitting_counts_a_late_payer(app: Application, sample: MeetingSample) -> None:
     present = [sample.members[name] for name in (*VOTERS, "Brume", "Amie")]
     app.meetings.record_presences(
-        present, RecordPresence(meeting_id=sample.meeting_id, party_id=present[0], presence=Presence.PRESENT)
+        present, RecordPresence(meeting_id=sample.meeting_id, party_id=present[0], presence=AttendanceStatus.PRESENT)
     )
     assert "4 présents ou représentés sur 5, pour 4 requis" in read_minutes(app, sample)
-    assert app.meetings.sheet_and_roll(sample.meeting_id)[0].presences[Presence.PRESENT] == 4
-    assert dict(minutes_document(app.meetings.minutes_draft(sample.meeting_id)).facts)["Quorum"].startswith("4 ")
+    assert app.meetings.detail_and_roll(sample.meeting_id)[0].presences[AttendanceStatus.PRESENT] == 4
+    assert dict(build_minutes_document(app.meetings.minutes_draft(sample.meeting_id)).facts)["Quorum"].startswith("4 ")
 
 
-@pytest.mark.parametrize(("name", "is_told"), [("Brume", True), ("Amie", False), ("Abeille", False)])
+@pytest.mark.parametrize(("name", "is_mentioned"), [("Brume", True), ("Amie", False), ("Abeille", False)])
 def test_the_convocation_tells_a_late_payer_that_he_counts(
-    app: Application, sample: Sample, tmp_path: Path, name: str, is_told: bool
+    app: Application, sample: MeetingSample, tmp_path: Path, name: str, is_mentioned: bool
 ) -> None:
     convoke(app, sample.meeting_id, tmp_path / "letter.pdf", party_ids=[sample.members[name]])
     letter = " ".join(" ".join(texts((tmp_path / "letter.pdf").read_bytes())).split())
-    assert ("vous comptez pour le quorum sans droit de vote" in letter) is is_told
+    assert ("vous comptez pour le quorum sans droit de vote" in letter) is is_mentioned
 
 
 def copy_rows(source: Path, target: Path) -> None:
@@ -208,7 +216,7 @@ def test_only_a_meeting_opened_before_the_upgrade_keeps_its_figures(
         if was_opened:
             open_with(app, clock, sample, *VOTERS, "Brume")
     file = tmp_path / "old.secretariat"
-    of_revision("0026", file, tmp_path, monkeypatch)
+    create_at_revision("0026", file, tmp_path, monkeypatch)
     monkeypatch.undo()
     copy_rows(source, file)
     with closing(Application(Store.open(file, clock=clock))) as app:

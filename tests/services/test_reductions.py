@@ -10,24 +10,38 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
-from secretariat.association.printing import letterhead
-from secretariat.base.errors import Invalid
-from secretariat.base.fields import made_from
-from secretariat.base.money import EUR
-from secretariat.documents.tabled import write_tabled
-from secretariat.dues.commands import DeleteScale, IssueInvoices, RecordPayment, SaveScale, TieScale, TryScale
-from secretariat.dues.printing.scales import scale_paper
+from secretariat.association.documents import build_letterhead
+from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.errors import ValidationError
+from secretariat.core.money import EUR
+from secretariat.dues.commands import (
+    DeleteScale,
+    IssueInvoices,
+    LinkScaleResolution,
+    RecordPayment,
+    SaveScale,
+    SimulateScale,
+)
+from secretariat.dues.documents.scale_handout import build_scale_handout
 from secretariat.dues.rules import Prorata
-from secretariat.dues.rules.invoices import Taxation
+from secretariat.dues.rules.invoice_tax import Taxation
 from secretariat.dues.rules.reductions import Reduction, ReductionKind
-from secretariat.dues.rules.scales import ScaleLineRow
-from secretariat.members.records import Membership, Party
+from secretariat.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.members.models import Membership, Party
 from secretariat.members.rules import State
-from tests.documents.papers import flat
-from tests.helpers.reading import pages_of
+from secretariat.pdf.table_document import write_table_document
+from tests.helpers.pdf.pdf_samples import flat
+from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.services.dues_letters_sample import create_debtors, read_letter_texts
+from tests.helpers.services.dues_sample import (
+    COMPANIES,
+    add_member,
+    build_brackets,
+    build_dues_call,
+    prepare,
+    prepare_with_dues,
+)
 from tests.helpers.tables import assert_undoable
-from tests.services.dues_letters_sample import owing, read
-from tests.services.dues_sample import COMPANIES, add_member, brackets, called, prepare, terms
 
 pytestmark = pytest.mark.both_databases
 
@@ -36,7 +50,7 @@ GROUP = Reduction(kind=ReductionKind.GROUP, parameter=2, percent=30)
 FIRST = Reduction(kind=ReductionKind.FIRST_YEAR, percent=50)
 
 
-def scale(*rules: Reduction, year: int = 2027, lines: tuple[ScaleLineRow, ...] = brackets()) -> SaveScale:
+def scale(*rules: Reduction, year: int = 2027, lines: tuple[ScaleLineRow, ...] = build_brackets()) -> SaveScale:
     return SaveScale(name=f"Barème {year}", effective_on=date(year, 1, 1), lines=lines, reductions=rules)
 
 
@@ -50,8 +64,8 @@ def test_rules_are_kept_and_deleted_with_their_scale(app: Application) -> None:
     prepare(app)
     rules = (YOUNG, replace(GROUP, is_applied=False))
     scale_id = assert_undoable(app, lambda: app.dues.save_scale(scale(*rules)))
-    assert_undoable(app, lambda: app.dues.tie_scale(TieScale(id=scale_id, resolution_id=7)))
-    (row,) = app.dues.scale_sheet().scales
+    assert_undoable(app, lambda: app.dues.link_scale_resolution(LinkScaleResolution(id=scale_id, resolution_id=7)))
+    (row,) = app.dues.scale_detail().scales
     assert (row.reductions, row.resolution_id) == (rules, 7)
     assert_undoable(app, lambda: app.dues.delete_scale(DeleteScale(id=row.id, version=row.version)))
 
@@ -60,7 +74,7 @@ def test_rules_are_kept_and_deleted_with_their_scale(app: Application) -> None:
     "second", [replace(GROUP, percent=0), replace(GROUP, percent=101), replace(GROUP, parameter=1), YOUNG]
 )
 def test_a_rule_that_cannot_be_or_is_there_twice_is_refused_beside_it(second: Reduction) -> None:
-    with pytest.raises(Invalid) as refused:
+    with pytest.raises(ValidationError) as refused:
         scale(YOUNG, second)
     assert list(refused.value.errors) == ["reductions.1"]
 
@@ -70,17 +84,17 @@ def test_a_call_asks_what_was_tried_and_what_its_preview_said(app: Application) 
     know(app, members["Brume"], founded_on=date(2025, 6, 1), parent_id=members["Caillou"])
     know(app, members["Nacelle"], parent_id=members["Caillou"])
     command = scale(GROUP, YOUNG)
-    tried = app.dues.try_scale(made_from(TryScale, command)).forecast
-    call = terms(app.dues.save_scale(command))
-    preview = app.dues.campaign_preview(call)
+    tried = app.dues.simulate_scale(copy_fields(SimulateScale, command)).forecast
+    call = build_dues_call(app.dues.save_scale(command))
+    preview = app.dues.preview_campaign(call)
     assert_undoable(app, lambda: app.dues.call_dues(call))
-    sheet = app.dues.campaign_sheet()
-    assert [(row.called, flat(row.reduction)) for row in sheet.rows] == [
+    detail = app.dues.campaign_detail()
+    assert [(row.called, flat(row.reduction)) for row in detail.rows] == [
         (300, "Créée il y a moins de 3 ans, −50 %"),
         (210, "Groupe, dès la 2e société, −30 %"),
         (840, "Groupe, dès la 2e société, −30 %"),
     ]
-    assert tried.total.after == preview.total == sheet.figures.called.amount == 1350
+    assert tried.total.after == preview.total == detail.figures.called.amount == 1350
     assert (preview.reductions.count, preview.reductions.amount, tried.former) == (3, 750, None)
 
 
@@ -92,9 +106,9 @@ def test_prorata_and_reduction_are_rounded_once(app: Application, code: str, amo
     with app.store.write("Sample") as unit:
         unit.add(Membership(party_id=back, category_id=COMPANIES, joined_on=date(2019, 1, 1), state=State.RESIGNED))
     scale_id = app.dues.save_scale(scale(FIRST, lines=(ScaleLineRow(category_id=COMPANIES, amount=Decimal(amount)),)))
-    app.dues.call_dues(terms(scale_id, prorata=Prorata.MONTH, called_on=date(2027, 3, 1)))
-    assert app.dues.dues_of(new)[0].called == Decimal(owed)
-    assert not app.dues.dues_of(back)[0].reduction
+    app.dues.call_dues(build_dues_call(scale_id, prorata=Prorata.MONTH, called_on=date(2027, 3, 1)))
+    assert app.dues.member_dues(new)[0].called == Decimal(owed)
+    assert not app.dues.member_dues(back)[0].reduction
 
 
 def test_two_years_paid_beforehand_pay_both_at_the_reduced_price(app: Application) -> None:
@@ -104,40 +118,52 @@ def test_two_years_paid_beforehand_pay_both_at_the_reduced_price(app: Applicatio
     )
     scale_id = app.dues.save_scale(scale(Reduction(kind=ReductionKind.AHEAD, parameter=2, percent=10)))
     for year in (2027, 2028, 2029):
-        app.dues.call_dues(terms(scale_id, year=year))
-    assert [(due.called, due.paid) for due in app.dues.dues_of(members["Brume"])] == [(600, 0), (540, 540), (540, 540)]
+        app.dues.call_dues(build_dues_call(scale_id, year=year))
+    assert [(due.called, due.paid) for due in app.dues.member_dues(members["Brume"])] == [
+        (600, 0),
+        (540, 540),
+        (540, 540),
+    ]
 
 
 def test_the_call_and_the_invoice_name_the_rule(app: Application) -> None:
-    young = owing(app)["Écume"]
+    young = create_debtors(app)["Écume"]
     know(app, young, founded_on=date(2026, 6, 1))
-    app.dues.call_dues(terms(app.dues.save_scale(scale(YOUNG, year=2028)), year=2028))
-    for text in read(app.dues_letters.calls(2028), young):
+    app.dues.call_dues(build_dues_call(app.dues.save_scale(scale(YOUNG, year=2028)), year=2028))
+    for text in read_letter_texts(app.dues_letters.prepare_calls(2028), young):
         assert "300,00 €, pour un effectif déclaré de 12 salariés, après la réduction « Créée il y a moins" in text
-    due_ids = (app.dues.dues_of(young)[0].id,)
+    due_ids = (app.dues.member_dues(young)[0].id,)
     issued = app.dues.issue_invoices(IssueInvoices(due_ids=due_ids, taxation=Taxation.OUTSIDE))
-    assert "Créée il y a moins de 3 ans, −50 % 1 −300,00 €" in read(app.dues_letters.invoices(issued), young)[0]
+    assert (
+        "Créée il y a moins de 3 ans, −50 % 1 −300,00 €"
+        in read_letter_texts(app.dues_letters.prepare_invoices(issued), young)[0]
+    )
 
 
 def test_a_scale_is_held_against_the_one_before_and_one_that_served_says_what_it_brought(app: Application) -> None:
-    members = called(app)
+    members = prepare_with_dues(app)
     app.dues.record_payment(RecordPayment(party_id=members["Brume"], paid_on=date(2027, 3, 1), amount=Decimal(600)))
-    dearer = tuple(replace(line, amount=line.amount + 10) for line in brackets())
-    sheet = app.dues.try_scale(made_from(TryScale, scale(year=2028, lines=dearer)))
-    found = sheet.forecast
-    assert found.former is not None
-    assert (found.former.label, found.tariff.label, found.total.change) == ("2027", "2028", 30)
-    assert (sheet.served, sheet.silent_count) == ((), 3)
-    (served,) = app.dues.try_scale(made_from(TryScale, app.dues.scale_sheet().scales[0])).served
+    dearer = tuple(replace(line, amount=line.amount + 10) for line in build_brackets())
+    detail = app.dues.simulate_scale(copy_fields(SimulateScale, scale(year=2028, lines=dearer)))
+    forecast = detail.forecast
+    assert forecast.former is not None
+    assert (forecast.former.label, forecast.tariff.label, forecast.total.change) == ("2027", "2028", 30)
+    assert (detail.served, detail.silent_count) == ((), 3)
+    (served,) = app.dues.simulate_scale(copy_fields(SimulateScale, app.dues.scale_detail().scales[0])).served
     assert (served.label, served.called, served.received) == ("2027", 2100, 600)
 
 
 def test_the_page_for_the_assembly_is_one_and_names_nobody(app: Application, tmp_path: Path) -> None:
-    know(app, called(app)["Brume"], founded_on=date(2026, 6, 1))
+    know(app, prepare_with_dues(app)["Brume"], founded_on=date(2026, 6, 1))
     command = replace(scale(YOUNG, GROUP, year=2028), prorata=Prorata.MONTH)
-    found, head = app.dues.try_scale(made_from(TryScale, command)).forecast, letterhead(app.association.sheet(), None)
-    assert write_tabled(tmp_path / "a.pdf", scale_paper(head, command, found, EUR, app.today, "")) == 1
-    text = flat(pages_of((tmp_path / "a.pdf").read_bytes()))
+    forecast, head = (
+        app.dues.simulate_scale(copy_fields(SimulateScale, command)).forecast,
+        build_letterhead(app.association.detail(), None),
+    )
+    assert (
+        write_table_document(tmp_path / "a.pdf", build_scale_handout(head, command, forecast, EUR, app.today, "")) == 1
+    )
+    text = flat(extract_pdf_text((tmp_path / "a.pdf").read_bytes()))
     assert "3 adhérents 2 100,00 € 1 800,00 €" in text
     assert "−300,00 € par rapport à 2027, soit −14,3 %" in text
     assert "adhésion le 1er juillet 2028 150,00 €" in text

@@ -13,17 +13,17 @@ from pathlib import Path
 import pytest
 
 from secretariat.__main__ import main
-from secretariat.base.errors import SecretariatError
-from secretariat.members.records import Category
-from secretariat.store.backup import intact_backup, list_backups, make_backup, original_of
-from secretariat.store.copying import AlteredFile, copy_database
-from secretariat.store.engine import is_sound
-from secretariat.store.faults import DamagedFile, WrongFile
-from secretariat.store.repair import can_be_repaired, repair_file
-from secretariat.store.restoring import restore_backup, take_out
-from secretariat.store.seal import seal
-from secretariat.store.second_place import backups_elsewhere, choose_second_place, serve_second_place
-from secretariat.store.store import Store
+from secretariat.core.errors import SecretariatError
+from secretariat.db.backup import find_intact_backup, find_original_database, list_backups, make_backup
+from secretariat.db.backup_mirror import list_mirrored_backups, set_backup_mirror, sync_backup_mirror
+from secretariat.db.backup_restore import restore_backup, stage_backup
+from secretariat.db.checksum import write_checksum
+from secretariat.db.engine import passes_integrity_check
+from secretariat.db.errors import DamagedFileError, WrongFileError
+from secretariat.db.repair import can_be_repaired, repair_file
+from secretariat.db.store import Store
+from secretariat.db.verified_copy import DamagedSourceError, copy_database
+from secretariat.members.models import Category
 
 NOW = datetime(2027, 6, 1, 12)
 ROWS = 3_000
@@ -32,28 +32,30 @@ PAGE = 4_096
 
 @pytest.fixture
 def file(empty_file: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A file with three thousand categories."""
+    """Create a file with three thousand categories."""
     monkeypatch.setenv("SECRETARIAT_HOME", str(tmp_path / "home"))
     copy = Path(shutil.copy(empty_file, tmp_path / "amis.secretariat"))
-    _add(copy, *(f"Catégorie {each}" for each in range(ROWS)))
+    _add(copy, *(f"Catégorie {index}" for index in range(ROWS)))
     return copy
 
 
 def _add(file: Path, *names: str) -> None:
     store = Store.open(file)
     with store.write("Added") as unit:
-        ids = unit.allot_ids(Category, len(names))
-        unit.insert_rows(Category, [{"id": each, "name": name} for each, name in zip(ids, names, strict=True)])
+        ids = unit.allocate_ids(Category, len(names))
+        unit.insert_rows(
+            Category, [{"id": category_id, "name": name} for category_id, name in zip(ids, names, strict=True)]
+        )
     store.close()
 
 
 def _names(file: Path) -> set[str]:
     store = Store.open(file)
     with store.read() as unit:
-        found = {row.name for row in unit.session.query(Category)}
-    assert (store.integrity(), store.is_altered) == ("ok", False)
+        names = {row.name for row in unit.session.query(Category)}
+    assert (store.check_integrity(), store.is_altered) == ("ok", False)
     store.close()
-    return found
+    return names
 
 
 def _zero(file: Path, *, page: int) -> None:
@@ -63,7 +65,7 @@ def _zero(file: Path, *, page: int) -> None:
 
 
 def _full_page(file: Path) -> int:
-    """A page in the midst of the table; its index holds the same names."""
+    """Return the index of the SQLite table leaf page that holds the middle category."""
     content, name, leaf = file.read_bytes(), f"Catégorie {ROWS // 2}".encode(), 13
     return next(
         at // PAGE for at in range(0, len(content), PAGE) if content[at] == leaf and name in content[at : at + PAGE]
@@ -71,18 +73,18 @@ def _full_page(file: Path) -> int:
 
 
 def test_what_cannot_be_read_comes_from_the_last_good_backup(file: Path) -> None:
-    made = make_backup(file, now=NOW, member_count=0)
+    backup = make_backup(file, now=NOW, member_count=0)
     _add(file, "Ajoutée depuis")
     _zero(file, page=_full_page(file))
     damaged = file.read_bytes()
-    with pytest.raises(DamagedFile):
+    with pytest.raises(DamagedFileError):
         Store.open(file)
     repaired = repair_file(file, now=NOW)
     assert repaired.copied > 0
-    assert (repaired.missing, repaired.copied_at) == (0, made.made_at)
+    assert (repaired.missing, repaired.copied_at) == (0, backup.created_at)
     assert repaired.kept is not None
     assert repaired.kept.read_bytes()[100:] == damaged[100:]
-    assert _names(file) == {f"Catégorie {each}" for each in range(ROWS)} | {"Ajoutée depuis"}
+    assert _names(file) == {f"Catégorie {index}" for index in range(ROWS)} | {"Ajoutée depuis"}
 
 
 def test_a_letter_that_nobody_changed_comes_from_the_backup_and_what_was_recorded_since_stays(file: Path) -> None:
@@ -96,9 +98,9 @@ def test_a_letter_that_nobody_changed_comes_from_the_backup_and_what_was_recorde
     repaired = repair_file(file, now=NOW)
     assert (repaired.copied, repaired.missing) == (1, 0)
     assert 1 <= repaired.unsure < 5  # what was recorded since the backup
-    found = _names(file)
-    assert {"Renommée", "Catégorie 1234"} <= found
-    assert len(found) == ROWS
+    names = _names(file)
+    assert {"Renommée", "Catégorie 1234"} <= names
+    assert len(names) == ROWS
 
 
 def test_without_a_backup_nobody_vouches_for_what_was_read(file: Path) -> None:
@@ -143,7 +145,7 @@ def test_what_cannot_be_opened_is_not_called_repaired(file: Path) -> None:
     at = content.index(b"name", content.index(b"CREATE TABLE association"))
     file.write_bytes(content[:at] + b"nane" + content[at + 4 :])
     before = file.read_bytes()
-    with pytest.raises(WrongFile, match=r"amis"):
+    with pytest.raises(WrongFileError, match=r"amis"):
         repair_file(file, now=NOW)
     assert file.read_bytes() == before
 
@@ -161,10 +163,10 @@ def test_a_file_that_lost_its_beginning_is_its_last_backup_again(file: Path) -> 
 def test_a_file_of_which_nothing_is_left_stays_as_it_is(file: Path) -> None:
     _zero(file, page=0)
     before = file.read_bytes()
-    with pytest.raises(WrongFile, match=r"amis"):
+    with pytest.raises(WrongFileError, match=r"amis"):
         repair_file(file, now=NOW)
     assert file.read_bytes() == before
-    assert [each.name for each in file.parent.glob("amis*")] == [file.name]
+    assert [path.name for path in file.parent.glob("amis*")] == [file.name]
 
 
 def test_lost_index_rows_lose_no_contents(file: Path) -> None:
@@ -173,7 +175,7 @@ def test_lost_index_rows_lose_no_contents(file: Path) -> None:
         connection.execute("PRAGMA writable_schema=ON")
         connection.execute("UPDATE sqlite_master SET sql = replace(sql, '(name)', '(name, id)') WHERE name = 'extra'")
     connection.close()
-    assert not is_sound(file)
+    assert not passes_integrity_check(file)
     repaired = repair_file(file, now=NOW)
     assert (repaired.copied, repaired.missing) == (0, 0)
     assert len(_names(file)) == ROWS
@@ -192,7 +194,7 @@ def test_the_journal_of_another_day_is_left_out_of_a_file_that_was_put_back(file
     Path(f"{file}-wal").write_bytes(journal)
     repaired = repair_file(file, now=NOW)
     assert (repaired.copied, repaired.missing, repaired.unsure) == (0, 0, 0)
-    assert _names(file) == {f"Catégorie {each}" for each in range(ROWS)}
+    assert _names(file) == {f"Catégorie {index}" for index in range(ROWS)}
 
 
 @pytest.mark.parametrize("gesture", ["copied", "restored elsewhere"])
@@ -207,7 +209,7 @@ def test_a_copy_that_is_refused_brings_no_journal_of_another_day_into_the_file(
     with store.write("Added") as unit:
         unit.add(Category(name="Perdue"))
     if is_sealed:
-        seal(file)
+        write_checksum(file)
     journal = Path(f"{file}-wal").read_bytes()
     store.close()
     file.write_bytes(yesterday)
@@ -233,10 +235,10 @@ def test_a_file_found_damaged_when_it_is_copied_is_still_known_for_it_when_it_is
     with damaged.open("r+b", buffering=0) as content:
         content.seek(_full_page(file) * PAGE)
         content.write(bytes(PAGE))
-    with pytest.raises(AlteredFile):
+    with pytest.raises(DamagedSourceError):
         copy_database(damaged, tmp_path / "copy.secretariat")
     store.close()
-    with pytest.raises(DamagedFile):
+    with pytest.raises(DamagedFileError):
         Store.open(damaged)
 
 
@@ -260,7 +262,7 @@ def _lose_all(file: Path) -> None:
 
 
 @pytest.mark.parametrize("harm", [_lose_a_page, _lay_an_old_journal_beside])
-@pytest.mark.parametrize("harm_of_backup", [_lose_a_page, _lose_all, lambda each: _zero(each, page=0)])
+@pytest.mark.parametrize("harm_of_backup", [_lose_a_page, _lose_all, lambda path: _zero(path, page=0)])
 @pytest.mark.parametrize("has_older", [True, False])
 def test_a_damaged_backup_is_passed_over_and_never_keeps_a_file_from_being_repaired(
     file: Path, harm: Callable[[Path], None], harm_of_backup: Callable[[Path], None], has_older: bool
@@ -269,7 +271,7 @@ def test_a_damaged_backup_is_passed_over_and_never_keeps_a_file_from_being_repai
     harm_of_backup(make_backup(file, now=NOW, member_count=0).path)
     harm(file)
     repaired = repair_file(file, now=NOW)
-    assert repaired.copied_at in (None, older.made_at if older is not None else None)
+    assert repaired.copied_at in (None, older.created_at if older is not None else None)
     assert repaired.missing == 0 or not has_older
     assert len(_names(file)) == ROWS - repaired.missing > ROWS * 4 / 5
 
@@ -277,31 +279,31 @@ def test_a_damaged_backup_is_passed_over_and_never_keeps_a_file_from_being_repai
 def test_another_programs_file_is_not_repaired(tmp_path: Path) -> None:
     foreign = tmp_path / "photos.db"
     sqlite3.connect(foreign).execute("CREATE TABLE a (b)").connection.close()
-    with pytest.raises(WrongFile):
+    with pytest.raises(WrongFileError):
         repair_file(foreign, now=NOW)
 
 
-@pytest.mark.parametrize("fate", ["damaged", "emptied", "gone"])
-def test_the_backup_of_a_copy_that_went_its_own_way_never_stands_for_the_file(file: Path, fate: str) -> None:
+@pytest.mark.parametrize("damage", ["damaged", "emptied", "gone"])
+def test_the_backup_of_a_copy_that_went_its_own_way_never_stands_for_the_file(file: Path, damage: str) -> None:
     trial = Path(shutil.copy(file, file.with_stem("essai")))
-    for at, each in enumerate((file, trial)):
-        _add(each, each.stem)
-        make_backup(each, now=NOW + timedelta(hours=at), member_count=0)
-    if fate == "gone":
+    for index, path in enumerate((file, trial)):
+        _add(path, path.stem)
+        make_backup(path, now=NOW + timedelta(hours=index), member_count=0)
+    if damage == "gone":
         file.unlink()
-        found = intact_backup(file)
-        assert found is not None
-        shutil.copy(found.path, file)
+        backup = find_intact_backup(file)
+        assert backup is not None
+        shutil.copy(backup.path, file)
     else:
         content = file.read_bytes()
         pages = range(len(content) // PAGE)
-        for page in (each for each in pages if fate == "emptied" or b"amis" in content[each * PAGE :][:PAGE]):
+        for page in (index for index in pages if damage == "emptied" or b"amis" in content[index * PAGE :][:PAGE]):
             _zero(file, page=page)
         repair_file(file, now=NOW)
     assert _names(file) & {"amis", "essai"} == {"amis"}
 
 
-@pytest.mark.parametrize("way", [take_out, copy_database, partial(restore_backup, now=NOW)])
+@pytest.mark.parametrize("way", [stage_backup, copy_database, partial(restore_backup, now=NOW)])
 def test_the_journal_of_a_deleted_file_is_not_played_over_what_takes_its_name(
     file: Path, way: Callable[[Path, Path], object]
 ) -> None:
@@ -317,18 +319,18 @@ def test_the_journal_of_a_deleted_file_is_not_played_over_what_takes_its_name(
 
 @pytest.mark.parametrize("is_restored", [False, True], ids=["one history", "after a restore"])
 def test_the_newest_backup_has_the_latest_work_whatever_the_clock_said(file: Path, is_restored: bool) -> None:
-    choose_second_place(file, file.parent)
+    set_backup_mirror(file, file.parent)
     first = make_backup(file, now=NOW - timedelta(days=1), member_count=0)
     for name in ("Un", "Deux"):
         _add(file, name)
     make_backup(file, now=NOW + timedelta(days=400), member_count=0)
-    serve_second_place(file)
+    sync_backup_mirror(file)
     if is_restored:  # the abandoned history keeps the higher journal numbers
         restore_backup(first.path, file, now=NOW)
     _add(file, "Dernière")
     latest = make_backup(file, now=NOW, member_count=0)
-    serve_second_place(file)
-    assert list_backups(file)[0].last == backups_elsewhere(file)[0].last == latest.last
+    sync_backup_mirror(file)
+    assert list_backups(file)[0].last == list_mirrored_backups(file)[0].last == latest.last
     _zero(file, page=0)
     repair_file(file, now=NOW)
     assert "Dernière" in _names(file)
@@ -375,7 +377,7 @@ def test_a_file_with_a_trigger_or_a_view_is_refused_untouched(
     _tamper(file, script)
     before, target = file.read_bytes(), file.with_stem("restored")
     arguments = {"check": ["--db", file, "check"], "repair": ["repair", file], "restore": ["restore", file, target]}
-    assert main([str(word) for word in arguments[command]]) != 0
+    assert main([str(argument) for argument in arguments[command]]) != 0
     assert "déclencheur ou vue" in capsys.readouterr().err
     assert (file.read_bytes() == before, target.exists()) == (True, False)
 
@@ -383,19 +385,19 @@ def test_a_file_with_a_trigger_or_a_view_is_refused_untouched(
 def test_a_trigger_that_is_only_in_the_write_ahead_log_is_refused(file: Path) -> None:
     with closing(sqlite3.connect(file)) as connection:
         connection.executescript(TRIGGER)
-        with pytest.raises(WrongFile, match="déclencheur ou vue"):
+        with pytest.raises(WrongFileError, match="déclencheur ou vue"):
             Store.open(file, read_only=True).close()
 
 
 def test_no_view_is_run_to_recognise_a_copy(file: Path) -> None:
     copy = Path(shutil.copy(file, file.with_stem("received")))
     _tamper(copy, VIEW)
-    assert original_of(copy, [str(file)]) is None
+    assert find_original_database(copy, [str(file)]) is None
 
 
 def test_repair_does_not_rebuild_a_trigger_listed_as_an_index(file: Path) -> None:
     _tamper(file, RETYPED.format("index"))
-    with pytest.raises(WrongFile):
+    with pytest.raises(WrongFileError):
         repair_file(file, now=NOW)
 
 
@@ -403,6 +405,6 @@ def test_a_file_with_a_trigger_is_restored_from_the_last_backup_without_one(file
     clean = make_backup(file, now=NOW - timedelta(days=1), member_count=0)
     _tamper(make_backup(file, now=NOW, member_count=0).path, TRIGGER)
     _tamper(file, TRIGGER)
-    assert intact_backup(file) == clean
+    assert find_intact_backup(file) == clean
     restore_backup(clean.path, file, now=NOW)
     assert len(_names(file)) == ROWS

@@ -8,26 +8,18 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.association.rules import MeetingKind
-from secretariat.base.clock import FixedClock
-from secretariat.base.errors import Invalid
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import ValidationError
 from secretariat.meetings.commands import RecordPresence
-from secretariat.meetings.phrases import no_vote_text
-from secretariat.meetings.rules import Presence
-from secretariat.meetings.service.roll import NoRoll, RollFrozen
+from secretariat.meetings.rules import AttendanceStatus
+from secretariat.meetings.service.roll_and_attendance import NoRollError, RollFrozenError
 from secretariat.members.commands import ChangeState
 from secretariat.members.rules import State
+from tests.helpers.services.meetings_sample import build_assembly, pay, prepare
+from tests.helpers.services.roll import lines
 from tests.helpers.tables import assert_undoable
-from tests.services.meetings_sample import assembly, pay, prepare
 
 pytestmark = pytest.mark.both_databases
-
-
-def lines(app: Application, meeting_id: int) -> dict[str, str]:
-    """« 1 voix » or the reason, by name."""
-    return {
-        entry.name: "votes" if entry.may_vote else no_vote_text(entry.reasons)
-        for entry in app.meetings.roll(meeting_id).entries
-    }
 
 
 def test_the_forecast_explains_each_member(app: Application) -> None:
@@ -67,14 +59,14 @@ def test_a_frozen_roll_does_not_change_after_a_payment(app: Application) -> None
 def test_freezing_is_undoable_and_done_once(app: Application) -> None:
     sample = prepare(app)
     assert_undoable(app, lambda: app.meetings.freeze_roll(sample.meeting_id))
-    with pytest.raises(RollFrozen):
+    with pytest.raises(RollFrozenError):
         app.meetings.freeze_roll(sample.meeting_id)
 
 
 def test_only_an_assembly_has_a_roll(app: Application) -> None:
     prepare(app)
-    board = app.meetings.save_meeting(assembly(kind=MeetingKind.BOARD))
-    with pytest.raises(NoRoll):
+    board = app.meetings.save_meeting(build_assembly(kind=MeetingKind.BOARD))
+    with pytest.raises(NoRollError):
         app.meetings.freeze_roll(board)
 
 
@@ -96,39 +88,39 @@ def test_presences_are_recorded_changed_and_taken_away(app: Application) -> None
     sample = prepare(app)
     meeting, abeille = sample.meeting_id, sample.members["Abeille"]
 
-    def record(presence: Presence, **changes: str) -> int:
+    def record(presence: AttendanceStatus, **changes: str) -> int:
         return app.meetings.record_presence(
             RecordPresence(meeting_id=meeting, party_id=abeille, presence=presence, **changes)
         )
 
-    assert_undoable(app, lambda: record(Presence.PRESENT))
-    line = assert_undoable(app, lambda: record(Presence.REPRESENTED, represented_by="Tramontane"))
+    assert_undoable(app, lambda: record(AttendanceStatus.PRESENT))
+    line = assert_undoable(app, lambda: record(AttendanceStatus.REPRESENTED, represented_by="Tramontane"))
     row = next(row for row in app.meetings.attendance(meeting) if row.party_id == abeille)
-    assert (row.presence, row.represented_by, row.votes) == (Presence.REPRESENTED, "Tramontane", 1)
-    assert app.meetings.sheet(meeting).presences[Presence.REPRESENTED] == 1
-    assert_undoable(app, lambda: app.meetings.forget_presence(line))
+    assert (row.presence, row.represented_by, row.votes) == (AttendanceStatus.REPRESENTED, "Tramontane", 1)
+    assert app.meetings.detail(meeting).presences[AttendanceStatus.REPRESENTED] == 1
+    assert_undoable(app, lambda: app.meetings.remove_presence(line))
     assert all(row.presence is None for row in app.meetings.attendance(meeting))
 
 
 def test_several_persons_are_recorded_in_one_action(app: Application) -> None:
     sample = prepare(app)
     everybody = tuple(sample.members[name] for name in ("Abeille", "Tramontane"))
-    command = RecordPresence(meeting_id=sample.meeting_id, presence=Presence.EXCUSED, party_id=everybody[0])
+    command = RecordPresence(meeting_id=sample.meeting_id, presence=AttendanceStatus.EXCUSED, party_id=everybody[0])
     assert_undoable(app, lambda: app.meetings.record_presences(everybody, command))
-    assert app.meetings.sheet(sample.meeting_id).presences[Presence.EXCUSED] == 2
+    assert app.meetings.detail(sample.meeting_id).presences[AttendanceStatus.EXCUSED] == 2
 
 
 def test_a_guest_is_known_by_name_and_has_no_vote(app: Application) -> None:
     sample = prepare(app)
     app.meetings.record_presence(
-        RecordPresence(meeting_id=sample.meeting_id, presence=Presence.PRESENT, name="Le maire")
+        RecordPresence(meeting_id=sample.meeting_id, presence=AttendanceStatus.PRESENT, name="Le maire")
     )
     row = app.meetings.attendance(sample.meeting_id)[-1]
     assert (row.name, row.votes) == ("Le maire", 0)
 
 
 def test_a_presence_says_who_and_by_whom() -> None:
-    with pytest.raises(Invalid):
-        RecordPresence(meeting_id=1, presence=Presence.PRESENT)
-    with pytest.raises(Invalid):
-        RecordPresence(meeting_id=1, presence=Presence.REPRESENTED, party_id=1)
+    with pytest.raises(ValidationError):
+        RecordPresence(meeting_id=1, presence=AttendanceStatus.PRESENT)
+    with pytest.raises(ValidationError):
+        RecordPresence(meeting_id=1, presence=AttendanceStatus.REPRESENTED, party_id=1)

@@ -7,26 +7,35 @@ from datetime import date
 import pytest
 
 from secretariat.application import Application
-from secretariat.base.errors import Invalid, Refusal
-from secretariat.directory.criteria import GROUP, LATE, Sort, listing, read_criterion, subjects
-from secretariat.members.commands import ChangeState, SaveList, SaveOwnField
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.members.commands import ChangeState, SaveCustomField, SaveList
 from secretariat.members.rules import State
-from secretariat.members.rules.criteria import Criterion, Relation
-from secretariat.members.rules.extra import ExtraKind
+from secretariat.members.rules.extra_fields import ExtraKind
+from secretariat.members.rules.filter_criteria import Criterion, CriterionOperator
+from secretariat.overview.criteria import (
+    GROUP,
+    LATE,
+    FilterFieldType,
+    build_filter_fields,
+    build_list_predicate,
+    parse_criterion,
+)
+from tests.helpers.services.duplicates_sample import edit
+from tests.helpers.services.meetings_sample import pay, prepare
 from tests.helpers.tables import assert_undoable
-from tests.services.meetings_sample import pay, prepare
-from tests.services.twins_sample import edit
 
 pytestmark = pytest.mark.both_databases
 
 
 def answering(app: Application, *criteria: Criterion) -> list[str]:
-    keeps = listing(criteria, subjects(app.members.extra_fields()), app.today)
-    return [row.name for row in app.directory.rows() if keeps(row)]
+    keeps = build_list_predicate(criteria, build_filter_fields(app.members.extra_fields()), app.today)
+    return [row.name for row in app.overview.rows() if keeps(row)]
 
 
 def typed(app: Application, field: str, test: str, text: str = "") -> Criterion:
-    return read_criterion(subjects(app.members.extra_fields())[field], Relation(test), text, app.today)
+    return parse_criterion(
+        build_filter_fields(app.members.extra_fields())[field], CriterionOperator(test), text, app.today
+    )
 
 
 def test_who_pays_leaves_the_list_of_the_late_and_who_moves_enters_it(app: Application) -> None:
@@ -40,9 +49,9 @@ def test_who_pays_leaves_the_list_of_the_late_and_who_moves_enters_it(app: Appli
     assert answering(app, *saved.criteria) == ["Atelier Brume"]
     pay(app, brume, app.today)
     assert answering(app, *saved.criteria) == []
-    with pytest.raises(Invalid, match="existe déjà"):
+    with pytest.raises(ValidationError, match="existe déjà"):
         app.members.save_list(SaveList(name="retardataires DU 42", criteria=saved.criteria))
-    with pytest.raises(Invalid, match="au moins un critère"):
+    with pytest.raises(ValidationError, match="au moins un critère"):
         SaveList(name="Vide", criteria=())
     assert_undoable(app, lambda: app.members.remove_saved_list(saved.id))
 
@@ -72,25 +81,29 @@ def test_texts_numbers_and_days_are_compared_as_people_type_them(app: Applicatio
         ("city", "at_least", "3"),
         ("city", "is", " "),
     ):
-        with pytest.raises(Refusal):
+        with pytest.raises(UserError):
             typed(app, *wrong)
 
 
 def test_every_field_answers_every_question_that_is_offered_for_it(app: Application) -> None:
     prepare(app)
-    rows, known = app.directory.rows(), subjects(app.members.extra_fields())
-    assert {"name", "siret", "joined_on", "ape", "website", "extra.sponsor"} <= known.keys()
-    for subject in known.values():
-        for test in subject.sort.value:
-            text = "01/01/2020" if subject.sort is Sort.DAY and test is not Relation.LAST_DAYS else "12"
-            keeps = listing([read_criterion(subject, test, text, app.today)], known, app.today)
+    rows, filter_fields = app.overview.rows(), build_filter_fields(app.members.extra_fields())
+    assert {"name", "siret", "joined_on", "ape", "website", "extra.sponsor"} <= filter_fields.keys()
+    for subject in filter_fields.values():
+        for test in subject.field_type.value:
+            text = (
+                "01/01/2020"
+                if subject.field_type is FilterFieldType.DAY and test is not CriterionOperator.LAST_DAYS
+                else "12"
+            )
+            keeps = build_list_predicate([parse_criterion(subject, test, text, app.today)], filter_fields, app.today)
             assert {keeps(row) for row in rows} <= {True, False}
 
 
 def test_a_list_follows_a_field_that_is_renamed(app: Application) -> None:
     brume = prepare(app).members["Brume"]
-    field = app.members.save_own_field(SaveOwnField(name="Mentor", kind=ExtraKind.YES_NO))
+    field = app.members.save_custom_field(SaveCustomField(name="Mentor", kind=ExtraKind.YES_NO))
     edit(app, brume, extra={"Mentor": True})
     app.members.save_list(SaveList(name="Mentors", criteria=(typed(app, "extra.Mentor", "is", "yes"),)))
-    app.members.save_own_field(SaveOwnField(id=field, name="Parraine", kind=ExtraKind.YES_NO))
+    app.members.save_custom_field(SaveCustomField(id=field, name="Parraine", kind=ExtraKind.YES_NO))
     assert answering(app, *app.members.saved_lists()[0].criteria) == ["Atelier Brume"]

@@ -13,28 +13,28 @@ from sqlalchemy import delete, func, select, update
 
 from secretariat.application import Application
 from secretariat.association.rules import MeetingKind
-from secretariat.base.clock import FixedClock
-from secretariat.base.errors import Cancelled
-from secretariat.base.progress import Progress
-from secretariat.directory.places import InJournal, OneMeeting, OneMember
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import OperationCancelledError
+from secretariat.core.progress import Progress
+from secretariat.db.attachments import attachment, attachment_text
+from secretariat.db.store import Store
 from secretariat.dues.commands import RecordPayment
-from secretariat.events.commands import CreateEvent, Register
-from secretariat.interchange.paper_texts import open_documents
-from secretariat.interchange.writers import write_table
+from secretariat.events.commands import CreateEvent, RegisterParticipant
+from secretariat.formats.table_writer import write_table
+from secretariat.formats.text_extraction import extract_document_pages
 from secretariat.meetings.commands import SaveMeeting, SaveMinutes
-from secretariat.meetings.writing.commands import AddAnnex
+from secretariat.meetings.minutes.commands import AddAnnex
 from secretariat.members.commands import AddMember, EditMember, NewContact, SaveCategory
-from secretariat.members.records import Party
+from secretariat.members.models import Party
 from secretariat.notes.commands import AddNote, SaveTask
 from secretariat.notes.rules import NoteKind
-from secretariat.search.rules import Fit, Group, Standing
-from secretariat.store.attachments import attachment, attachment_text
-from secretariat.store.store import Store
+from secretariat.overview.routes import MeetingRoute, MemberJournalRoute, MemberRoute
+from secretariat.search.rules import MatchQuality, SearchGroup, SearchRank
 from tests.helpers.meetings import vote_all_for
-from tests.helpers.seats import elsewhere
+from tests.helpers.services.import_files import create_association, csv_file
+from tests.helpers.services.voting_sample import board_in_session
 from tests.helpers.statutes_pdf import statutes_pdf
-from tests.services.import_files import csv_file, found
-from tests.services.voting_sample import board_in_session
+from tests.helpers.workstations import other_workstation
 
 pytestmark = pytest.mark.both_databases
 
@@ -45,7 +45,7 @@ def add(app: Application, name: str, **facts: object) -> int:
 
 
 def lines(app: Application, text: str) -> list[str]:
-    return [" ".join(each.line.text.split()) for each in app.search.find(text).answers]
+    return [" ".join(answer.line.text.split()) for answer in app.search.find(text).results]
 
 
 def minutes(app: Application, day: date, body: str) -> int:
@@ -57,7 +57,7 @@ def minutes(app: Application, day: date, body: str) -> int:
 @pytest.fixture
 def caillou(app: Application) -> int:
     karim = NewContact(first_name="Karim", last_name="Khelifi", function="Gérant", mobile="06 39 98 12 01")
-    found(app).members.save_category(SaveCategory(name="Entreprise"))
+    create_association(app).members.save_category(SaveCategory(name="Entreprise"))
     return add(app, "Caillou & Fils", city="Niort", phone="05 36 49 77 10", contacts=(karim,))
 
 
@@ -67,7 +67,7 @@ def test_it_follows_an_action_its_undoing_an_import_and_a_colleague(
     assert lines(app, "galet") == []
     app.members.edit_member(EditMember(party_id=caillou, version=app.members.member(caillou).version, name="Galet"))
     assert lines(app, "galet") == ["Galet"]
-    (former,) = app.search.find("caillou").answers
+    (former,) = app.search.find("caillou").results
     assert "anciennement Caillou & Fils" in former.detail.text
     app.undo()
     assert lines(app, "galet") == []
@@ -76,7 +76,7 @@ def test_it_follows_an_action_its_undoing_an_import_and_a_colleague(
     app.imports.import_file(csv_file(tmp_path / "l.csv", [["Raison sociale", "Ville"], ["Galets du Port", "Royan"]]))
     assert lines(app, "galet") == ["Galet", "Galets du Port"]
     app.undo()
-    with elsewhere(app) as colleague:
+    with other_workstation(app) as colleague:
         colleague.notes.add_note(AddNote(party_id=caillou, text="Livre des galets jeudi."))
     assert lines(app, "galet") == ["Galet", "Livre des galets jeudi."]
 
@@ -85,9 +85,9 @@ def test_it_reads_again_only_what_was_written_and_records_nothing(app: Applicati
     app.search.find("caillou")
     app.notes.save_task(SaveTask(text="Commander des badges"))
     before, read = app.history(), list[int]()
-    app.search.catch_up(Progress(lambda done, _total, _text: read.append(done)))
+    app.search.update_index(Progress(lambda done, _total, _text: read.append(done)))
     assert len(read) == 1
-    app.search.catch_up(Progress(lambda done, _total, _text: read.append(done)))
+    app.search.update_index(Progress(lambda done, _total, _text: read.append(done)))
     assert len(read) == 1
     assert lines(app, "badge") == ["Commander des badges"]
     assert app.history() == before
@@ -95,10 +95,10 @@ def test_it_reads_again_only_what_was_written_and_records_nothing(app: Applicati
 
 def test_a_reading_that_was_stopped_goes_on_the_next_time(app: Application, caillou: int) -> None:
     app.notes.add_note(AddNote(party_id=caillou, text="Veut un stand."))
-    progress = Progress(lambda *_told: progress.cancel())
-    with pytest.raises(Cancelled):
-        app.search.catch_up(progress)
-    assert [len(app.search.answer(text).answers) for text in ("khelifi", "stand")] == [1, 0]
+    progress = Progress(lambda *_args: progress.cancel())
+    with pytest.raises(OperationCancelledError):
+        app.search.update_index(progress)
+    assert [len(app.search.search_index(text).results) for text in ("khelifi", "stand")] == [1, 0]
     assert lines(app, "stand") == ["Veut un stand."]
 
 
@@ -106,19 +106,23 @@ def test_what_it_forgets_is_not_found_nor_guessed_whatever_the_journal_says(app:
     assert lines(app, "khelifi") == ["Karim Khelifi"]
     with app.store.write("") as unit:
         unit.session.execute(update(Party).where(Party.name == "Karim Khelifi").values(name="Anonyme"))
-    app.search.forget()
+    app.search.clear_index()
     assert (lines(app, "khelifi"), lines(app, "kelifi"), lines(app, "anonyme")) == ([], [], ["Anonyme"])
 
 
 def test_a_telephone_comes_first_with_what_to_know(app: Application, caillou: int) -> None:
     note = app.notes.add_note(AddNote(party_id=caillou, text="Rappeler au 06 39 98 12 01", kind=NoteKind.CALL))
-    caller, noted = app.search.find("+33 6 39 98").answers
-    assert (caller.group, caller.called[1], caller.detail.text) == (Group.PHONES, "portable", "Gérant · Caillou & Fils")
-    assert caller.place == OneMember(caillou, app.members.member(caillou).contacts[0].person_id)
-    assert noted.place == InJournal(caillou, note_id=note)
+    caller, noted = app.search.find("+33 6 39 98").results
+    assert (caller.group, caller.matched_phone[1], caller.detail.text) == (
+        SearchGroup.PHONES,
+        "portable",
+        "Gérant · Caillou & Fils",
+    )
+    assert caller.route == MemberRoute(caillou, app.members.member(caillou).contacts[0].person_id)
+    assert noted.route == MemberJournalRoute(caillou, note_id=note)
     assert lines(app, "7710") == ["05 36 49 77 10 · Caillou & Fils"]
     assert lines(app, "710") == []
-    assert [" ".join(f"{each.text} {each.when}".split()) for each in app.search.to_know(caillou)] == [
+    assert [" ".join(f"{fact.text} {fact.when}".split()) for fact in app.search.caller_briefing(caillou)] == [
         "Dernier appel : Rappeler au 06 39 98 12 01 1er juin"
     ]
 
@@ -129,9 +133,9 @@ def test_whole_words_come_before_parts_and_records_put_away_last(app: Applicatio
         add(app, name)
     app.members.archive_members([gone])
     assert lines(app, "tech") == ["Val Tech", "Technopole", "Biotech", "Tech"]
-    assert app.search.find("tech").answers[-1].passage.standing is Standing.PUT_AWAY
-    (section,) = app.search.find("tech", most=2).sections
-    assert len(section.answers) == 2 < section.count
+    assert app.search.find("tech").results[-1].entry.rank is SearchRank.PUT_AWAY
+    (section,) = app.search.find("tech", limit=2).sections
+    assert len(section.results) == 2 < section.count
 
 
 def test_sentences_come_whole_words_first_then_the_latest_then_their_synonyms(app: Application, caillou: int) -> None:
@@ -143,32 +147,32 @@ def test_sentences_come_whole_words_first_then_the_latest_then_their_synonyms(ap
         "Il faut espacer les relances.",
         "Un rappel suffit.",
     ]
-    first, _second, begun, near = app.search.find("relance").answers
-    assert (begun.sentence, near.fit) == ("Le relanceur est en panne.", Fit.NEAR)
-    assert [each.text for each in first.around] == ["On attend.", "Une relance partira.", "D’accord."]
+    first, _second, begun, near = app.search.find("relance").results
+    assert (begun.sentence, near.quality) == ("Le relanceur est en panne.", MatchQuality.NEAR)
+    assert [line.text for line in first.context_sentences] == ["On attend.", "Une relance partira.", "D’accord."]
     assert first.detail.text.endswith("point 2")
     assert "mardi 13 avril 2027" in " ".join(first.quotation.split())
     assert lines(app, "partira relance") == lines(app, '"relance partira"') == lines(app, "relance avril")
     assert lines(app, '"partira relance"') == []
-    assert [each.place for each in app.search.find("13/4").answers] == [OneMeeting(april)]
+    assert [answer.route for answer in app.search.find("13/4").results] == [MeetingRoute(april)]
 
 
 def test_a_draft_is_found_by_the_sentences_of_its_facts(app: Application, clock: FixedClock) -> None:
-    room = board_in_session(app, clock)
+    board = board_in_session(app, clock)
     assert lines(app, "unanimité") == []
-    app.voting.open_vote(room.resolution)
-    vote_all_for(app, room.resolution)
-    app.voting.proclaim(room.resolution)
-    (said,) = app.search.find("unanimité").answers
-    assert said.group is Group.MINUTES
+    app.voting.open_vote(board.resolution)
+    vote_all_for(app, board.resolution)
+    app.voting.proclaim(board.resolution)
+    (answer,) = app.search.find("unanimité").results
+    assert answer.group is SearchGroup.MINUTES
 
 
-def test_a_slip_is_tried_only_when_nothing_else_is_found_and_is_said(app: Application, caillou: int) -> None:
+def test_a_deposit_slip_is_tried_only_when_nothing_else_is_found_and_is_said(app: Application, caillou: int) -> None:
     guess = app.search.find("cailou")
-    assert (guess.instead, [each.passage.title for each in guess.answers]) == ("caillou", ["Caillou & Fils"])
+    assert (guess.corrected_text, [answer.entry.title for answer in guess.results]) == ("caillou", ["Caillou & Fils"])
     assert lines(app, "fils") != [] == lines(app, "fuls")
     add(app, "Cailou")
-    assert (app.search.find("cailou").instead, lines(app, "cailou")) == ("", ["Cailou"])
+    assert (app.search.find("cailou").corrected_text, lines(app, "cailou")) == ("", ["Cailou"])
 
 
 def test_an_amount_finds_payments_and_sentences_of_that_amount_only(app: Application, caillou: int) -> None:
@@ -184,41 +188,46 @@ def test_an_amount_finds_payments_and_sentences_of_that_amount_only(app: Applica
 @pytest.mark.parametrize("target", ["sqlite"], indirect=True)
 def test_nothing_that_is_typed_is_taken_for_an_order_of_the_index(app: Application, caillou: int) -> None:
     for text in ('"', '""a', "* OR", "title: NEAR(a b)", "a AND", "^(", "'; --", "\0", "½ ² ٣٣٣٣", "+", "0,", "é" * 99):
-        assert all(each.line.text for each in app.search.find(text).answers), text
+        assert all(answer.line.text for answer in app.search.find(text).results), text
 
 
 def test_a_document_is_read_once_and_its_text_goes_with_it(app: Application, caillou: int) -> None:
     meeting = minutes(app, date(2027, 4, 13), "Rien.")
     for title, content in (("Statuts", statutes_pdf()), ("Courrier scanné", statutes_pdf(is_scan=True))):
-        app.writing.add_annex(AddAnnex(meeting_id=meeting, title=title, file_name="a.pdf", content=content))
-    assert app.search.catch_up() == 2
-    assert [each.passage.title for each in app.search.answer("scanné", group=Group.DOCUMENTS).answers] == [
-        "Courrier scanné"
-    ]
+        app.minutes.add_annex(AddAnnex(meeting_id=meeting, title=title, file_name="a.pdf", content=content))
+    assert app.search.update_index() == 2
+    assert [
+        answer.entry.title for answer in app.search.search_index("scanné", group=SearchGroup.DOCUMENTS).results
+    ] == ["Courrier scanné"]
     looking = Application(Store.open(app.store.target, clock=app.clock, read_only=True))
     assert lines(looking, "vacance")
-    looking.let_go()
+    looking.close_without_backup()
     before = app.history()
-    (page,) = app.search.find("vacance").answers
+    (page,) = app.search.find("vacance").results
     assert page.sentence.startswith("En cas de vacance")
-    assert (page.detail.text, page.passage.file and page.passage.file.page) == ("Statuts · page 1", 1)
-    assert "texte non lisible (image)" in app.search.find("scanné", group=Group.DOCUMENTS).answers[0].detail.text
+    assert (page.detail.text, page.entry.file and page.entry.file.page) == ("Statuts · page 1", 1)
+    assert "texte non lisible (image)" in app.search.find("scanné", group=SearchGroup.DOCUMENTS).results[0].detail.text
     assert app.history() == before
-    with elsewhere(app) as colleague:
-        assert colleague.search.catch_up() == 0
+    with other_workstation(app) as colleague:
+        assert colleague.search.update_index() == 0
     with app.store.write("") as unit:
         unit.session.execute(delete(attachment))
         assert unit.session.scalar(select(func.count()).select_from(attachment_text)) == 0
 
 
 def test_word_excel_and_text_files_are_read_and_a_damaged_one_stops_no_other(tmp_path: Path) -> None:
-    word = io.BytesIO()
-    with zipfile.ZipFile(word, "w") as archive:
-        said = '<w:p><w:t>Ba</w:t><w:t>il &amp; loyer</w:t></w:p><w:br w:type="page"/>Fin'
-        archive.writestr("word/document.xml", said)
+    docx = io.BytesIO()
+    with zipfile.ZipFile(docx, "w") as archive:
+        xml = '<w:p><w:t>Ba</w:t><w:t>il &amp; loyer</w:t></w:p><w:br w:type="page"/>Fin'
+        archive.writestr("word/document.xml", xml)
     write_table(tmp_path / "a.xlsx", ["Poste", "Ville"], [["Salon", "Niort"]])
-    contents = (word.getvalue(), b"%PDF-1.4 rien", (tmp_path / "a.xlsx").read_bytes(), "Été\r\n".encode("cp1252"))
-    assert list(open_documents(contents)) == [["Bail & loyer", "Fin"], [], ["Poste ; Ville\nSalon ; Niort"], ["Été"]]
+    contents = (docx.getvalue(), b"%PDF-1.4 rien", (tmp_path / "a.xlsx").read_bytes(), "Été\r\n".encode("cp1252"))
+    assert list(extract_document_pages(contents)) == [
+        ["Bail & loyer", "Fin"],
+        [],
+        ["Poste ; Ville\nSalon ; Niort"],
+        ["Été"],
+    ]
 
 
 def test_a_caller_hears_what_was_promised_and_whose_registration_it_is(app: Application, caillou: int) -> None:
@@ -227,8 +236,8 @@ def test_a_caller_hears_what_was_promised_and_whose_registration_it_is(app: Appl
     for day, who in ((10, {"name": "Élodie Jarry"}), (20, {"person_id": caller})):
         when = {"starts_on": date(2027, 6, day), "starts": time(9), "ends_on": date(2027, 6, day), "ends": time(11)}
         event = app.events.create_event(CreateEvent(title=f"Atelier {day}", **when))
-        app.events.register(Register(event_id=event, organisation_id=caillou, **who))
-    assert [" ".join(each.text.split()) for each in app.search.to_know(caillou, caller)] == [
+        app.events.register(RegisterParticipant(event_id=event, organisation_id=caillou, **who))
+    assert [" ".join(fact.text.split()) for fact in app.search.caller_briefing(caillou, caller)] == [
         "À faire : Envoyer le plan",
         "Inscrit à « Atelier 20 »",
         "Élodie Jarry vient à « Atelier 10 »",
@@ -240,7 +249,7 @@ def test_words_beside_a_day_find_what_is_held_that_day(app: Application, caillou
         held = date(2026, 12, day)
         app.events.create_event(CreateEvent(title=title, starts_on=held, starts=time(9), ends_on=held, ends=time(11)))
     for typed in ("atelier 14/12", "14/12/26 atelier", "atelier du 14 décembre", "atelier 14.12"):
-        assert (lines(app, typed), app.search.find(typed).instead) == (["Atelier cyber"], "")
+        assert (lines(app, typed), app.search.find(typed).corrected_text) == (["Atelier cyber"], "")
     for typed in ("15.12", "15.12.2026", "15-12-26"):
         assert lines(app, typed) == ["Atelier export"]
     minutes(app, date(2026, 1, 8), "La majorité des 2/3 est atteinte.")

@@ -9,61 +9,61 @@ from dataclasses import replace
 import pypdf
 
 from secretariat.application import Application
-from secretariat.base.clock import FixedClock
+from secretariat.core.clock import FixedClock
 from secretariat.meetings.voting.commands import RecordRound
-from tests.documents.hearing import hear
-from tests.rules.test_ways import mentions, versions
-from tests.services.board_sample import prepare_board, seat_everybody
-from tests.services.test_voting_elections import add_election, stand
-from tests.services.test_voting_ways import HOURS, VERSIONS, count, opened
-from tests.services.voting_sample import Room, add_resolution, board_in_session
+from tests.helpers.pdf.tagged_pdf import read_tagged_elements
+from tests.helpers.rules.voting_methods import mentions, versions
+from tests.helpers.services.board_sample import check_in_all_and_open, prepare_board
+from tests.helpers.services.voting_elections import add_election, stand
+from tests.helpers.services.voting_methods import HOURS, VERSIONS, count, opened
+from tests.helpers.services.voting_sample import VotingSample, add_resolution, board_in_session
 
 
 def held(pdf: bytes) -> list[tuple[str, ...]]:
-    """The lines of the statement inside a paper, from the number of the resolution on."""
-    assert hear(pdf)
+    """Return the rows of the PDF's ``votes.csv`` attachment, without the first two columns."""
+    assert read_tagged_elements(pdf)
     (data,) = pypdf.PdfReader(io.BytesIO(pdf)).attachments["votes.csv"]
     headers, *lines = csv.reader(io.StringIO(data.decode("utf-8-sig")), delimiter=";")
     assert headers[2:] == ["N°", "Objet", "Tour", "Proposition ou candidature", "Choix", "Voix", "Résultat du vote"]
     return [tuple(line[2:]) for line in lines]
 
 
-def minutes(room: Room) -> bytes:
+def minutes(board: VotingSample) -> bytes:
     file = io.BytesIO()
-    room.app.register.print_minutes(room.meeting, file)
+    board.app.minute_book.print_minutes(board.meeting, file)
     return file.getvalue()
 
 
-def counted(room: Room) -> list[tuple[str, ...]]:
+def counted(board: VotingSample) -> list[tuple[str, ...]]:
     """Round, option, choice, votes and result of the lines that count something."""
-    return [line[2:] for line in held(minutes(room)) if line[5] not in ("", "0")]
+    return [line[2:] for line in held(minutes(board)) if line[5] not in ("", "0")]
 
 
 def test_minutes_hold_every_vote_and_an_extract_its_own(app: Application, clock: FixedClock) -> None:
-    room = board_in_session(app, clock)
-    app.voting.open_vote(room.resolution)
-    room.vote(13, 3, 1)
-    app.voting.proclaim(room.resolution)
-    add_resolution(app, room.meeting, "=SOMME(A1)")
-    assert counted(room) == [
+    board = board_in_session(app, clock)
+    app.voting.open_vote(board.resolution)
+    board.vote(13, 3, 1)
+    app.voting.proclaim(board.resolution)
+    add_resolution(app, board.meeting, "=SOMME(A1)")
+    assert counted(board) == [
         ("1", "", "Pour", "13", "Adoptée"),
         ("1", "", "Contre", "3", "Adoptée"),
         ("1", "", "Abstention", "1", "Adoptée"),
     ]
-    assert held(minutes(room))[-1] == ("2", "'=SOMME(A1)", "", "", "", "", "À voter")
+    assert held(minutes(board))[-1] == ("2", "'=SOMME(A1)", "", "", "", "", "À voter")
     file = io.BytesIO()
-    app.register.print_extract(room.meeting, [1], file)
+    app.minute_book.print_extract(board.meeting, [1], file)
     assert {line[0] for line in held(file.getvalue())} == {"1"}
 
 
 def test_each_round_between_versions_is_held_with_the_final_vote(app: Application, clock: FixedClock) -> None:
-    room = opened(app, clock, replace(VERSIONS, has_final_vote=True))
+    board = opened(app, clock, replace(VERSIONS, has_final_vote=True))
     for tally in (versions(6, 8, 3), versions(9, 8)):
-        count(room, tally)
-        app.voting.proclaim(room.resolution)
-    room.vote(15, 2)
-    app.voting.proclaim(room.resolution)
-    assert counted(room) == [
+        count(board, tally)
+        app.voting.proclaim(board.resolution)
+    board.vote(15, 2)
+    app.voting.proclaim(board.resolution)
+    assert counted(board) == [
         ("1", "A. Trois collèges.", "Pour", "6", "Non retenue"),
         ("1", "B. Deux *collèges*.", "Pour", "8", "Non retenue"),
         ("1", "C. Un seul collège.", "Pour", "3", "Non retenue"),
@@ -75,10 +75,10 @@ def test_each_round_between_versions_is_held_with_the_final_vote(app: Applicatio
 
 
 def test_mentions_are_held_by_their_words(app: Application, clock: FixedClock) -> None:
-    room = opened(app, clock, HOURS)
-    count(room, mentions((0, 17, 0, 0, 0), (9, 0, 0, 0, 8), (0, 0, 0, 17, 0)))
-    app.voting.proclaim(room.resolution)
-    assert [line[1:] for line in counted(room)] == [
+    board = opened(app, clock, HOURS)
+    count(board, mentions((0, 17, 0, 0, 0), (9, 0, 0, 0, 8), (0, 0, 0, 17, 0)))
+    app.voting.proclaim(board.resolution)
+    assert [line[1:] for line in counted(board)] == [
         ("A. 7 h à 20 h", "Bien", "17", "Non retenue"),
         ("B. 7 h à 22 h", "Très bien", "9", "Retenue"),
         ("B. 7 h à 22 h", "À rejeter", "8", "Retenue"),
@@ -87,13 +87,13 @@ def test_mentions_are_held_by_their_words(app: Application, clock: FixedClock) -
 
 
 def test_candidates_are_held_with_their_yes_and_their_no(app: Application, clock: FixedClock) -> None:
-    room = board_in_session(app, clock, candidates_approved=True)
-    election = add_election(room, seats=1)
-    hugo, léa = stand(room, election, "Hugo", "Léa")
+    board = board_in_session(app, clock, candidates_approved=True)
+    election = add_election(board, seats=1)
+    hugo, léa = stand(board, election, "Hugo", "Léa")
     round_ = app.voting.open_round(election)
     app.voting.record_round(RecordRound(round_id=round_, ballot_count=17, votes={hugo: 5, léa: 15}, against={hugo: 11}))
     app.voting.close_round(round_)
-    assert sorted(("Léa" in option, *rest) for _round, option, *rest in counted(room)) == [
+    assert sorted(("Léa" in option, *rest) for _round, option, *rest in counted(board)) == [
         (False, "Contre", "11", ""),
         (False, "Pour", "5", ""),
         (False, "Total des bulletins", "17", ""),
@@ -103,6 +103,6 @@ def test_candidates_are_held_with_their_yes_and_their_no(app: Application, clock
 
 def test_minutes_without_a_vote_hold_nothing(app: Application, clock: FixedClock) -> None:
     meeting, people = prepare_board(app)
-    seat_everybody(app, clock, meeting, people)
-    room = Room(app=app, meeting=meeting, people=people, resolution=0)
-    assert not pypdf.PdfReader(io.BytesIO(minutes(room))).attachments
+    check_in_all_and_open(app, clock, meeting, people)
+    board = VotingSample(app=app, meeting=meeting, people=people, resolution=0)
+    assert not pypdf.PdfReader(io.BytesIO(minutes(board))).attachments

@@ -10,9 +10,9 @@ from sqlalchemy import select
 from secretariat.application import Application
 from secretariat.association.commands import SetStatute
 from secretariat.association.rules import MeetingKind
-from secretariat.base.errors import Invalid
-from secretariat.meetings.proxies.records import Proxy
-from secretariat.meetings.records import Roll
+from secretariat.core.errors import ValidationError
+from secretariat.meetings.models import Roll
+from secretariat.meetings.proxies.models import Proxy
 from secretariat.members.commands import (
     AddMember,
     AdmitMembers,
@@ -23,10 +23,10 @@ from secretariat.members.commands import (
     SaveCollege,
 )
 from secretariat.members.rules import State
-from secretariat.members.rules.refusals import NotAdmitted, WeightsExceed, WrongState
+from secretariat.members.rules.errors import CollegeWeightsExceededError, NotAdmittedError, WrongStateError
+from tests.helpers.services.meetings_sample import COMPANIES, prepare
+from tests.helpers.services.roll import lines
 from tests.helpers.tables import assert_undoable
-from tests.services.meetings_sample import COMPANIES, prepare
-from tests.services.test_roll import lines
 
 TODAY = date(2027, 6, 1)
 
@@ -45,9 +45,9 @@ def newcomer(**changes: object) -> AddMember:
 def test_where_the_board_admits_nobody_is_active_without_its_decision(app: Application) -> None:
     sample = prepare(app)
     set_rule(app, "admissions_by_board", True)
-    with pytest.raises(NotAdmitted):
+    with pytest.raises(NotAdmittedError):
         app.members.add_member(newcomer())
-    with pytest.raises(NotAdmitted):
+    with pytest.raises(NotAdmittedError):
         app.members.change_state(ChangeState(party_id=sample.members["Bocage"], state=State.ACTIVE, since=TODAY))
     app.members.change_state(
         ChangeState(party_id=sample.members["Bocage"], state=State.ACTIVE, since=TODAY, decided_by="CA du 1er juin")
@@ -111,10 +111,10 @@ def test_a_frozen_roll_keeps_the_weights_of_its_colleges(app: Application) -> No
 def test_colleges_never_share_more_than_the_whole(app: Application) -> None:
     prepare(app)
     college = assert_undoable(app, lambda: app.members.save_college(SaveCollege(name="A", weight="0,6")))
-    with pytest.raises(WeightsExceed):
+    with pytest.raises(CollegeWeightsExceededError):
         app.members.save_college(SaveCollege(name="B", weight="1/2"))
     app.members.save_college(SaveCollege(id=college, name="A", weight="1"))
-    with pytest.raises(Invalid) as refused:
+    with pytest.raises(ValidationError) as refused:
         SaveCollege(name="B", weight="3/0")
     assert set(refused.value.errors) == {"weight"}
 
@@ -126,7 +126,7 @@ def test_what_to_look_at_before_the_assembly_is_said(app: Application) -> None:
     for name in ("Abeille", "Tramontane"):
         version = app.members.member(ids[name]).version
         app.members.edit_member(EditMember(party_id=ids[name], version=version, joined_on=date(2019, 1, 1)))
-    before = len(app.meetings.watch(sample.meeting_id))
+    before = len(app.meetings.list_warnings(sample.meeting_id))
     with app.store.write("Pouvoirs") as unit:
         for giver in ("Tramontane", "Perdue"):
             unit.add(
@@ -137,9 +137,9 @@ def test_what_to_look_at_before_the_assembly_is_said(app: Application) -> None:
                     received_at=app.clock.now(),
                 )
             )
-    found = app.meetings.watch(sample.meeting_id)
-    assert len(found) == before + 1
-    assert found[-1][1] == {"name": "Claire Aubert", "count": 2, "votes": 2, "total": 4}
+    warnings = app.meetings.list_warnings(sample.meeting_id)
+    assert len(warnings) == before + 1
+    assert warnings[-1][1] == {"name": "Claire Aubert", "count": 2, "votes": 2, "total": 4}
 
 
 def test_one_decision_admits_many_in_one_step_that_is_undone_at_once(app: Application) -> None:
@@ -147,12 +147,12 @@ def test_one_decision_admits_many_in_one_step_that_is_undone_at_once(app: Applic
     set_rule(app, "admissions_by_board", True)
     first = app.members.add_member(newcomer(name="Nouvelle Vague", state=State.CANDIDATE, joined_on=None))
     second = app.members.add_member(newcomer(name="Écume", state=State.PROSPECT, joined_on=None))
-    bare = sample.members["Abeille"]
-    command = AdmitMembers(party_ids=(first, second, bare), admitted_on=TODAY, admitted_by=" CA du  1er juin ")
-    described = app.members.describe_admission(command)
+    abeille = sample.members["Abeille"]
+    command = AdmitMembers(party_ids=(first, second, abeille), admitted_on=TODAY, admitted_by=" CA du  1er juin ")
+    described = app.members.preview_admission(command)
     assert (described.admitted_count, described.completed_count, described.known_count) == (2, 1, 0)
     assert assert_undoable(app, lambda: app.members.admit_members(command)) == 3
-    for party_id in (first, second, bare):
+    for party_id in (first, second, abeille):
         membership = app.members.member(party_id).membership
         assert membership is not None
         assert (membership.state, membership.admitted_by, membership.admitted_on) == (
@@ -160,11 +160,11 @@ def test_one_decision_admits_many_in_one_step_that_is_undone_at_once(app: Applic
             "CA du 1er juin",
             TODAY,
         )
-    later = AdmitMembers(party_ids=(first, bare), admitted_on=TODAY, admitted_by="AG")
-    assert app.members.describe_admission(later).known_count == 2
+    later = AdmitMembers(party_ids=(first, abeille), admitted_on=TODAY, admitted_by="AG")
+    assert app.members.preview_admission(later).known_count == 2
     assert app.members.admit_members(later) == 0
     app.undo()
-    assert [app.members.member(each).membership.state for each in (first, second)] == [  # type: ignore[union-attr]
+    assert [app.members.member(party_id).membership.state for party_id in (first, second)] == [  # type: ignore[union-attr]
         State.CANDIDATE,
         State.PROSPECT,
     ]
@@ -177,12 +177,12 @@ def test_nobody_is_admitted_after_leaving_or_before_the_candidacy(app: Applicati
     candidate = app.members.add_member(newcomer(name="Écume", state=State.CANDIDATE, joined_on=None))
     for party_ids, on, name in (((gone, candidate), TODAY, "Abeille"), ((candidate,), date(2027, 5, 31), "Écume")):
         command = AdmitMembers(party_ids=party_ids, admitted_on=on, admitted_by="CA")
-        assert [name in each for each in app.members.describe_admission(command).refused] == [True]
-        with pytest.raises(WrongState, match=name):
+        assert [name in reason for reason in app.members.preview_admission(command).refused] == [True]
+        with pytest.raises(WrongStateError, match=name):
             app.members.admit_members(command)
-    with pytest.raises(WrongState):
+    with pytest.raises(WrongStateError):
         app.members.admit_members(AdmitMembers(party_ids=(candidate,), admitted_on=date(2027, 6, 2), admitted_by="CA"))
-    with pytest.raises(Invalid) as refused:
+    with pytest.raises(ValidationError) as refused:
         AdmitMembers(party_ids=(), admitted_on=None, admitted_by=" ")
     assert set(refused.value.errors) == {"party_ids", "admitted_on", "admitted_by"}
 
@@ -191,10 +191,10 @@ def test_no_bulk_change_and_no_return_goes_round_the_decision_of_the_board(app: 
     sample = prepare(app)
     set_rule(app, "admissions_by_board", True)
     candidate = app.members.add_member(newcomer(name="Écume", state=State.CANDIDATE, joined_on=None))
-    with pytest.raises(NotAdmitted):
+    with pytest.raises(NotAdmittedError):
         app.members.bulk_change(BulkChange(party_ids=(candidate,), state=State.ACTIVE, since=TODAY))
     app.members.bulk_change(BulkChange(party_ids=(candidate,), state=State.ACTIVE, since=TODAY, decided_by="CA"))
     gone = sample.members["Abeille"]
     app.members.change_state(ChangeState(party_id=gone, state=State.RESIGNED, since=date(2027, 5, 2)))
-    with pytest.raises(NotAdmitted):
+    with pytest.raises(NotAdmittedError):
         app.members.readmit(Readmit(party_id=gone, category_id=COMPANIES, joined_on=TODAY))

@@ -9,20 +9,20 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.association.rules import MeetingKind
-from secretariat.base.clock import FixedClock
-from secretariat.base.i18n import language, set_language
-from secretariat.bodies.commands import SaveBody
-from secretariat.bodies.rules import BodyKind
+from secretariat.committees.commands import SaveCommittee
+from secretariat.committees.rules import CommitteeKind
+from secretariat.core.clock import FixedClock
+from secretariat.core.i18n import get_language, set_language
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument, SaveMinutes
 from secretariat.meetings.decisions.commands import SaveDecision
-from secretariat.meetings.sitting.commands import CheckIn, CheckOut, OpenSitting
+from secretariat.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.meetings.voting.commands import SaveCandidate, SaveElection, SaveResolution
-from tests.documents.papers import texts
 from tests.helpers.meetings import generate_minutes
-from tests.services import meetings_sample
-from tests.services.board_sample import at
-from tests.services.test_minutes_written import flat
-from tests.services.voting_sample import set_rule
+from tests.helpers.pdf.pdf_samples import texts
+from tests.helpers.services import meetings_sample
+from tests.helpers.services.board_sample import at
+from tests.helpers.services.minutes_generation import flat
+from tests.helpers.services.voting_sample import set_rule
 
 TYPED = (
     "Hauts de Seine <b>",
@@ -40,14 +40,14 @@ TYPED = (
 
 @pytest.fixture(autouse=True)
 def french() -> Iterator[None]:
-    before = language()
+    before = get_language()
     set_language("fr")
     yield
     set_language(before)
 
 
 def written(app: Application, clock: FixedClock, typed: str) -> dict[str, Callable[[io.BytesIO], int]]:
-    """A held assembly whose names, items, resolutions, elections and decisions all are one text; what tells of it."""
+    """Hold an assembly with ``typed`` in its text fields; return the document writers by name."""
     sample = meetings_sample.prepare(app)
     meeting, members = sample.meeting_id, sample.members
     company = meetings_sample.add_company(app, typed, ("Madame", "Ève", "Hu"))
@@ -58,53 +58,53 @@ def written(app: Application, clock: FixedClock, typed: str) -> dict[str, Callab
     app.voting.save_resolution(
         SaveResolution(meeting_id=meeting, title=typed, text="Texte.", agenda_item_id=item, explanation=typed)
     )
-    body = app.bodies.save_body(SaveBody(name="Bureau", kind=BodyKind.BUREAU, seats=4))
+    body = app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU, seats=4))
     election = app.voting.save_election(SaveElection(meeting_id=meeting, body_id=body, seats=1, title=typed))
     app.voting.save_candidate(SaveCandidate(election_id=election, name=typed))
     clock.instant = at(18, 0)
     for party_id in (members["Abeille"], company):
-        app.sitting.check_in(CheckIn(meeting_id=meeting, party_id=party_id))
-    app.sitting.open_sitting(OpenSitting(meeting_id=meeting, chaired_by="Claire Aubert", tellers=typed))
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=party_id))
+    app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting, chaired_by="Claire Aubert", tellers=typed))
     clock.instant = at(18, 30)
-    app.sitting.check_out(CheckOut(meeting_id=meeting, party_id=company))
+    app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=company))
     clock.instant = at(19, 0)
-    app.sitting.close_sitting(meeting)
+    app.live_meeting.close_meeting(meeting)
     app.meetings.save_minutes(SaveMinutes(meeting_id=meeting, body=generate_minutes(app, meeting)))
     return {
-        "minutes": lambda file: app.register.print_minutes(meeting, file),
-        "extract": lambda file: app.register.print_extract(meeting, (1,), file),
+        "minutes": lambda file: app.minute_book.print_minutes(meeting, file),
+        "extract": lambda file: app.minute_book.print_extract(meeting, (1,), file),
     }
 
 
-def papers(app: Application, typed: str) -> dict[str, Callable[[io.BytesIO], int]]:
-    """An assembly in which one text was typed wherever it can be, and its papers."""
+def prepare_documents(app: Application, typed: str) -> dict[str, Callable[[io.BytesIO], int]]:
+    """Prepare an assembly with ``typed`` in its text fields; return the document writers by name."""
     meeting = meetings_sample.prepare(app).meeting_id
     meetings_sample.add_company(app, typed, ("Madame", "Ève", "Hu"))
     set_rule(app, "requires_up_to_date", False, MeetingKind.ORDINARY)
     app.decisions.save_decision(SaveDecision(meeting_id=meeting, text=typed, responsible="Ève"))
     app.voting.save_resolution(SaveResolution(meeting_id=meeting, title=typed, text=typed))
-    body = app.bodies.save_body(SaveBody(name=typed, kind=BodyKind.BOARD, seats=4))
+    body = app.committees.save_committee(SaveCommittee(name=typed, kind=CommitteeKind.BOARD, seats=4))
     election = app.voting.save_election(SaveElection(meeting_id=meeting, body_id=body, seats=1, title=typed))
     app.voting.save_candidate(SaveCandidate(election_id=election, name=typed))
     return {
-        "attendance sheet": lambda file: app.writing.print_attendance_sheet(meeting, file),
-        "decisions": lambda file: app.writing.print_decisions(meeting, file),
-        "voting papers": lambda file: app.writing.print_voting_papers(meeting, file),
-        "ballots": lambda file: app.writing.print_ballots(election, file),
+        "attendance sheet": lambda file: app.minutes.print_attendance_sheet(meeting, file),
+        "decisions": lambda file: app.minutes.print_decisions(meeting, file),
+        "voting papers": lambda file: app.minutes.print_resolution_ballots(meeting, file),
+        "ballots": lambda file: app.minutes.print_ballots(election, file),
     }
 
 
-def printed(paper: Callable[[io.BytesIO], int]) -> str:
+def printed(write_document: Callable[[io.BytesIO], int]) -> str:
     file = io.BytesIO()
-    paper(file)
+    write_document(file)
     return flat(" ".join(texts(file.getvalue())))
 
 
 @pytest.mark.parametrize("typed", TYPED)
 def test_minutes_show_everything_as_it_was_typed(app: Application, clock: FixedClock, typed: str) -> None:
-    found = written(app, clock, typed)
-    minutes = printed(found["minutes"])
-    for words in (
+    minutes_text = written(app, clock, typed)
+    minutes = printed(minutes_text["minutes"])
+    for phrase in (
         f"Documents remis : {typed}.",
         f"Scrutateurs : {typed}.",
         f"4. {typed} Rapporteur : {typed}.",
@@ -114,19 +114,19 @@ def test_minutes_show_everything_as_it_was_typed(app: Application, clock: FixedC
         f"Candidat : {typed}.",
         f"{typed} (Mme Ève Hu) quitte la séance à 18 h 30.",
     ):
-        assert words in minutes, words
+        assert phrase in minutes, phrase
     closing, _heading, names = minutes.partition("Décisions N°")[2].partition("Présents (")
     assert (closing.count(typed), names.count(typed)) == (2, 1)
     assert minutes.index("quitte la séance") < minutes.rindex("n’étant plus atteint") < minutes.index("Décisions N°")
-    assert f"Première résolution : {typed} Texte." in printed(found["extract"])
+    assert f"Première résolution : {typed} Texte." in printed(minutes_text["extract"])
 
 
 def test_an_emoji_leaves_neither_a_box_nor_a_gap(app: Application, clock: FixedClock) -> None:
-    for name, paper in papers(app, "Fête 🎉 du numérique 👩🏽‍💻").items():
-        assert "Fête du numérique" in printed(paper), name
+    for name, write_document in prepare_documents(app, "Fête 🎉 du numérique 👩🏽‍💻").items():
+        assert "Fête du numérique" in printed(write_document), name
 
 
 @pytest.mark.parametrize("typed", TYPED)
 def test_no_sign_that_was_typed_is_lost(app: Application, clock: FixedClock, typed: str) -> None:
-    for name, paper in papers(app, typed).items():
-        assert typed in printed(paper), name
+    for name, write_document in prepare_documents(app, typed).items():
+        assert typed in printed(write_document), name

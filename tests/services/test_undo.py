@@ -5,20 +5,16 @@ from __future__ import annotations
 import pytest
 
 from secretariat.application import Application
-from secretariat.base.errors import StaleRecord
-from secretariat.members.records import Category, College, CompetenceDomain
-from secretariat.store.faults import ChangedSince
-from secretariat.store.store import Store
-from secretariat.store.undo import NothingToUndo
-from tests.helpers.seats import elsewhere
-from tests.helpers.tables import assert_undoable, tables_of
+from secretariat.core.errors import StaleRecordError
+from secretariat.db.errors import UndoConflictError
+from secretariat.db.store import Store
+from secretariat.db.undo import NothingToUndoError
+from secretariat.members.models import Category, College, CompetenceDomain
+from tests.helpers.services.undo import add_category
+from tests.helpers.tables import assert_undoable, dump_tables
+from tests.helpers.workstations import other_workstation
 
 pytestmark = pytest.mark.both_databases
-
-
-def add_category(app: Application, name: str) -> int:
-    with app.store.write("Category {name} added", name=name) as unit:
-        return unit.add(Category(name=name)).id
 
 
 def test_an_insert_an_update_and_a_delete_are_undone_and_redone(app: Application) -> None:
@@ -39,7 +35,7 @@ def test_an_insert_an_update_and_a_delete_are_undone_and_redone(app: Application
 def test_a_block_of_rows_is_one_undo_step(app: Application) -> None:
     def bulk() -> None:
         with app.store.write("Imported") as unit:
-            ids = unit.allot_ids(College, 12)
+            ids = unit.allocate_ids(College, 12)
             unit.insert_rows(College, [{"id": id_, "name": f"Collège {id_}"} for id_ in ids])
 
     assert_undoable(app, bulk)
@@ -47,39 +43,39 @@ def test_a_block_of_rows_is_one_undo_step(app: Application) -> None:
 
 def test_a_block_is_taken_back_and_made_again_after_a_change_that_was_itself_undone(app: Application) -> None:
     with app.store.write("Imported") as unit:
-        ids = unit.allot_ids(College, 3)
+        ids = unit.allocate_ids(College, 3)
         unit.insert_rows(College, [{"id": id_, "name": f"L’Écol\\e {id_} ' \" %s ? :x"} for id_ in ids])
-    imported = tables_of(app.store)
+    imported = dump_tables(app.store)
     with app.store.write("Renamed") as unit:
         unit.load(College, ids[1]).name = "Autre"
-    with pytest.raises(ChangedSince):
+    with pytest.raises(UndoConflictError):
         app.undo(app.undo_log.next_undo() - 1)  # type: ignore[operator]
     app.undo()
-    assert tables_of(app.store) == imported
+    assert dump_tables(app.store) == imported
     app.undo()
-    assert not tables_of(app.store)["college"]
+    assert not dump_tables(app.store)["college"]
     app.redo()
-    assert tables_of(app.store) == imported
+    assert dump_tables(app.store) == imported
 
 
 def test_values_that_all_rows_share_are_written_as_they_are(app: Application) -> None:
     for count in (1, 2, 400):
         name = f'L\'été, "100 %" ; -- ? :x {count}'
         with app.store.write("Imported") as unit:
-            ids = unit.allot_ids(CompetenceDomain, count)
+            ids = unit.allocate_ids(CompetenceDomain, count)
             rows = [{"id": id_, "name": f"{name} {id_}", "folded_name": name} for id_ in ids]
             unit.insert_rows(CompetenceDomain, rows)
         with app.store.read() as unit:
-            found = unit.session.query(CompetenceDomain).filter(CompetenceDomain.id.in_(ids))
-            assert {(row.name, row.folded_name) for row in found} == {(f"{name} {id_}", name) for id_ in ids}
+            domains = unit.session.query(CompetenceDomain).filter(CompetenceDomain.id.in_(ids))
+            assert {(row.name, row.folded_name) for row in domains} == {(f"{name} {id_}", name) for id_ in ids}
 
 
 def test_a_refused_action_changes_nothing(app: Application) -> None:
-    before = tables_of(app.store)
+    before = dump_tables(app.store)
     with pytest.raises(RuntimeError), app.store.write("Half done") as unit:
         unit.add(Category(name="Écoles"))
         raise RuntimeError
-    assert tables_of(app.store) == before
+    assert dump_tables(app.store) == before
     assert app.undo_log.next_undo() is None
 
 
@@ -87,24 +83,24 @@ def test_an_older_version_is_refused(app: Application) -> None:
     category = add_category(app, "Écoles")
     with app.store.write("Renamed") as unit:
         unit.load(Category, category, 1).name = "Labos"
-    with elsewhere(app) as other, pytest.raises(StaleRecord), other.store.write("Renamed") as unit:
+    with other_workstation(app) as other, pytest.raises(StaleRecordError), other.store.write("Renamed") as unit:
         unit.load(Category, category, 1).name = "Autres"
 
 
 def test_nothing_is_undone_that_another_seat_built_upon(app: Application, target: str) -> None:
     category = add_category(app, "Écoles")
-    other = Application(Store.open(target, clock=app.clock, actor="Autre", seat="seat-2"))
+    other = Application(Store.open(target, clock=app.clock, actor="Autre", workstation="seat-2"))
     with other.store.write("Renamed elsewhere") as unit:
         unit.load(Category, category).name = "Labos"
     other.close()
-    with pytest.raises(ChangedSince):
+    with pytest.raises(UndoConflictError):
         app.undo()
 
 
 def test_there_is_nothing_to_undo_in_a_new_file(app: Application) -> None:
-    with pytest.raises(NothingToUndo):
+    with pytest.raises(NothingToUndoError):
         app.undo()
-    with pytest.raises(NothingToUndo):
+    with pytest.raises(NothingToUndoError):
         app.redo()
 
 
@@ -118,7 +114,7 @@ def test_redo_ends_with_the_next_action(app: Application) -> None:
     add_category(app, "Écoles")
     app.undo()
     add_category(app, "Labos")
-    with pytest.raises(NothingToUndo):
+    with pytest.raises(NothingToUndoError):
         app.redo()
 
 
@@ -132,7 +128,7 @@ def test_an_action_of_the_past_is_undone_while_its_rows_are_untouched(app: Appli
 
 
 def test_other_seats_are_told_what_was_committed(app: Application, target: str) -> None:
-    other = Store.open(target, clock=app.clock, seat="seat-2")
+    other = Store.open(target, clock=app.clock, workstation="seat-2")
     seen = []
     other.changes.subscribe(seen.append)
     category = add_category(app, "Écoles")
@@ -158,7 +154,7 @@ def test_numbers_of_a_series_have_no_gap_and_never_run_backwards(app: Applicatio
 
 
 def test_the_window_and_a_command_of_the_same_seat_tell_each_other(app: Application, target: str) -> None:
-    window = Store.open(target, clock=app.clock, seat=app.store.seat)
+    window = Store.open(target, clock=app.clock, workstation=app.store.workstation)
     seen = []
     window.changes.subscribe(seen.append)
     add_category(app, "Écoles")

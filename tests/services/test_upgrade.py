@@ -9,16 +9,16 @@ from pathlib import Path
 import pytest
 from sqlalchemy import text
 
-from secretariat.store import migrate
-from secretariat.store.engine import is_sound
-from secretariat.store.store import Store
+from secretariat.db import migrate
+from secretariat.db.engine import passes_integrity_check
+from secretariat.db.store import Store
 
 ADD_COLUMN = f'''
 """Adds a column."""
 from alembic import op
 import sqlalchemy as sa
 revision = "9999"
-down_revision = "{migrate.head()}"
+down_revision = "{migrate.get_head_revision()}"
 def upgrade() -> None:
     op.add_column("college", sa.Column("remark", sa.String(), nullable=True))
 '''
@@ -27,19 +27,19 @@ BREAK = ADD_COLUMN + '    op.execute("INSERT INTO nowhere VALUES (1)")\n'
 
 @pytest.fixture
 def newer_program(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest) -> None:
-    """This program with one more migration."""
+    """Simulate a newer version by adding a migration."""
     folder = tmp_path / "migrations"
-    shutil.copytree(migrate.scripts(), folder, ignore=shutil.ignore_patterns("__pycache__"))
+    shutil.copytree(migrate.get_migrations_folder(), folder, ignore=shutil.ignore_patterns("__pycache__"))
     (folder / "versions" / "9999_next.py").write_text(getattr(request, "param", ADD_COLUMN), encoding="utf-8")
-    monkeypatch.setattr(migrate, "scripts", lambda: folder)
+    monkeypatch.setattr(migrate, "get_migrations_folder", lambda: folder)
 
 
 def columns(target: str | Path) -> list[str]:
     store = Store.open(target, read_only=True)
     with store.engine.connect() as connection:
-        found = list(connection.execute(text("SELECT * FROM college")).keys())
+        column_names = list(connection.execute(text("SELECT * FROM college")).keys())
     store.close()
-    return found
+    return column_names
 
 
 @pytest.fixture
@@ -51,7 +51,7 @@ def test_an_older_file_is_copied_before_it_is_upgraded(old: Path, newer_program:
     Store.open(old).close()
     assert "remark" in columns(old)
     (copy,) = old.parent.glob("*avant*.secretariat")
-    assert is_sound(copy)
+    assert passes_integrity_check(copy)
     assert "remark" not in columns(copy)
 
 
@@ -73,13 +73,13 @@ def test_an_older_file_is_looked_at_without_being_upgraded(old: Path, newer_prog
 def test_two_windows_upgrade_once_and_the_copy_stays_the_older_one(old: Path, newer_program: None) -> None:
     faults: list[Exception] = []
 
-    def open_it() -> None:
+    def open_store() -> None:
         try:
             Store.open(old).close()
         except Exception as error:
             faults.append(error)
 
-    windows = [threading.Thread(target=open_it) for _each in range(2)]
+    windows = [threading.Thread(target=open_store) for _index in range(2)]
     for window in windows:
         window.start()
     for window in windows:

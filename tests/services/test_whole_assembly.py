@@ -2,26 +2,22 @@
 
 from __future__ import annotations
 
-import re
-import subprocess
-from collections import Counter
 from datetime import date, datetime, time
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
-import pypdfium2
 import pytest
 
 from secretariat.application import Application
 from secretariat.association.rules import MeetingKind
-from secretariat.base.clock import FixedClock
-from secretariat.base.i18n import language, set_language
+from secretariat.core.clock import FixedClock
+from secretariat.core.i18n import get_language, set_language
 from secretariat.meetings.commands import SaveAgendaItem, SaveMeeting, SaveMinutes
+from secretariat.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting, TakeNote
+from secretariat.meetings.live_meeting.rules import ParticipationMode
+from secretariat.meetings.live_meeting.service.proxies import InvalidProxyError
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.rules import Ballot, MinutesState
-from secretariat.meetings.sitting.commands import CheckIn, CheckOut, OpenSitting, TakeNote
-from secretariat.meetings.sitting.rules import Mode
-from secretariat.meetings.sitting.service.desk import PouvoirRefused
 from secretariat.meetings.voting.commands import (
     MarkVoted,
     RecordCounts,
@@ -30,13 +26,14 @@ from secretariat.meetings.voting.commands import (
     SaveElection,
     SaveResolution,
 )
-from secretariat.meetings.voting.rules.figures import Counted
-from secretariat.meetings.voting.rules.majority import Tally
-from secretariat.meetings.voting.rules.words import VoteMethod
+from secretariat.meetings.voting.rules.enums import VoteProcedure
+from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 from tests.helpers.meetings import generate_minutes
-from tests.helpers.register import sealed_pdf
-from tests.services.assembly_sample import Network, found
-from tests.services.meetings_sample import note_left
+from tests.helpers.minute_book import sealed_pdf
+from tests.helpers.services.assembly_sample import AssemblySample, create_assembly_sample
+from tests.helpers.services.meetings_sample import mark_convocations_sent
+from tests.helpers.services.whole_assembly import extract_pdf_text
 
 pytestmark = pytest.mark.both_databases
 
@@ -50,32 +47,13 @@ def at(hour: int, minute: int = 0) -> datetime:
     return datetime(2027, 6, 17, hour, minute, tzinfo=ZoneInfo("Europe/Paris"))
 
 
-def words_of(pdf: bytes, folder: Path) -> str:
-    """What pdftotext reads, with plain spaces; by the bundled library where that program is missing.
-
-    What stands at the top or the foot of several pages is left out: it may cut a sentence in two.
-    """
-    file = folder / "minutes.pdf"
-    file.write_bytes(pdf)
-    try:
-        done = subprocess.run(["pdftotext", "-layout", str(file), "-"], capture_output=True, check=True)
-        pages = done.stdout.decode().split("\f")
-    except FileNotFoundError:
-        document = pypdfium2.PdfDocument(pdf)
-        pages = [page.get_textpage().get_text_bounded() for page in document]
-    lines = [[" ".join(line.split()) for line in page.splitlines() if line.strip()] for page in pages]
-    often = Counter(re.sub(r"\d", "", line) for page in lines for line in {*page[:3], *page[-4:]})
-    kept = (line for page in lines for line in page if often[re.sub(r"\d", "", line)] < len(pages) // 2)
-    return " ".join(kept)
-
-
 @pytest.fixture
-def network(app: Application) -> Network:
-    return found(app)
+def network(app: Application) -> AssemblySample:
+    return create_assembly_sample(app)
 
 
-def prepare(app: Application, network: Network) -> tuple[int, tuple[int, ...], int, list[int]]:
-    """The meeting with ten resolutions and an election for two seats: its id, theirs, the candidates'."""
+def prepare(app: Application, network: AssemblySample) -> tuple[int, tuple[int, ...], int, list[int]]:
+    """Create the assembly; return the ids of the meeting, ten resolutions, election and candidates."""
     meeting = app.meetings.save_meeting(
         SaveMeeting(
             kind=MeetingKind.ORDINARY,
@@ -91,7 +69,7 @@ def prepare(app: Application, network: Network) -> tuple[int, tuple[int, ...], i
         )
     )
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Adhésion à la fédération", position=8))
-    agenda = app.meetings.sheet(meeting).agenda
+    agenda = app.meetings.detail(meeting).agenda
     election = app.voting.save_election(
         SaveElection(
             meeting_id=meeting,
@@ -112,7 +90,7 @@ def prepare(app: Application, network: Network) -> tuple[int, tuple[int, ...], i
         )
         for rank in (10, 11, 12)
     ]
-    resolutions = app.voting.make_resolutions(meeting)
+    resolutions = app.voting.create_resolutions_from_agenda(meeting)
     for row in app.voting.resolutions(meeting):
         app.voting.save_resolution(
             SaveResolution(
@@ -126,41 +104,45 @@ def prepare(app: Application, network: Network) -> tuple[int, tuple[int, ...], i
     return meeting, resolutions, election, candidates
 
 
-def receive_pouvoirs(app: Application, network: Network, meeting: int) -> None:
+def receive_pouvoirs(app: Application, network: AssemblySample, meeting: int) -> None:
     """Twelve count; one given to a member who has not paid is refused."""
     givers = network.members[130 : 130 + PROXIES]
     for rank, giver in enumerate(givers):
         app.proxies.record(
             RecordProxy(meeting_id=meeting, giver_id=giver, holder_id=network.members[rank // 2], dated_on=HELD_ON)
         )
-    with pytest.raises(PouvoirRefused):
+    with pytest.raises(InvalidProxyError):
         app.proxies.record(RecordProxy(meeting_id=meeting, giver_id=network.members[9], holder_id=network.members[-1]))
 
 
-def vote_all(app: Application, clock: FixedClock, network: Network, meeting: int, resolutions: tuple[int, ...]) -> None:
+def vote_all(
+    app: Application, clock: FixedClock, network: AssemblySample, meeting: int, resolutions: tuple[int, ...]
+) -> None:
     """Ten votes, one of them secret, with three departures between them."""
     members = network.members
     for rank, resolution in enumerate(resolutions):
         clock.instant = at(18, 45) if rank < 2 else at(19, 5 * rank - 8)
         if rank == 3:  # leaves without a pouvoir
-            app.sitting.check_out(CheckOut(meeting_id=meeting, party_id=members[100]))
+            app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=members[100]))
         if rank == 5:  # leaves, and somebody who stays votes for him
-            app.sitting.check_out(CheckOut(meeting_id=meeting, party_id=members[101], holder_id=members[20]))
+            app.live_meeting.check_out(
+                MeetingCheckOut(meeting_id=meeting, party_id=members[101], holder_id=members[20])
+            )
         if rank == 6:  # a holder leaves: both pouvoirs lapse
-            app.sitting.check_out(CheckOut(meeting_id=meeting, party_id=members[5]))
+            app.live_meeting.check_out(MeetingCheckOut(meeting_id=meeting, party_id=members[5]))
         if rank == 7:
-            app.voting.set_method(resolution, VoteMethod.SECRET)
+            app.voting.set_method(resolution, VoteProcedure.SECRET)
             app.voting.recuse(resolution, members[30], "partie à la convention")
         app.voting.open_vote(resolution)
-        sheet = app.voting.vote_sheet(resolution)
+        detail = app.voting.vote_detail(resolution)
         if rank == 7:
-            voters = tuple(row.party_id for row in sheet.voters if row.holder_id is None)
+            voters = tuple(row.party_id for row in detail.voters if row.holder_id is None)
             app.voting.mark_voted(MarkVoted(party_ids=voters, resolution_id=resolution))
         against, abstained = COUNTS[rank]
-        tally = Tally(
-            for_count=sheet.votes_present - against - abstained, against_count=against, abstention_count=abstained
+        tally = VoteTally(
+            for_count=detail.votes_present - against - abstained, against_count=against, abstention_count=abstained
         )
-        app.voting.record_counts(RecordCounts(resolution_id=resolution, counts=(Counted(tally=tally),)))
+        app.voting.record_counts(RecordCounts(resolution_id=resolution, counts=(GroupTally(tally=tally),)))
         app.voting.proclaim(resolution)
 
 
@@ -188,37 +170,37 @@ def elect(app: Application, clock: FixedClock, election: int, candidates: list[i
 
 
 def test_an_assembly_is_prepared_held_written_approved_and_sealed(
-    app: Application, clock: FixedClock, network: Network, tmp_path: Path
+    app: Application, clock: FixedClock, network: AssemblySample, tmp_path: Path
 ) -> None:
-    former = language()
+    former = get_language()
     set_language("fr")
     try:
         meeting = play(app, clock, network, tmp_path)
-        text = words_of(sealed_pdf(app, meeting), tmp_path)
+        text = extract_pdf_text(sealed_pdf(app, meeting), tmp_path)
     finally:
         set_language(former)
-    assert app.register.verify() is None
-    assert len(app.register.entries(meeting)) == 1
-    missing = [words for words in facts() if words not in text]
+    assert app.minute_book.verify() is None
+    assert len(app.minute_book.entries(meeting)) == 1
+    missing = [phrase for phrase in facts() if phrase not in text]
     assert missing == [], text
 
 
-def play(app: Application, clock: FixedClock, network: Network, folder: Path) -> int:
+def play(app: Application, clock: FixedClock, network: AssemblySample, folder: Path) -> int:
     meeting, resolutions, election, candidates = prepare(app, network)
     assert len(resolutions) == 10
-    reference = app.meetings.sheet(meeting).reference
+    reference = app.meetings.detail(meeting).reference
     printed = app.print_convocations(reference, folder / "convocations.pdf", record=True)
     assert printed.count == len(network.members)
-    assert note_left(app, meeting) == printed.count
+    assert mark_convocations_sent(app, meeting) == printed.count
     clock.instant = datetime(2027, 6, 10, 10, tzinfo=ZoneInfo("Europe/Paris"))
     receive_pouvoirs(app, network, meeting)
     clock.instant = at(18, 20)
     for rank, party_id in enumerate(network.members[: ROOM + REMOTE]):
-        mode = Mode.REMOTE if rank >= ROOM else Mode.ROOM
-        app.sitting.check_in(CheckIn(meeting_id=meeting, party_id=party_id, mode=mode))
+        mode = ParticipationMode.REMOTE if rank >= ROOM else ParticipationMode.ROOM
+        app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting, party_id=party_id, mode=mode))
     clock.instant = at(18, 35)
-    app.sitting.open_sitting(
-        OpenSitting(
+    app.live_meeting.open_meeting(
+        OpenLiveMeeting(
             meeting_id=meeting,
             chair_id=network.members[0],
             chaired_by="Claire Aubert-Aubert",
@@ -226,35 +208,35 @@ def play(app: Application, clock: FixedClock, network: Network, folder: Path) ->
             tellers="Édith Cordier-Aubert et Karim Delmas-Aubert",
         )
     )
-    item = app.meetings.sheet(meeting).agenda[1]
-    app.sitting.take_note(
+    item = app.meetings.detail(meeting).agenda[1]
+    app.live_meeting.take_note(
         TakeNote(meeting_id=meeting, agenda_item_id=item.id, text="Trois clubs sont nés cette année.")
     )
     vote_all(app, clock, network, meeting, resolutions)
     elect(app, clock, election, candidates)
     clock.instant = at(20, 15)
-    app.sitting.close_sitting(meeting)
+    app.live_meeting.close_meeting(meeting)
     text = generate_minutes(app, meeting)
     app.meetings.save_minutes(
         SaveMinutes(meeting_id=meeting, body=text, chaired_by="Claire Aubert-Aubert", secretary="Basile Bonneau-Aubert")
     )
-    assert app.writing.missing(meeting) == ()
+    assert app.minutes.missing_content(meeting) == ()
     approve_and_seal(app, clock, meeting)
     return meeting
 
 
 def approve_and_seal(app: Application, clock: FixedClock, meeting: int) -> None:
     """Signed at once; the next assembly approves; then the seal."""
-    app.register.sign(meeting)
+    app.minute_book.sign(meeting)
     following = app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.ORDINARY, held_on=date(2028, 6, 15), starts=time(18, 30), with_typical_agenda=True)
     )
-    titles = [row.title for row in app.meetings.sheet(following).agenda]
+    titles = [row.title for row in app.meetings.detail(following).agenda]
     assert "17 juin 2027" in titles[0].replace("\u00a0", " ")
     clock.instant = datetime(2028, 6, 15, 19, tzinfo=ZoneInfo("Europe/Paris"))
-    app.register.approve(meeting, following)
-    app.register.seal(meeting)
-    assert app.meetings.sheet(meeting).minutes_state is MinutesState.SEALED
+    app.minute_book.approve(meeting, following)
+    app.minute_book.seal(meeting)
+    assert app.meetings.detail(meeting).minutes_state is MinutesState.SEALED
 
 
 def facts() -> tuple[str, ...]:

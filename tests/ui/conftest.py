@@ -1,4 +1,4 @@
-"""What every test of the window may ask for, and the guards that watch over all of them."""
+"""Shared fixtures of the UI tests, and checks that run after each of them."""
 
 from __future__ import annotations
 
@@ -17,19 +17,20 @@ from pytestqt.qtbot import QtBot
 from sqlalchemy import Engine, event
 
 import secretariat.ui
-from secretariat.base.collector import keep_collector_still
+from secretariat.core.gc_control import disable_automatic_gc
 from secretariat.ui import theme
-from secretariat.ui.jobs import Job, JobRunner
-from secretariat.ui.scans import watch_scans
+from secretariat.ui.background_jobs import Job, JobRunner
+from secretariat.ui.barcode_scanner import install_scan_filter
 from secretariat.ui.theme import Theme
-from tests.ui.hands import Hands
-from tests.ui.windows import demonstration, home, opened, window  # noqa: F401  (fixtures)
+from tests.helpers.ui.guards import gui_thread_statements
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import demonstration, home, opened, window  # noqa: F401  (fixtures)
 
 _SCREENS = secretariat.ui.__path__[0] + os.sep
 _WINDOWS = (QDialog, QMainWindow, QMenu)
-# Said by the offscreen platform, which has no window manager.
-_EXPECTED = ("does not support propagateSizeHints", "does not support raise()")
-# What is waited for comes on a slow computer too: the limit is only there for what never comes.
+# Logged by the offscreen platform, which has no window manager.
+_EXPECTED_WARNINGS = ("does not support propagateSizeHints", "does not support raise()")
+# The timeout is long enough for slow computers: it only stops waits that would never end.
 QtBot.waitUntil = partialmethod(QtBot.waitUntil, timeout=120_000)  # type: ignore[method-assign, assignment]
 
 
@@ -39,83 +40,88 @@ def qapp_args() -> list[str]:
 
 
 @pytest.fixture(scope="session")
-def look(qapp: QApplication) -> Theme:
-    """The light theme, applied once."""
+def app_theme(qapp: QApplication) -> Theme:
+    """Apply the light theme once per session and return it."""
     QStandardPaths.setTestModeEnabled(True)
-    made = Theme("light")
-    made.apply()
-    watch_scans()
-    return made
+    light_theme = Theme("light")
+    light_theme.apply()
+    install_scan_filter()
+    return light_theme
 
 
 @pytest.fixture
 def runner(qapp: QApplication) -> Iterator[JobRunner]:
-    """A runner that is emptied after the test."""
-    made = JobRunner()
-    yield made
-    made.close()
-    made.deleteLater()
+    """Yield a job runner and close it after the test."""
+    job_runner = JobRunner()
+    yield job_runner
+    job_runner.close()
+    job_runner.deleteLater()
 
 
 @pytest.fixture
-def hands() -> Hands:
-    """Types and clicks at the speed of people."""
-    return Hands(_runners)
+def hands() -> SimulatedUser:
+    """Return a simulated user who types and clicks at human speed."""
+    return SimulatedUser(_runners)
 
 
 @pytest.fixture
-def keyboard_kept(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
-    """No part of a page is shown before it has its place: a window for a moment, it would take the keyboard."""
-    flashed: list[str] = []
+def no_stray_windows(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
+    """Fail if a widget is shown before it has a parent: as a brief window, it would steal the focus."""
+    stray_windows: list[str] = []
 
-    def watched(name: str, shows: bool) -> None:
-        plain = getattr(QWidget, name)
+    def patch_method(name: str, showing_value: bool) -> None:
+        original = getattr(QWidget, name)
 
-        def call(widget: QWidget, *given: bool) -> None:
-            if given in ((), (shows,)) and widget.parentWidget() is None and not isinstance(widget, _WINDOWS):
+        def call(widget: QWidget, *args: bool) -> None:
+            if args in ((), (showing_value,)) and widget.parentWidget() is None and not isinstance(widget, _WINDOWS):
                 caller = sys._getframe(1)
-                flashed.append(f"{type(widget).__name__}, {caller.f_code.co_filename}:{caller.f_lineno}")
-            plain(widget, *given)
+                stray_windows.append(f"{type(widget).__name__}, {caller.f_code.co_filename}:{caller.f_lineno}")
+            original(widget, *args)
 
         monkeypatch.setattr(QWidget, name, call)
 
-    watched("show", True)
-    watched("setVisible", True)
-    watched("setHidden", False)
+    patch_method("show", True)
+    patch_method("setVisible", True)
+    patch_method("setHidden", False)
     yield
-    assert not flashed, f"shown without a parent: {sorted(set(flashed))}"
+    assert not stray_windows, f"shown without a parent: {sorted(set(stray_windows))}"
 
 
 @pytest.fixture(autouse=True, scope="module")
-def still_collector() -> Iterator[None]:
-    """As in the program, Python's collector runs between events only: here, after each test."""
-    keep_collector_still()
-    gc.freeze()  # what is there by now is not walked again
+def manual_gc() -> Iterator[None]:
+    """Disable automatic garbage collection, as the program does; ``guards`` collects after each test."""
+    disable_automatic_gc()
+    gc.freeze()  # later collections skip the objects that exist now
     yield
     gc.collect()  # no widget is left to be freed in another thread
     gc.enable()
 
 
 @pytest.fixture(autouse=True, scope="module")
-def watched_sql() -> Iterator[None]:
-    """Every engine tells its statements while the tests of a screen run."""
-    event.listen(Engine, "before_cursor_execute", _note_statement)
+def sql_listener() -> Iterator[None]:
+    """Listen to the SQL statements of every engine while a test module runs."""
+    event.listen(Engine, "before_cursor_execute", _record_gui_thread_sql)
     yield
-    event.remove(Engine, "before_cursor_execute", _note_statement)
+    event.remove(Engine, "before_cursor_execute", _record_gui_thread_sql)
 
 
 @pytest.fixture(autouse=True)
-def guards(look: Theme, request: pytest.FixtureRequest, caplog: pytest.LogCaptureFixture) -> Iterator[None]:
-    """No SQL in the GUI thread, no job or dialog left, no unexpected warning, the light theme again."""
-    _statements.clear()
+def guards(app_theme: Theme, request: pytest.FixtureRequest, caplog: pytest.LogCaptureFixture) -> Iterator[None]:
+    """Fail on SQL in the GUI thread, leftover jobs or dialogs, or unexpected warnings; reset the theme."""
+    gui_thread_statements.clear()
     caplog.set_level(logging.WARNING)
     runners = set(_runners())
     yield
-    own = [runner for runner in _runners() if runner not in runners]
-    # A page that stands alone is never closed: one of its clocks may ring while the test is cleared away.
-    begun = None if "window" in request.fixturenames else request.node.stash.get(_JOBS, None)
-    left = [job.title or "a job" for runner in own for job in runner.jobs() if begun is None or job in begun]
-    for runner in filter(JobRunner.pending, own):
+    new_runners = [runner for runner in _runners() if runner not in runners]
+    # A page without a window is never closed, so one of its timers may start a job during teardown.
+    started_jobs = None if "window" in request.fixturenames else request.node.stash.get(_JOBS, None)
+    leftover_jobs = [
+        job.title or "a job"
+        for runner in new_runners
+        for job in runner.jobs()
+        if started_jobs is None or job in started_jobs
+    ]
+    for runner in filter(JobRunner.pending, new_runners):
         runner.close()
     dialogs = [w for w in QApplication.topLevelWidgets() if isinstance(w, QDialog) and w.isVisible()]
     titles = [dialog.windowTitle() for dialog in dialogs]
@@ -126,22 +132,22 @@ def guards(look: Theme, request: pytest.FixtureRequest, caplog: pytest.LogCaptur
             widget.deleteLater()
     QCoreApplication.sendPostedEvents(None, QEvent.Type.DeferredDelete)
     gc.collect(1)
-    if theme.current() is not look:
-        look.apply()
-    elif look.is_dark or look.size != 100:
-        look.choose(scheme="light", text_size=100)
-    assert not left, f"jobs left running: {left}"
+    if theme.current() is not app_theme:
+        app_theme.apply()
+    elif app_theme.is_dark or app_theme.size != 100:
+        app_theme.choose(scheme="light", text_size=100)
+    assert not leftover_jobs, f"jobs left running: {leftover_jobs}"
     assert not titles, f"dialogs left open: {titles}"
-    assert not _statements, f"SQL in the GUI thread: {_statements[:3]}"
+    assert not gui_thread_statements, f"SQL in the GUI thread: {gui_thread_statements[:3]}"
     if request.node.get_closest_marker("expects_warnings") is None:
-        said = [r.getMessage() for r in caplog.get_records("call") if r.levelno >= logging.WARNING]
-        said = [text for text in said if not any(known in text for known in _EXPECTED)]
-        assert not said, f"unexpected warnings: {said}"
+        warnings = [r.getMessage() for r in caplog.get_records("call") if r.levelno >= logging.WARNING]
+        warnings = [text for text in warnings if not any(expected in text for expected in _EXPECTED_WARNINGS)]
+        assert not warnings, f"unexpected warnings: {warnings}"
 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> Generator[None, object, object]:
-    """Note the jobs that are not over when the last line of a test is."""
+    """Record the jobs that are still running when the test function returns."""
     try:
         return (yield)
     finally:
@@ -149,32 +155,31 @@ def pytest_pyfunc_call(pyfuncitem: pytest.Function) -> Generator[None, object, o
 
 
 _JOBS = pytest.StashKey[list[Job]]()
-_statements: list[str] = []
-_made_runners: list[JobRunner] = []
-_plain_init = JobRunner.__init__
+_live_runners: list[JobRunner] = []
+_original_init = JobRunner.__init__
 
 
-def _remembering_init(self: JobRunner, *args: object, **kwargs: object) -> None:
-    _plain_init(self, *args, **kwargs)  # type: ignore[arg-type]
-    _made_runners.append(self)
-    self.destroyed.connect(lambda: _made_runners.remove(self) if self in _made_runners else None)
+def _tracking_init(self: JobRunner, *args: object, **kwargs: object) -> None:
+    _original_init(self, *args, **kwargs)  # type: ignore[arg-type]
+    _live_runners.append(self)
+    self.destroyed.connect(lambda: _live_runners.remove(self) if self in _live_runners else None)
 
 
-JobRunner.__init__ = _remembering_init  # type: ignore[method-assign]
+JobRunner.__init__ = _tracking_init  # type: ignore[method-assign]
 
 
 def _runners() -> list[JobRunner]:
-    return list(_made_runners)
+    return list(_live_runners)
 
 
-def _note_statement(_connection: object, _cursor: object, statement: str, *_rest: object) -> None:
-    """Note SQL that a screen asks for in the GUI thread; what a test prepares itself is its own business."""
+def _record_gui_thread_sql(_connection: object, _cursor: object, statement: str, *_rest: object) -> None:
+    """Record SQL that UI code runs in the GUI thread; ignore SQL that the test runs itself."""
     if threading.get_ident() != threading.main_thread().ident:
         return
     frame = sys._getframe()
     while frame is not None:
         if _SCREENS in frame.f_code.co_filename:
-            _statements.append(f"{statement} from {frame.f_code.co_filename}:{frame.f_lineno}")
+            gui_thread_statements.append(f"{statement} from {frame.f_code.co_filename}:{frame.f_lineno}")
             return
         frame = frame.f_back  # type: ignore[assignment]
 

@@ -9,23 +9,23 @@ from babel.messages.pofile import read_po, write_po
 from PySide6.QtWidgets import QAbstractButton, QLabel
 
 import secretariat
-from secretariat.base import i18n
-from secretariat.base.catalogues import begin, source_messages
+from secretariat.core import i18n
+from secretariat.core.catalogues import create_catalogue, extract_messages
 from secretariat.ui.main_window import MainWindow
-from tests.ui.screens import show
-from tests.ui.windows import settle
+from tests.helpers.ui.screens import show
+from tests.helpers.ui.windows import settle
 
 
 def invent(file: Path) -> None:
-    """A translation that can be told from what was forgotten: every message between double brackets."""
-    begin(file, source_messages(Path(secretariat.__file__).parent))
+    """Write a pseudo-translation that wraps every message in double brackets."""
+    create_catalogue(file, extract_messages(Path(secretariat.__file__).parent))
     with file.open("rb") as stream:
         catalogue = read_po(stream)
     for message in catalogue:
         if message.id:
             one_or_both = message.id if isinstance(message.id, tuple) else (message.id,)
-            said = tuple(f"⟦{text}⟧" for text in one_or_both)
-            message.string = (said * catalogue.num_plurals)[: catalogue.num_plurals] if len(said) > 1 else said[0]
+            texts = tuple(f"⟦{text}⟧" for text in one_or_both)
+            message.string = (texts * catalogue.num_plurals)[: catalogue.num_plurals] if len(texts) > 1 else texts[0]
     with file.open("wb") as stream:
         write_po(stream, catalogue)
 
@@ -37,13 +37,13 @@ def test_a_language_that_is_one_new_file_is_offered_and_spoken(
     (tmp_path / "fr.po").write_bytes((folder / "fr.po").read_bytes())
     invent(tmp_path / "eo.po")
     monkeypatch.setattr(i18n, "_folder", lambda: tmp_path)
-    assert i18n.languages() == {"fr": "Français", "eo": "⟦English⟧", "en": "English"}
+    assert i18n.list_languages() == {"fr": "Français", "eo": "⟦English⟧", "en": "English"}
     try:
         opened.choose_language("eo")
         settle(opened)
         page = show(opened, "members")
-        said = [each.text() for kind in (QAbstractButton, QLabel) for each in page.findChildren(kind)]
-        assert sum(text.startswith("⟦") for text in said) > 30
+        texts = [widget.text() for kind in (QAbstractButton, QLabel) for widget in page.findChildren(kind)]
+        assert sum(text.startswith("⟦") for text in texts) > 30
         silent = [
             action.text()
             for menu in opened.menuBar().actions()
@@ -59,4 +59,4 @@ def test_a_language_that_is_one_new_file_is_offered_and_spoken(
 def test_no_file_beside_the_catalogues_is_taken_for_a_language() -> None:
     for code in ("../fr", "xx", ""):
         i18n.set_language(code)
-        assert i18n.language() == "fr"
+        assert i18n.get_language() == "fr"

@@ -8,17 +8,17 @@ from PySide6.QtGui import QAction
 from PySide6.QtWidgets import QLineEdit
 from pytestqt.qtbot import QtBot
 
-from secretariat.ui.widgets.completion import completion
-from secretariat.ui.widgets.form import Form
-from tests.ui.hands import Hands
+from secretariat.ui.widgets.autocomplete import make_completer
+from secretariat.ui.widgets.form import FormWidget
+from tests.helpers.ui.simulated_user import SimulatedUser
 
 
 @pytest.mark.parametrize("typed", ["ndiaye", "N'DIAYE", "awa n diaye", "diaye"])
-def test_a_name_is_offered_however_it_is_typed(qtbot: QtBot, hands: Hands, typed: str) -> None:
+def test_a_name_is_offered_however_it_is_typed(qtbot: QtBot, hands: SimulatedUser, typed: str) -> None:
     """MEMBERS-01: the lists that complete a name compare names as everything else does."""
     field = QLineEdit()
     qtbot.addWidget(field)
-    completer = completion(["Awa N’Diaye", "Yann Le Goff"], field)
+    completer = make_completer(["Awa N’Diaye", "Yann Le Goff"], field)
     field.setCompleter(completer)
     field.show()
     field.activateWindow()
@@ -33,14 +33,14 @@ def test_a_name_is_offered_however_it_is_typed(qtbot: QtBot, hands: Hands, typed
 @pytest.mark.parametrize("words", [["BNP", "Crédit Agricole"], QStringListModel(["BNP", "Crédit Agricole"])])
 @pytest.mark.parametrize("key", ["Ctrl+Return", "Ctrl+S"])
 def test_an_open_list_does_not_keep_the_keys_that_record(
-    qtbot: QtBot, hands: Hands, words: list[str] | QStringListModel, key: str
+    qtbot: QtBot, hands: SimulatedUser, words: list[str] | QStringListModel, key: str
 ) -> None:
     """The cheque was not recorded, and the next name was typed behind its bank."""
-    form, field = Form(), QLineEdit()
+    form, field = FormWidget(), QLineEdit()
     form.add("bank", "Banque", field)
     form.add("reference", "Référence", QLineEdit())
     qtbot.addWidget(form)
-    field.setCompleter(completion(words, field))
+    field.setCompleter(make_completer(words, field))
     form.show()
     form.activateWindow()
     hands.type("BNP", into=field)
@@ -51,15 +51,15 @@ def test_an_open_list_does_not_keep_the_keys_that_record(
 
 
 @pytest.mark.parametrize("key", ["Ctrl+K", "F1", "Alt+Left"])
-def test_an_open_list_does_not_keep_the_shortcuts_of_the_window(qtbot: QtBot, hands: Hands, key: str) -> None:
-    form, field = Form(), QLineEdit()
+def test_an_open_list_does_not_keep_the_shortcuts_of_the_window(qtbot: QtBot, hands: SimulatedUser, key: str) -> None:
+    form, field = FormWidget(), QLineEdit()
     form.add("bank", "Banque", field)
     qtbot.addWidget(form)
     action, done = QAction(form), list[bool]()
     action.setShortcut(key)
     action.triggered.connect(lambda: done.append(True))
     form.addAction(action)
-    field.setCompleter(completion(["BNP"], field))
+    field.setCompleter(make_completer(["BNP"], field))
     form.show()
     form.activateWindow()
     hands.type("BN", into=field)

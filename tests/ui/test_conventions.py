@@ -15,20 +15,20 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.association.commands import CreateAssociation
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.pages import TABS
-from secretariat.ui.widgets.basics import key_text
-from secretariat.ui.widgets.fields import SearchField
+from secretariat.ui.page_registry import TABS
+from secretariat.ui.widgets.basic_controls import format_shortcut
+from secretariat.ui.widgets.form_fields import SearchField
 from secretariat.ui.widgets.panels import EmptyState
-from secretariat.ui.widgets.rows_header import ColumnChoice
-from secretariat.ui.widgets.rows_view import RowsView
-from tests.ui.looking import assert_accessible, assert_no_cut_text
-from tests.ui.windows import settle
+from secretariat.ui.widgets.table_header import ColumnChooser
+from secretariat.ui.widgets.table_view import RowTableView
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.windows import settle
 
 # Where the lists of the program stand: tab, and how to show the list from its page.
 LISTS = ("members", "dues", "payments", "events")
 
 
-def show_list(window: MainWindow, name: str) -> RowsView:
+def show_list(window: MainWindow, name: str) -> RowTableView:
     """One of the program's tables, shown and filled."""
     page = window.page("dues" if name == "payments" else name)
     window.show_tab("dues" if name == "payments" else name)
@@ -42,14 +42,14 @@ def show_list(window: MainWindow, name: str) -> RowsView:
         page.tabs.choose("campaign" if name == "dues" else "payments")  # type: ignore[attr-defined]
         view = (page.campaign if name == "dues" else page.payments).list.table  # type: ignore[attr-defined]
     settle(window)
-    assert isinstance(view, RowsView)
+    assert isinstance(view, RowTableView)
     assert view.isVisible()
     assert view.shown_rows()
     return view
 
 
 @pytest.fixture(params=LISTS)
-def listed(opened: MainWindow, request: pytest.FixtureRequest) -> RowsView:
+def listed(opened: MainWindow, request: pytest.FixtureRequest) -> RowTableView:
     return show_list(opened, request.param)
 
 
@@ -69,7 +69,7 @@ def listed(opened: MainWindow, request: pytest.FixtureRequest) -> RowsView:
 )
 def test_keys_have_their_french_names(window: MainWindow, key: str, in_menus: str, on_caps: str) -> None:
     assert QKeySequence(key).toString(QKeySequence.SequenceFormat.NativeText) == in_menus
-    assert key_text(key) == on_caps
+    assert format_shortcut(key) == on_caps
 
 
 def test_no_key_does_two_things_wherever_one_is(opened: MainWindow) -> None:
@@ -94,8 +94,8 @@ def test_ctrl_k_goes_to_the_search_everywhere(opened: MainWindow, qtbot: QtBot) 
     opened.show_tab("members")
     settle(opened)
     qtbot.keyClick(opened.focusWidget() or opened, Qt.Key.Key_K, Qt.KeyboardModifier.ControlModifier)
-    assert opened.search_sheet is not None
-    qtbot.waitUntil(opened.search_sheet.field.hasFocus)
+    assert opened.search_palette is not None
+    qtbot.waitUntil(opened.search_palette.field.hasFocus)
 
 
 @pytest.mark.parametrize("tab", [tab.key for tab in TABS])
@@ -106,17 +106,17 @@ def test_every_control_of_a_tab_is_reached_with_the_keyboard_and_has_a_name(open
     controls = opened.centralWidget().findChildren(QAbstractButton)
     controls += opened.centralWidget().findChildren(QLineEdit)
     mouse_only = [
-        f"{type(each).__name__} {each.accessibleName() or each.toolTip()}"
-        for each in controls
-        if each.isVisible()
-        and each.isEnabled()
-        and not isinstance(each.parentWidget(), QLineEdit)
-        and not each.focusPolicy() & Qt.FocusPolicy.TabFocus
+        f"{type(widget).__name__} {widget.accessibleName() or widget.toolTip()}"
+        for widget in controls
+        if widget.isVisible()
+        and widget.isEnabled()
+        and not isinstance(widget.parentWidget(), QLineEdit)
+        and not widget.focusPolicy() & Qt.FocusPolicy.TabFocus
     ]
     assert not mouse_only
 
 
-def test_ctrl_a_takes_all_rows_and_ctrl_c_copies_them_for_excel(listed: RowsView, qtbot: QtBot) -> None:
+def test_ctrl_a_takes_all_rows_and_ctrl_c_copies_them_for_excel(listed: RowTableView, qtbot: QtBot) -> None:
     qtbot.keyClick(listed, Qt.Key.Key_A, Qt.KeyboardModifier.ControlModifier)
     several = listed.has_ticks()
     assert not several or len(listed.selected_rows()) == len(listed.shown_rows())
@@ -135,7 +135,7 @@ def test_ctrl_a_takes_all_rows_and_ctrl_c_copies_them_for_excel(listed: RowsView
 # Lists
 
 
-def test_every_column_sorts_one_way_then_the_other_as_people_expect(listed: RowsView) -> None:
+def test_every_column_sorts_one_way_then_the_other_as_people_expect(listed: RowTableView) -> None:
     model = listed.rows_model()
     for column in listed.shown_columns():
         if not column.is_sortable:
@@ -164,7 +164,7 @@ def test_columns_are_chosen_by_a_right_click_kept_over_a_restart_and_restored(
         asked = QContextMenuEvent(QContextMenuEvent.Reason.Mouse, at, header.mapToGlobal(at))
         QApplication.sendEvent(header.viewport(), asked)
         choice = QApplication.activePopupWidget()
-        assert isinstance(choice, ColumnChoice)
+        assert isinstance(choice, ColumnChooser)
         assert choice.height() <= opened.height() * 0.55
         ticked = [key for key, box in choice.boxes.items() if box.isChecked() and key not in ("name", "title")]
         for key in ticked[:2]:
@@ -196,14 +196,14 @@ def test_a_double_click_and_entree_open_the_row(opened: MainWindow, qtbot: QtBot
         columns = view.rows_model().columns
         main = next(at for at, column in enumerate(columns) if column.kind in ("strong", "two_lines"))
         view.select_id(row.id)
-        place = view.visualRect(view.model().index(view.currentIndex().row(), main)).center()
+        point = view.visualRect(view.model().index(view.currentIndex().row(), main)).center()
         with qtbot.waitSignal(view.activated_row):
-            QTest.mouseClick(view.viewport(), Qt.MouseButton.LeftButton, pos=place)
-            QTest.mouseDClick(view.viewport(), Qt.MouseButton.LeftButton, pos=place)
+            QTest.mouseClick(view.viewport(), Qt.MouseButton.LeftButton, pos=point)
+            QTest.mouseDClick(view.viewport(), Qt.MouseButton.LeftButton, pos=point)
         settle(opened)
 
 
-def test_cells_are_written_for_people(listed: RowsView) -> None:
+def test_cells_are_written_for_people(listed: RowTableView) -> None:
     for column in listed.shown_columns():
         texts = [column.text(row) for row in listed.shown_rows()]
         for text in texts:
@@ -223,18 +223,18 @@ def test_typing_in_the_search_filters_at_once_without_accents_or_order(opened: M
         words = " ".join(reversed(re.findall(r"\w+", title))).upper()
         field = page.search_field()  # type: ignore[union-attr]
         assert isinstance(field, SearchField)
-        assert field._wait.interval() <= 150
+        assert field._debounce.interval() <= 150
         field.setText(words)
-        qtbot.waitUntil(lambda view=view, row=row: row.id in [each.id for each in view.shown_rows()])
+        qtbot.waitUntil(lambda view=view, row=row: row.id in [shown_row.id for shown_row in view.shown_rows()])
         field.setText("zzz introuvable")
         qtbot.waitUntil(lambda view=view: not view.shown_rows())
-        opened.current_page().step_back()  # type: ignore[union-attr]
+        opened.current_page().on_escape()  # type: ignore[union-attr]
         settle(opened)
 
 
 @pytest.fixture
 def empty(window: MainWindow, home: Path, qtbot: QtBot) -> MainWindow:
-    """The window on an association without a member."""
+    """Open the window on an association without a member."""
     from secretariat import bootstrap
 
     file = home / "vide.secretariat"
@@ -255,8 +255,8 @@ def test_an_empty_tab_explains_itself_and_offers_the_first_action(empty: MainWin
     if tab == "events":
         page.bar.segment.choose("list")  # type: ignore[attr-defined]
         settle(empty)
-    said = [each for each in page.findChildren(EmptyState) if each.isVisible()]
-    assert said
-    offers = [each for state in said for each in state.findChildren(QPushButton) if each.isVisible()]
-    assert offers
+    empty_states = [widget for widget in page.findChildren(EmptyState) if widget.isVisible()]
+    assert empty_states
+    buttons = [widget for state in empty_states for widget in state.findChildren(QPushButton) if widget.isVisible()]
+    assert buttons
     assert_no_cut_text(page)

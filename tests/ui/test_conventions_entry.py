@@ -13,16 +13,16 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.settings.dialog import SettingsDialog, open_settings
-from secretariat.ui.widgets.form import Form
-from secretariat.ui.widgets.values import MoneyEdit
-from tests.ui.windows import settle
+from secretariat.ui.widgets.form import FormWidget
+from secretariat.ui.widgets.value_fields import MoneyEdit
+from tests.helpers.ui.windows import settle
 
 pytestmark = pytest.mark.leaves_home
 FORMS = ("member", "payment", "event", "meeting", "association", "seat")
 
 
 @pytest.fixture(params=FORMS)
-def form(opened: MainWindow, request: pytest.FixtureRequest) -> Iterator[Form]:
+def form(opened: MainWindow, request: pytest.FixtureRequest) -> Iterator[FormWidget]:
     """Each of the program's forms, open in the real window; what it records goes nowhere."""
     name = request.param
     if name in ("association", "seat"):
@@ -31,22 +31,26 @@ def form(opened: MainWindow, request: pytest.FixtureRequest) -> Iterator[Form]:
         tab = {"member": "members", "payment": "dues", "event": "events", "meeting": "meetings"}[name]
         opened.show_tab(tab)
         settle(opened)
-        (opened.current_page().debts.collect if name == "payment" else opened.new_record)()  # type: ignore[attr-defined]
+        (opened.current_page().debts.enter_payment if name == "payment" else opened.new_record)()  # type: ignore[attr-defined]
     settle(opened)
-    found = next(each for each in opened.findChildren(Form) if each.isVisible() and len(each.fields) > 2)
+    visible_form = next(
+        child for child in opened.findChildren(FormWidget) if child.isVisible() and len(child.fields) > 2
+    )
     if name != "seat":  # each of its changes holds at once
-        found.submitted.disconnect()
-    yield found
+        visible_form.submitted.disconnect()
+    yield visible_form
     for dialog in opened.findChildren(SettingsDialog):
         dialog.close()
 
 
-def entries(form: Form) -> list[tuple[str, QWidget]]:
-    """The fields that one may type in, in order."""
-    return [(key, each.control) for key, each in form.fields.items() if each.isVisible() and each.control.isEnabled()]
+def entries(form: FormWidget) -> list[tuple[str, QWidget]]:
+    """Return the visible, enabled fields as (key, control) pairs."""
+    return [
+        (key, field.control) for key, field in form.fields.items() if field.isVisible() and field.control.isEnabled()
+    ]
 
 
-def test_control_entree_and_control_s_record_from_every_field(form: Form, qtbot: QtBot) -> None:
+def test_control_entree_and_control_s_record_from_every_field(form: FormWidget, qtbot: QtBot) -> None:
     for _key, control in entries(form):
         target = control.focusProxy() or control
         with qtbot.waitSignal(form.submitted):
@@ -55,7 +59,7 @@ def test_control_entree_and_control_s_record_from_every_field(form: Form, qtbot:
             QTest.keyClick(target, Qt.Key.Key_S, Qt.KeyboardModifier.ControlModifier)
 
 
-def test_entree_goes_through_the_fields_and_records_in_the_last(form: Form, qtbot: QtBot) -> None:
+def test_entree_goes_through_the_fields_and_records_in_the_last(form: FormWidget, qtbot: QtBot) -> None:
     fields = entries(form)
     for (_key, control), (next_key, following) in pairwise(fields):
         if isinstance(control, (QPlainTextEdit, QTextEdit)):
@@ -71,10 +75,10 @@ def test_entree_goes_through_the_fields_and_records_in_the_last(form: Form, qtbo
             QTest.keyClick(last.focusProxy() or last, Qt.Key.Key_Return)
 
 
-def test_tab_follows_the_eye(form: Form) -> None:
+def test_tab_follows_the_eye(form: FormWidget) -> None:
     controls = [control for _key, control in entries(form)]
-    places = [control.mapTo(form, QPoint(0, 0)) for control in controls]
-    in_sight = sorted(range(len(controls)), key=lambda at: (round(places[at].y() / 24), places[at].x()))
+    positions = [control.mapTo(form, QPoint(0, 0)) for control in controls]
+    in_sight = sorted(range(len(controls)), key=lambda at: (round(positions[at].y() / 24), positions[at].x()))
     chain: list[QWidget] = []
     widget: QWidget = controls[in_sight[0]]
     for _step in range(3000):
@@ -87,17 +91,17 @@ def test_tab_follows_the_eye(form: Form) -> None:
     assert [control.accessibleName() for control in chain] == wanted
 
 
-def test_every_field_says_its_name_and_its_error_in_words(form: Form) -> None:
+def test_every_field_says_its_name_and_its_error_in_words(form: FormWidget) -> None:
     for key, control in entries(form):
         assert (control.focusProxy() or control).accessibleName() or control.accessibleName(), key
     form.validate_all()
-    for key in form.wrong_keys():
+    for key in form.invalid_keys():
         message = form.fields[key].message
         assert message.endswith((".", "»", "!", "?")), message
         assert message[0].isupper()
 
 
-def test_the_point_of_the_keypad_is_a_comma_in_every_amount(form: Form) -> None:
+def test_the_point_of_the_keypad_is_a_comma_in_every_amount(form: FormWidget) -> None:
     for control in form.findChildren(MoneyEdit):
         control.clear()
         QTest.keyClicks(control, "12")

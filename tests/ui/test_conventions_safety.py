@@ -18,24 +18,24 @@ from PySide6.QtCore import QCoreApplication, QRect
 from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
-from secretariat.base.paths import safe_file_name
+from secretariat.core.file_names import safe_file_name
 from secretariat.ui.context import UiContext
-from secretariat.ui.dialogs.question import Question
+from secretariat.ui.dialogs.prompts import ConfirmationDialog
 from secretariat.ui.home.welcome import WelcomePage
-from secretariat.ui.main_window import SMALLEST, MainWindow
-from secretariat.ui.pages import TABS
+from secretariat.ui.main_window import MIN_WINDOW_SIZE, MainWindow
+from secretariat.ui.page_registry import TABS
 from tests.helpers.discovery import (
     attribute_name,
     find_modules,
     list_calls,
 )
-from tests.ui.looking import assert_accessible, assert_no_cut_text
-from tests.ui.windows import preview_shown, settle
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.windows import preview_shown, settle
 
 FRENCH = Path(__file__).parents[2] / "resources" / "locale" / "fr.po"
 
 # What is left of 1366×768 and 1920×1080 at 100, 125, 150, 175 and 200 %, and the smallest window.
-SIZES = ((1366, 768), (1366, 688), (1092, 614), (1097, 617), (960, 540), (910, 512), SMALLEST)
+SIZES = ((1366, 768), (1366, 688), (1092, 614), (1097, 617), (960, 540), (910, 512), MIN_WINDOW_SIZE)
 
 
 @pytest.mark.parametrize("tab", [tab.key for tab in TABS])
@@ -79,13 +79,13 @@ def test_nothing_is_cut_when_the_screen_is_scaled(tmp_path: Path) -> None:
 
 
 def test_the_window_comes_back_where_it_was(window: MainWindow, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("secretariat.ui.window_place.work_areas", lambda: [QRect(0, 0, 1920, 1040)])
+    monkeypatch.setattr("secretariat.ui.window_geometry.work_areas", lambda: [QRect(0, 0, 1920, 1040)])
     window.resize(900, 666)  # the screen of the tests is 800 wide
     QCoreApplication.processEvents()
     window.close()
     assert window.settings.ui["window"]
     window.resize(950, 550)
-    window.restore_place()
+    window.restore_saved_geometry()
     assert (window.width(), window.height()) == (900, 666)
 
 
@@ -93,7 +93,7 @@ def test_a_window_on_a_screen_that_is_gone_comes_back_in_sight(window: MainWindo
     window.move(9000, 9000)
     QCoreApplication.processEvents()
     window.settings.ui["window"] = bytes(window.saveGeometry().toBase64().data()).decode()
-    window.restore_place()
+    window.restore_saved_geometry()
     assert any(screen.availableGeometry().intersects(window.frameGeometry()) for screen in QApplication.screens())
 
 
@@ -103,11 +103,11 @@ def test_the_last_association_opens_at_start_unless_told_otherwise(opened: MainW
     settle(opened)
     assert opened.settings.recent_files[0] == target
     opened.settings.open_last = False
-    opened.opening.open_first(None)
+    opened.opening.open_at_startup(None)
     settle(opened)
     assert isinstance(opened.current_page(), WelcomePage)
     opened.settings.open_last = True
-    opened.opening.open_first(None)
+    opened.opening.open_at_startup(None)
     settle(opened)
     assert opened.context.app is not None
 
@@ -149,8 +149,8 @@ def test_every_list_prints_and_exports_under_a_dated_and_safe_name(opened: MainW
         assert safe_file_name(name) == name
         assert not re.search(r'[\\/:*?"<>|]', name)
     with pypdfium2.PdfDocument(target.with_suffix(".pdf")) as document:
-        words = " ".join(page.get_textpage().get_text_range() for page in document)
-    assert "démonstration" in words.lower() or "fictive" in words.lower()
+        printed_text = " ".join(page.get_textpage().get_text_range() for page in document)
+    assert "démonstration" in printed_text.lower() or "fictive" in printed_text.lower()
     assert target.with_suffix(".xlsx").stat().st_size > 1000
 
 
@@ -164,7 +164,7 @@ def test_questions_are_few_and_their_buttons_are_verbs() -> None:
         if ast.unparse(call.node.func).endswith(ask)
     ]
     assert questions
-    parameters = inspect.signature(Question.__init__).parameters.values()
+    parameters = inspect.signature(ConfirmationDialog.__init__).parameters.values()
     (verb,) = (
         option.name for option in parameters if option.kind is option.KEYWORD_ONLY and option.default is option.empty
     )
@@ -185,7 +185,7 @@ def test_french_messages_hold_no_technical_or_english_word() -> None:
     for message in messages:
         texts = message.string if isinstance(message.string, tuple) else (message.string,)
         for text in texts if message.id else ():
-            bare = re.sub(r"\{[^}]*\}|https?://\S+|<[^>]+>|--\w+|\[[^\]]*\]|«[^»]*»", "", text)
-            if "©" not in text and (found := _NOT_FOR_PEOPLE.search(bare)):
-                wrong.append(f"{found.group()}: {text}")
+            stripped = re.sub(r"\{[^}]*\}|https?://\S+|<[^>]+>|--\w+|\[[^\]]*\]|«[^»]*»", "", text)
+            if "©" not in text and (match := _NOT_FOR_PEOPLE.search(stripped)):
+                wrong.append(f"{match.group()}: {text}")
     assert not wrong

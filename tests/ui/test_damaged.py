@@ -8,12 +8,12 @@ from pathlib import Path
 
 import pytest
 
-from secretariat.association.commands import SetWording
-from secretariat.store.engine import is_sound
-from secretariat.store.repair import Repaired
-from secretariat.ui.home.damaged import AlteredFile, repaired_text
+from secretariat.association.commands import SetTemplate
+from secretariat.db.engine import passes_integrity_check
+from secretariat.db.repair import RepairResult
+from secretariat.ui.home.file_repair import AlteredFileBanner, format_repair_summary
 from secretariat.ui.main_window import MainWindow
-from tests.ui.windows import settle
+from tests.helpers.ui.windows import settle
 
 
 def _damage(file: Path, text: bytes, other: bytes) -> None:
@@ -24,15 +24,15 @@ def _damage(file: Path, text: bytes, other: bytes) -> None:
 
 @pytest.fixture
 def asked(window: MainWindow, monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """The questions, all answered with yes."""
-    found: list[str] = []
+    """Answer yes to every question and collect the titles."""
+    questions: list[str] = []
 
     def answer(_parent: object, title: str, _text: str, **_options: object) -> bool:
-        found.append(title)
+        questions.append(title)
         return True
 
     monkeypatch.setattr(window.context, "ask", answer)
-    return found
+    return questions
 
 
 def test_a_damaged_file_is_repaired_on_demand_and_opened(
@@ -47,7 +47,7 @@ def test_a_damaged_file_is_repaired_on_demand_and_opened(
     assert len(asked) == 1
     assert "amis.secretariat" in asked[0]
     assert window.context.app is not None
-    assert is_sound(file)
+    assert passes_integrity_check(file)
 
 
 def test_a_file_with_one_changed_letter_says_so_and_is_repaired_from_its_strip(
@@ -57,22 +57,22 @@ def test_a_file_with_one_changed_letter_says_so_and_is_repaired_from_its_strip(
     _damage(file, b"Camille Morel", b"Camille Motel")
     window.open_target(str(file))
     settle(window)
-    (strip,) = window.findChildren(AlteredFile)
+    (strip,) = window.findChildren(AlteredFileBanner)
     assert strip.strip.isVisible()
     strip.repair_button.click()
     settle(window)
     assert len(asked) == 1
     assert window.context.app is not None
     assert not window.context.app.store.is_altered
-    assert not window.findChildren(AlteredFile)
+    assert not window.findChildren(AlteredFileBanner)
 
 
 def test_what_nobody_can_vouch_for_is_said_after_a_repair() -> None:
-    repaired = Repaired(read=3_004, copied=0, unsure=3_004, copied_at=None, kept=None)
-    assert "Aucune sauvegarde n’en confirme 3 004" in repaired_text(repaired).replace("\u202f", " ")
-    assert "Aucune" not in repaired_text(replace(repaired, unsure=0))
-    assert "Paiements (55)" in repaired_text(replace(repaired, lost={"payment": 55, "allocation": 55}))
-    uncounted = repaired_text(replace(repaired, lost={"payment": 55, "meeting": 0}))
+    repaired = RepairResult(read=3_004, copied=0, unsure=3_004, copied_at=None, kept=None)
+    assert "Aucune sauvegarde n’en confirme 3 004" in format_repair_summary(repaired).replace("\u202f", " ")
+    assert "Aucune" not in format_repair_summary(replace(repaired, unsure=0))
+    assert "Paiements (55)" in format_repair_summary(replace(repaired, lost={"payment": 55, "allocation": 55}))
+    uncounted = format_repair_summary(replace(repaired, lost={"payment": 55, "meeting": 0}))
     assert ("au plus" in uncounted, "Réunions" in uncounted) == (False, True)
 
 
@@ -84,15 +84,15 @@ def test_a_backup_takes_the_place_of_an_altered_file(
     window.open_target(str(file))
     settle(window)
     assert window.context.app is not None
-    made = window.context.app.backup_now()
-    assert made is not None
+    backup = window.context.app.backup_now()
+    assert backup is not None
     window.close_association()
     settle(window)
     _damage(file, b"Camille Morel", b"Camille Motel")
     window.open_target(str(file))
     settle(window)
-    window.context.app.association.set_wording(SetWording(name="convocation", body="Bonjour"))
-    window.opening.restore(made.path)
+    window.context.app.association.set_template(SetTemplate(name="convocation", body="Bonjour"))
+    window.opening.restore(backup.path)
     settle(window)
     assert window.context.app is not None
     assert not window.context.app.store.is_altered
@@ -106,16 +106,16 @@ def test_a_damaged_backup_is_refused_a_new_one_made_and_the_older_one_can_still_
     window.open_target(str(file))
     settle(window)
     assert window.context.app is not None
-    made = window.context.app.backup_now()
-    assert made is not None
-    older = Path(shutil.copy(made.path, home / "older.secretariat"))
-    _damage(made.path, b"Camille Morel", b"Camille Motel")
-    window.opening.restore(made.path)
+    backup = window.context.app.backup_now()
+    assert backup is not None
+    older = Path(shutil.copy(backup.path, home / "older.secretariat"))
+    _damage(backup.path, b"Camille Morel", b"Camille Motel")
+    window.opening.restore(backup.path)
     settle(window)
     assert window.context.app is not None
-    standing = window.context.app.copies.standing()
-    assert standing is not None
-    assert (standing.made_at is not None, standing.is_damaged) == (True, False)
+    status = window.context.app.backup_manager.status()
+    assert status is not None
+    assert (status.created_at is not None, status.is_damaged) == (True, False)
     assert not list(home.glob("amis-avant-restauration-*"))
     window.opening.restore(older)
     settle(window)

@@ -14,13 +14,13 @@ import pytest
 from PySide6.QtWidgets import QLineEdit
 from pytestqt.qtbot import QtBot
 
-from secretariat.base.clock import FixedClock
-from secretariat.base.dates import Tense, parse_date
-from secretariat.members.transfer.fields import FIELDS, Field
-from secretariat.ui.dues.side import cancel_payment_form
+from secretariat.core.clock import FixedClock
+from secretariat.core.dates import DateTense, parse_date
+from secretariat.members.importing.importable_fields import FIELDS, MemberImportField
+from secretariat.ui.dues.side_form import build_cancel_payment_form
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.widgets.dates import DateEdit
-from secretariat.ui.widgets.form import Form
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.form import FormWidget
 from tests.helpers.discovery import (
     CallSite,
     attribute_name,
@@ -28,9 +28,9 @@ from tests.helpers.discovery import (
     list_calls,
     resolve,
 )
-from tests.ui.rare_ways import RARE
-from tests.ui.test_every_form import ALL_WAYS
-from tests.ui.test_forms_in_hand import open_form, put_away
+from tests.helpers.ui.every_form import ALL_OPENERS
+from tests.helpers.ui.form_navigation import open_form, put_away
+from tests.helpers.ui.rare_forms import RARE
 
 pytestmark = pytest.mark.leaves_home
 DECEMBER = date(2026, 12, 18)
@@ -39,19 +39,19 @@ DATES = {field.key.rpartition(".")[2]: field.tense for field in FIELDS if field.
 MEANING = {
     **dict.fromkeys(
         ("extra.charter_signed_on", "headcount_on", "counted_on", "paid_on", "refunded_on", "given_on", "on"),
-        Tense.PAST,
+        DateTense.PAST,
     ),
-    **dict.fromkeys(("received_on", "answered_on"), Tense.PAST),
-    **dict.fromkeys(("dated_on", "signed_on", "made_on", "heard_on", "published_on"), Tense.PAST),
-    **dict.fromkeys(("embargo_on",), Tense.COMING),
-    "noted_on": Tense.PAST,
-    "aid_on": Tense.PAST,
-    "voted_on": Tense.PAST,
-    "closes_on": Tense.COMING,
-    "done_on": Tense.PAST,
-    "died_on": Tense.PAST,
-    "withdrawn_on": Tense.PAST,
-    **dict.fromkeys(("born_on", "founded_on", "admitted_on"), Tense.ORIGIN),
+    **dict.fromkeys(("received_on", "answered_on"), DateTense.PAST),
+    **dict.fromkeys(("dated_on", "signed_on", "made_on", "heard_on", "published_on"), DateTense.PAST),
+    **dict.fromkeys(("embargo_on",), DateTense.COMING),
+    "noted_on": DateTense.PAST,
+    "aid_on": DateTense.PAST,
+    "voted_on": DateTense.PAST,
+    "closes_on": DateTense.COMING,
+    "done_on": DateTense.PAST,
+    "died_on": DateTense.PAST,
+    "withdrawn_on": DateTense.PAST,
+    **dict.fromkeys(("born_on", "founded_on", "admitted_on"), DateTense.ORIGIN),
     **dict.fromkeys(
         (
             "held_on",
@@ -65,29 +65,29 @@ MEANING = {
             "candidacies_due_on",
             "debited_on",
         ),
-        Tense.COMING,
+        DateTense.COMING,
     ),
-    **dict.fromkeys(("since", "starts_on", "ended_on", "released_on", "called_on"), Tense.EITHER),
-    **dict.fromkeys(("joined_on", "effective_on"), Tense.ENTRY),
-    (cancel_payment_form, "ended_on"): Tense.PAST,
+    **dict.fromkeys(("since", "starts_on", "ended_on", "released_on", "called_on"), DateTense.EITHER),
+    **dict.fromkeys(("joined_on", "effective_on"), DateTense.ENTRY),
+    (build_cancel_payment_form, "ended_on"): DateTense.PAST,
 }
 
 
-def _find_tense(call: CallSite) -> Tense | None:
+def _find_tense(call: CallSite) -> DateTense | None:
     values = (resolve(call.module, argument) for argument in call.node.args)
-    return next((value for value in values if isinstance(value, Tense)), None)
+    return next((value for value in values if isinstance(value, DateTense)), None)
 
 
 def _forwards_tense(call: CallSite) -> bool:
-    return any(call.parameter_types.get(ast.unparse(argument)) is Tense for argument in call.node.args)
+    return any(call.parameter_types.get(ast.unparse(argument)) is DateTense for argument in call.node.args)
 
 
 def _reads_stored_tense(call: CallSite) -> bool:
-    name = attribute_name(lambda: Field.tense)
+    name = attribute_name(lambda: MemberImportField.tense)
     return any(isinstance(node, ast.Attribute) and node.attr.lstrip("_") == name for node in ast.walk(call.node))
 
 
-def _fields(calls: Iterable[CallSite]) -> Iterator[tuple[str, Tense | None]]:
+def _fields(calls: Iterable[CallSite]) -> Iterator[tuple[str, DateTense | None]]:
     """Each date field; one whose tense is handed to a function is found where that is called.
 
     A field kept beside the columns names its tense where it is declared; it is looked at in its form, below.
@@ -100,9 +100,9 @@ def _fields(calls: Iterable[CallSite]) -> Iterator[tuple[str, Tense | None]]:
             yield repr(call), _find_tense(call)
 
 
-@pytest.mark.parametrize(("place", "tense"), list(_fields(find_calls(DateEdit))))
+@pytest.mark.parametrize(("location", "tense"), list(_fields(find_calls(DateEdit))))
 def test_every_field_given_the_fifteenth_of_january_in_december_means_the_near_one(
-    qtbot: QtBot, place: str, tense: Tense | None
+    qtbot: QtBot, location: str, tense: DateTense | None
 ) -> None:
     """EVENTS-05, DUES-18"""
     assert tense is not None, "name the tense where the field is made"
@@ -112,29 +112,29 @@ def test_every_field_given_the_fifteenth_of_january_in_december_means_the_near_o
     assert field.value() == date(2026 if tense.is_past else 2027, 1, 15)
 
 
-@pytest.mark.parametrize("tab", ALL_WAYS)
+@pytest.mark.parametrize("tab", ALL_OPENERS)
 def test_every_form_reads_the_day_by_what_its_field_means(opened: MainWindow, tab: str) -> None:
     """EVENTS-05, DUES-18: each date field of each form, on 18 December by the program's own clock."""
     app = opened.context.app
     assert app is not None
     this_year = app.today.year if tab in RARE else DECEMBER.year  # those record money: not in a year that is locked
     app.store.clock = FixedClock(datetime(this_year, 12, 18, 10, tzinfo=ZoneInfo("Europe/Paris")))
-    for made_in, open_it in ALL_WAYS[tab]:
-        form = open_form(opened, tab, open_it)
+    for form_source, opener in ALL_OPENERS[tab]:
+        form = open_form(opened, tab, opener)
         for key, field in form.fields.items():
             for edit in (field.control, *field.control.findChildren(QLineEdit)):
                 if not isinstance(edit, DateEdit):
                     continue
-                assert key in MEANING, f"{made_in}: say below what « {field.title.text()} » ({key}) speaks of"
-                meaning = MEANING.get((made_in, key), MEANING[key])
+                assert key in MEANING, f"{form_source}: say below what « {field.title.text()} » ({key}) speaks of"
+                meaning = MEANING.get((form_source, key), MEANING[key])
                 edit.setText("15/01")
                 year = this_year if meaning.is_past else this_year + 1
-                assert edit.value() == date(year, 1, 15), f"{made_in} {key}"
+                assert edit.value() == date(year, 1, 15), f"{form_source} {key}"
                 edit.setText("15/01/1926")
-                may_be_old = meaning in (Tense.ORIGIN, Tense.ENTRY)
-                assert (edit.value() is not None) == may_be_old, f"{made_in} {key}: a century too early"
+                may_be_old = meaning in (DateTense.ORIGIN, DateTense.ENTRY)
+                assert (edit.value() is not None) == may_be_old, f"{form_source} {key}: a century too early"
                 edit.setText("15/01/2062")
-                assert edit.value() is None, f"{made_in} {key}: nobody knows that yet"
+                assert edit.value() is None, f"{form_source} {key}: nobody knows that yet"
         put_away(opened)
 
 
@@ -149,7 +149,9 @@ def test_a_form_and_an_import_read_the_same_day_alike() -> None:
         (key, inner)
         for module in {call.module for call in find_calls(DateEdit)}
         for call in list_calls(module)
-        if call.is_call_of(Form.add) and call.node.args and (key := getattr(call.node.args[0], "value", None)) in DATES
+        if call.is_call_of(FormWidget.add)
+        and call.node.args
+        and (key := getattr(call.node.args[0], "value", None)) in DATES
         for inner in call.list_nested_calls()
         if inner.is_call_of(DateEdit)
     ]
@@ -164,18 +166,18 @@ def test_every_column_of_an_import_that_holds_a_day_has_its_tense() -> None:
 
 
 def test_a_member_of_more_than_ninety_years_is_asked_about(qtbot: QtBot) -> None:
-    form = Form()
+    form = FormWidget()
     qtbot.addWidget(form)
-    form.add("joined_on", "Adhérent depuis", DateEdit(Tense.ENTRY, today=lambda: DECEMBER))
+    form.add("joined_on", "Adhérent depuis", DateEdit(DateTense.ENTRY, today=lambda: DECEMBER))
     form.set_values({"joined_on": date(1926, 5, 12)})
     assert form.validate_all()
     assert "90 ans" in form.fields["joined_on"].message
 
 
-def test_a_slip_of_some_days_is_questioned_and_not_taken_for_another_year(qtbot: QtBot) -> None:
+def test_a_deposit_slip_of_some_days_is_questioned_and_not_taken_for_another_year(qtbot: QtBot) -> None:
     """« 20/12 » typed on the 18th for a payment is no payment of last year."""
     soon = DECEMBER + timedelta(days=2)
-    field = DateEdit(Tense.PAST, today=lambda: DECEMBER)
+    field = DateEdit(DateTense.PAST, today=lambda: DECEMBER)
     qtbot.addWidget(field)
     qtbot.keyClicks(field, f"{soon.day}/{soon.month}")
     assert field.value() is None

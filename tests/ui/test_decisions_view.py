@@ -1,6 +1,5 @@
 """Decisions followed up on screen: filtered, written down from a resolution, ended with what came of them."""
 
-# ruff: noqa: F811  (fixtures are taken by name from the module beside)
 from __future__ import annotations
 
 from datetime import date
@@ -11,16 +10,18 @@ from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
-from secretariat.base.clock import FixedClock
+from secretariat.core.clock import FixedClock
 from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.decisions.commands import SaveDecision
-from secretariat.meetings.decisions.rules import DecisionState, Horizon
+from secretariat.meetings.decisions.rules import DecisionHorizon, DecisionState
 from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.printing import PrintPreview
-from tests.services.board_sample import at
-from tests.services.test_decisions import board
-from tests.ui.held_board import Settle, app, asked, clock, context, meeting, page, said, settle  # noqa: F401
-from tests.ui.looking import assert_accessible, assert_no_cut_text
+from tests.helpers.services.board_sample import at
+from tests.helpers.services.decisions import board
+from tests.helpers.ui.closed_board_meeting import (
+    Settle,
+)
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 
 
 def shown(page: MeetingsPage) -> list[str]:
@@ -71,7 +72,7 @@ def test_the_first_page_leads_to_what_is_late(
 def test_a_resolution_is_followed_up_with_its_own_words(
     page: MeetingsPage, app: Application, meeting: int, settle: Settle
 ) -> None:
-    page.go("follow")
+    page.go_to_step("follow")
     settle()
     editor = page.decisions.editor
     assert editor.isVisible()
@@ -80,14 +81,18 @@ def test_a_resolution_is_followed_up_with_its_own_words(
     editor.resolution.activated.emit(editor.resolution.currentIndex())
     assert editor.text.toPlainText() == "Budget : adopté."
     editor.responsible.setText("Karim Khelifi")
-    editor.form.set_typed({"due_on": "30/09/2027"})
+    editor.form.restore_draft({"due_on": "30/09/2027"})
     assert_accessible(page.decisions)
     assert_no_cut_text(page.decisions, allow_elided=True)
     editor.submit()
     settle()
-    found = next(each for each in app.decisions.decisions() if each.resolution_id == resolution.id)
-    assert (found.text, found.responsible, found.due_on) == ("Budget : adopté.", "Karim Khelifi", date(2027, 9, 30))
-    assert found.body == "Conseil d’administration"
+    decision = next(row for row in app.decisions.decisions() if row.resolution_id == resolution.id)
+    assert (decision.text, decision.responsible, decision.due_on) == (
+        "Budget : adopté.",
+        "Karim Khelifi",
+        date(2027, 9, 30),
+    )
+    assert decision.body == "Conseil d’administration"
     assert not editor.isVisible()
     assert sorted(shown(page)) == ["Budget : adopté.", "Envoyer le barème"]
 
@@ -104,10 +109,10 @@ def test_a_decision_is_changed_begun_done_with_its_outcome_and_taken_up_again(
     QTest.keyClick(view.table, Qt.Key.Key_F2)
     settle()
     assert view.editor.responsible.text() == "Léa Guérin"
-    view.editor.form.set_values({"horizon": Horizon.LONG})
+    view.editor.form.set_values({"horizon": DecisionHorizon.LONG})
     view.editor.submit()
     settle()
-    assert app.decisions.decision(line.id).horizon is Horizon.LONG
+    assert app.decisions.decision(line.id).horizon is DecisionHorizon.LONG
     assert app.decisions.decision(line.id).responsible == "Léa Guérin"
     view.start.click()
     settle()
@@ -118,8 +123,12 @@ def test_a_decision_is_changed_begun_done_with_its_outcome_and_taken_up_again(
     assert_no_cut_text(view, allow_elided=True)
     view.outcome.submit()
     settle()
-    found = app.decisions.decision(line.id)
-    assert (found.state, found.outcome, found.closed_on) == (DecisionState.DONE, "Envoyé à tous", date(2027, 6, 17))
+    decision = app.decisions.decision(line.id)
+    assert (decision.state, decision.outcome, decision.closed_on) == (
+        DecisionState.DONE,
+        "Envoyé à tous",
+        date(2027, 6, 17),
+    )
     assert shown(page) == []
     view.chips.choose("all")
     view.table.select_id(line.id)
@@ -156,10 +165,10 @@ def test_the_decisions_of_one_meeting_are_shown_until_the_chip_is_taken_away(
     settle()
     page.show_record(meeting)
     settle()
-    page.go("decisions")
+    page.go_to_step("decisions")
     settle()
     assert shown(page) == ["Envoyer le barème"]
-    page.decisions.of_meeting.removed.emit()
+    page.decisions.meeting_chip.removed.emit()
     settle()
     assert sorted(shown(page)) == ["Envoyer le barème", "Renvoyer la charte"]
 
@@ -183,35 +192,35 @@ def test_in_a_small_window_the_form_covers_the_list(page: MeetingsPage, settle: 
     settle()
     assert not page.decisions.table.isVisible()
     assert_no_cut_text(page.decisions, allow_elided=True)
-    page.step_back()
+    page.on_escape()
     assert page.decisions.table.isVisible()
-    page.step_back()
+    page.on_escape()
     assert not page.decisions.isVisible()
 
 
 def test_open_decisions_are_put_first_on_the_agenda_of_the_meeting_that_is_chosen(
-    page: MeetingsPage, app: Application, settle: Settle, said: list[str]
+    page: MeetingsPage, app: Application, settle: Settle, notice_texts: list[str]
 ) -> None:
     page.show_decisions()
     settle()
     view = page.decisions
-    view.carry.click()
-    assert "Créez d’abord la réunion" in said[-1]
+    view.carry_over_button.click()
+    assert "Créez d’abord la réunion" in notice_texts[-1]
     july, september = board(app, date(2027, 7, 6)), board(app, date(2027, 9, 7))
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=july, title="Budget"))
     settle()
-    menu = view.carrying()
+    menu = view.build_next_agenda_menu()
     assert menu is not None
     first, _second = menu.actions()
     assert first.text().startswith("06/07/2027 ·")
     assert first.text().endswith("1\u00a0décision")
     first.trigger()
     settle()
-    assert [item.title for item in app.meetings.sheet(july).agenda] == ["Suivi des décisions", "Budget"]
-    assert app.meetings.sheet(september).agenda == ()
+    assert [item.title for item in app.meetings.detail(july).agenda] == ["Suivi des décisions", "Budget"]
+    assert app.meetings.detail(september).agenda == ()
     first.trigger()
     settle()
-    assert "figure déjà" in said[-1]
+    assert "figure déjà" in notice_texts[-1]
     app.undo()
     settle()
-    assert [item.title for item in app.meetings.sheet(july).agenda] == ["Budget"]
+    assert [item.title for item in app.meetings.detail(july).agenda] == ["Budget"]

@@ -11,75 +11,75 @@ from PySide6.QtWidgets import QApplication, QDialog, QWidget
 from shiboken6 import isValid
 
 import secretariat.ui
-from secretariat.directory.places import (
-    DuesCall,
-    MeetingStep,
-    MissingCall,
-    NextSeason,
-    OneMeeting,
-    Scales,
-    WeeklyLetter,
-)
-from secretariat.lives.commands import Merge
-from secretariat.meetings.preparing.rows import SecondCall
-from secretariat.meetings.register.rows import Pack
+from secretariat.meetings.minute_book.rows import FilingPack
+from secretariat.meetings.planning.rows import SecondMeetingWindow
 from secretariat.members.rules import Channel
-from secretariat.ui.dialogs.base import SheetDialog
-from secretariat.ui.dialogs.bug import BugDialog
+from secretariat.merge.commands import MergeRecords
+from secretariat.overview.routes import (
+    CallMissingDuesRoute,
+    MeetingRoute,
+    MeetingStep,
+    NewCampaignRoute,
+    NewsletterRoute,
+    NextSeasonRoute,
+    ScalesRoute,
+)
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.dialogs.bug_report import BugDialog
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.dialogs.question import PasswordDialog, Question
-from secretariat.ui.dues.calling import CallMissingDialog, CallYearDialog
-from secretariat.ui.dues.scale_forecast import ComparedDialog
-from secretariat.ui.events.attendance import open_badges, open_half_days
+from secretariat.ui.dialogs.prompts import ConfirmationDialog, PasswordDialog
+from secretariat.ui.dues.call_dues_dialog import CallMissingDialog, CallYearDialog
+from secretariat.ui.dues.scale_forecast import ScaleComparisonDialog
+from secretariat.ui.events.attendance_actions import open_badges, open_half_days
 from secretariat.ui.events.badges import BadgesDialog
-from secretariat.ui.events.half_days import HalfDaysDialog
-from secretariat.ui.events.lists.dialog import ListDialog
-from secretariat.ui.events.lists.which import WhichEventDialog
-from secretariat.ui.home.assistant import NewAssociation
+from secretariat.ui.events.half_days_dialog import HalfDaysDialog
+from secretariat.ui.events.participant_import.dialog import ParticipantImportDialog
+from secretariat.ui.events.participant_import.event_picker import WhichEventDialog
+from secretariat.ui.evoting.dialog import EvotingDialog
+from secretariat.ui.grants.attachments import GrantFilesDialog
+from secretariat.ui.grants.dossier_dialog import GrantDossierDialog
 from secretariat.ui.home.help import AboutDialog, HelpDialog
-from secretariat.ui.mailing.account import AccountSheet, open_account
-from secretariat.ui.mailing.left import LeftDialog, open_left
-from secretariat.ui.mailing.message import MessageDialog, open_message
-from secretariat.ui.mailing.messages import MessagesDialog, open_readers
-from secretariat.ui.mailing.returned import ReturnedDialog, open_returned
+from secretariat.ui.home.new_association_wizard import NewAssociationWizard
+from secretariat.ui.mailing.account_dialog import MailAccountDialog, open_account_dialog
+from secretariat.ui.mailing.mark_sent_dialog import MarkSentDialog, open_mark_sent_dialog
+from secretariat.ui.mailing.message_list_dialog import MessageListDialog, open_mailing_recipients
+from secretariat.ui.mailing.returned_letter_dialog import ReturnedLetterDialog, open_returned_letter_dialog
+from secretariat.ui.mailing.sent_message_dialog import SentMessageDialog, open_sent_message
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.candidates import CandidatesDialog
-from secretariat.ui.meetings.meeting_papers import ExtractDialog
-from secretariat.ui.meetings.minutes_dialog import FactDialog
-from secretariat.ui.meetings.minutes_dialogs import ApproveDialog, ErratumDialog, SignDialog
-from secretariat.ui.meetings.minutes_pack import PackDialog
-from secretariat.ui.meetings.second_call import SecondCallDialog
-from secretariat.ui.meetings.ties import TiesDialog
-from secretariat.ui.members.admission import AdmissionDialog
-from secretariat.ui.members.bulk import BulkDialog
-from secretariat.ui.members.cards import CardsDialog
-from secretariat.ui.members.conflict import ConflictDialog
+from secretariat.ui.meetings.candidates_dialog import CandidatesDialog
+from secretariat.ui.meetings.minutes_fact_form import FactDialog
+from secretariat.ui.meetings.minutes_signing_dialogs import ApproveDialog, ErratumDialog, SignDialog
+from secretariat.ui.meetings.prefecture_pack_dialog import PrefecturePackDialog
+from secretariat.ui.meetings.print_actions import ExtractDialog
+from secretariat.ui.meetings.related_voters_dialog import RelatedVotersDialog
+from secretariat.ui.meetings.second_meeting_dialog import SecondCallDialog
+from secretariat.ui.members.address_labels_dialog import LabelsDialog
+from secretariat.ui.members.admission_dialog import AdmissionDialog
+from secretariat.ui.members.bulk_edit_dialog import BulkEditDialog
+from secretariat.ui.members.edit_conflict_dialog import MemberConflictDialog
 from secretariat.ui.members.import_wizard import ImportWizard
-from secretariat.ui.members.labels import LabelsDialog
-from secretariat.ui.members.merging import MergeDialog, open_merge
-from secretariat.ui.members.merging_with import TwinPicker
-from secretariat.ui.members.separating import SeparationDialog, open_separation
-from secretariat.ui.newsletter.people import PeopleDialog
-from secretariat.ui.notes.reader import LineReader
-from secretariat.ui.online.desk import OnlineDesk
+from secretariat.ui.members.membership_cards_dialog import MembershipCardsDialog
+from secretariat.ui.members.merge_dialog import MergeDialog, open_merge_dialog
+from secretariat.ui.members.merge_target_picker import MergeTargetPicker
+from secretariat.ui.members.unmerge_dialog import UnmergeDialog, open_unmerge_dialog
+from secretariat.ui.newsletter.readers_dialog import NewsletterReadersDialog
+from secretariat.ui.notes.timeline_entry_dialog import JournalLineDialog
 from secretariat.ui.printing import PrintPreview
 from secretariat.ui.privacy.dialog import PrivacyDialog
-from secretariat.ui.privacy.erasing import ErasureDialog, open_erasure
-from secretariat.ui.seasons.dialog import RepeatDialog
+from secretariat.ui.privacy.erasure_dialog import ErasureDialog, open_erasure_dialog
+from secretariat.ui.recurrence.dialog import RepeatDialog
 from secretariat.ui.settings.dialog import SettingsDialog
 from secretariat.ui.statutes.dialog import StatutesDialog
-from secretariat.ui.subsidies.dossier import DossierDialog
-from secretariat.ui.subsidies.files import FilesDialog
 from tests.helpers.discovery import (
     find_subclasses,
 )
-from tests.ui import places
-from tests.ui.hands import Hands
-from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
-from tests.ui.test_mail_page import write_to
-from tests.ui.test_subsidies import subsidies
-from tests.ui.trainings import a_training
-from tests.ui.windows import settle
+from tests.helpers.ui import registration_forms
+from tests.helpers.ui.grants import grants
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach
+from tests.helpers.ui.mail_page import write_to
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.trainings import find_training
+from tests.helpers.ui.windows import settle
 
 # What a task bar and the title bar leave of 1366×768, and of 1280×720, which is also 1920×1080 at 150 %.
 SIZES = {"1366x768": (1366, 688), "1280x720": (1280, 640)}
@@ -90,7 +90,7 @@ def opened_by(make: Callable[[MainWindow], QDialog]) -> Callable[[MainWindow], N
 
 
 def on_members(do: Callable[[Any, Any], Any]) -> Callable[[MainWindow], None]:
-    """An action of the members' page, which is given those that are shown."""
+    """Build an action that calls ``do`` with the members page's actions and visible rows."""
 
     def call(window: MainWindow) -> None:
         window.show_tab("members")
@@ -110,13 +110,13 @@ def on_meeting(call: Callable[[Any, Any], Any]) -> Callable[[MainWindow], None]:
         page: Any = window.page("meetings")
         page.show_record(next(row.id for row in page.list.shown_rows() if "AGO" in row.reference and not row.is_past))
         settle(window)
-        call(page, page.view.sheet)
+        call(page, page.view.detail)
 
     return do
 
 
 def on_mail(make: Callable[[Any, Any], QDialog]) -> Callable[[MainWindow], None]:
-    """A dialog over Courrier, with a letter that was printed."""
+    """Build an action that opens a dialog on the mail page, creating a paper mailing if there is no mailing."""
 
     def do(window: MainWindow) -> None:
         app = window.context.opened
@@ -133,10 +133,10 @@ def on_letter(call: Callable[[Any], Any]) -> Callable[[MainWindow], None]:
     """Something on the letter of the week."""
 
     def do(window: MainWindow) -> None:
-        window.go_to(WeeklyLetter())
+        window.go_to(NewsletterRoute())
         settle(window)
         page: Any = window.current_page()
-        call(page.letter.parts)
+        call(page.newsletter.parts)
 
     return do
 
@@ -145,42 +145,42 @@ def on_event(call: Callable[[Any, Any], Any]) -> Callable[[MainWindow], None]:
     """Something on a training of the demonstration."""
 
     def do(window: MainWindow) -> None:
-        call(*a_training(window))
+        call(*find_training(window))
 
     return do
 
 
 def who_pays_what(window: MainWindow) -> None:
-    window.go_to(Scales())
+    window.go_to(ScalesRoute())
     settle(window)
     page: Any = window.current_page()
     page.scale.new_record()
-    page.scale.list_members()
+    page.scale.show_member_comparison()
 
 
 def a_vote(window: MainWindow) -> None:
-    """The highest sheet of a fact."""
+    """Open the dialog that adds a vote to the minutes, the tallest fact dialog."""
     meeting_id = next(row.id for row in window.context.opened.meetings.meetings() if row.reference.endswith("CA-04"))
-    window.go_to(OneMeeting(meeting_id, MeetingStep.MINUTES))
+    window.go_to(MeetingRoute(meeting_id, MeetingStep.MINUTES))
     settle(window)
     page: Any = window.current_page()
-    next(each for each in page.minutes.missing.additions.offers if each.cap == "/ V").take()
+    next(action for action in page.minutes.missing.additions.suggestions if action.cap == "/ V").take()
 
 
-def second_call(page: Any, sheet: Any) -> None:
-    call = SecondCall(
-        earliest_on=sheet.held_on, meeting_id=None, first_on=sheet.held_on, gap_days=15, is_clear=True, article="11"
+def second_call(page: Any, detail: Any) -> None:
+    call = SecondMeetingWindow(
+        earliest_on=detail.held_on, meeting_id=None, first_on=detail.held_on, gap_days=15, is_clear=True, article="11"
     )
-    SecondCallDialog(page.context, page, sheet, call, print).open()
+    SecondCallDialog(page.context, page, detail, call, print).open()
 
 
 def firms_of(rows: Any) -> list[Any]:
-    return [each for each in rows if each.kind == "organisation"]
+    return [row for row in rows if row.kind == "organisation"]
 
 
 def separation(acts: Any, rows: Any) -> None:
     kept, absorbed = firms_of(rows)[-2:]
-    open_separation(acts.page, acts.page.app.lives.merge(Merge(kept_id=kept.id, absorbed_id=absorbed.id)))
+    open_unmerge_dialog(acts.page, acts.page.app.merge.merge(MergeRecords(kept_id=kept.id, absorbed_id=absorbed.id)))
 
 
 def conflict(window: MainWindow) -> None:
@@ -192,94 +192,104 @@ def conflict(window: MainWindow) -> None:
     editor = page.editing.editor
     editor.form.fields["name"].control.setText("Un autre nom")
     fresh = replace(editor.data, detail=replace(editor.data.detail, name="Encore un autre"))
-    ConflictDialog(page, editor, fresh).open()
+    MemberConflictDialog(page, editor, fresh).open()
 
 
-WAYS: dict[type[QDialog], Callable[[MainWindow], None]] = {
-    Question: opened_by(lambda window: Question(window, "Supprimer ?", "Rien ne reste.", verb="Supprimer")),
+OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
+    ConfirmationDialog: opened_by(
+        lambda window: ConfirmationDialog(window, "Supprimer ?", "Rien ne reste.", verb="Supprimer")
+    ),
     PasswordDialog: opened_by(lambda window: PasswordDialog(window, "serveur/association", "Il a changé.")),
     BugDialog: opened_by(lambda window: BugDialog(window, "Détails\n" * 60, "A1B2C3D4")),
     SettingsDialog: lambda window: window.show_settings(),
     PrivacyDialog: lambda window: window.show_personal_data(),
-    ErasureDialog: lambda window: open_erasure(window, window.context, window.context.opened.privacy.people()[:1]),
+    ErasureDialog: lambda window: open_erasure_dialog(
+        window, window.context, window.context.opened.privacy.people()[:1]
+    ),
     StatutesDialog: lambda window: window.show_statutes(),
     HelpDialog: lambda window: window.show_help(),
     AboutDialog: lambda window: window.show_about(),
-    NewAssociation: opened_by(lambda window: NewAssociation(window, window.context)),
+    NewAssociationWizard: opened_by(lambda window: NewAssociationWizard(window, window.context)),
     PrintPreview: on_members(lambda acts, rows: acts.print_list(rows)),
     ImportWizard: lambda window: window.import_members(),
-    CardsDialog: on_members(lambda acts, rows: acts.make_cards(rows)),
+    MembershipCardsDialog: on_members(lambda acts, rows: acts.make_cards(rows)),
     LabelsDialog: on_members(lambda acts, rows: acts.make_labels(rows)),
-    AdmissionDialog: on_members(lambda acts, rows: acts.admit([each for each in rows if each.state == "candidate"])),
-    BulkDialog: on_members(lambda acts, _rows: acts.change("category_id")),
-    TiesDialog: on_meeting(lambda page, _sheet: page.actions_of.show_ties()),
+    AdmissionDialog: on_members(lambda acts, rows: acts.admit([row for row in rows if row.state == "candidate"])),
+    BulkEditDialog: on_members(lambda acts, _rows: acts.open_bulk_change("category_id")),
+    RelatedVotersDialog: on_meeting(lambda page, _detail: page.outbox_actions.show_voter_relations()),
     FormDialog: on_members(lambda acts, _rows: acts.change_state()),
-    ConflictDialog: conflict,
-    DossierDialog: lambda window: subsidies(window, 5).open_dossier(),
-    FilesDialog: lambda window: subsidies(window, 1).open_files(),
-    LineReader: on_members(
-        lambda acts, rows: acts.page.noting.open(
-            next(line for row in rows for line in acts.page.app.directory.record(row.id).journal if line.note)
+    MemberConflictDialog: conflict,
+    GrantDossierDialog: lambda window: grants(window, 5).open_dossier(),
+    GrantFilesDialog: lambda window: grants(window, 1).open_files(),
+    JournalLineDialog: on_members(
+        lambda acts, rows: acts.page.note_actions.open_line(
+            next(line for row in rows for line in acts.page.app.overview.load_record(row.id).journal if line.note)
         )
     ),
-    MergeDialog: on_members(lambda acts, rows: open_merge(acts.page, *(each.id for each in firms_of(rows)[:2]))),
-    TwinPicker: on_members(lambda acts, rows: acts.merge_with(rows[0])),
-    SeparationDialog: on_members(separation),
-    CallYearDialog: lambda window: window.go_to(DuesCall()),
-    ComparedDialog: who_pays_what,
-    CallMissingDialog: lambda window: window.go_to(MissingCall()),
-    ExtractDialog: on_meeting(lambda page, sheet: page.actions_of.papers.ask_extract(sheet)),
-    CandidatesDialog: on_meeting(lambda page, sheet: page.actions_of.edit_election(sheet.agenda[-1])),
-    OnlineDesk: on_meeting(lambda page, _sheet: page.actions_of.open_online()),
+    MergeDialog: on_members(lambda acts, rows: open_merge_dialog(acts.page, *(row.id for row in firms_of(rows)[:2]))),
+    MergeTargetPicker: on_members(lambda acts, rows: acts.merge_with(rows[0])),
+    UnmergeDialog: on_members(separation),
+    CallYearDialog: lambda window: window.go_to(NewCampaignRoute()),
+    ScaleComparisonDialog: who_pays_what,
+    CallMissingDialog: lambda window: window.go_to(CallMissingDuesRoute()),
+    ExtractDialog: on_meeting(lambda page, detail: page.outbox_actions.print_actions.open_extract_dialog(detail)),
+    CandidatesDialog: on_meeting(lambda page, detail: page.outbox_actions.edit_election(detail.agenda[-1])),
+    EvotingDialog: on_meeting(lambda page, _detail: page.outbox_actions.open_evoting()),
     SecondCallDialog: on_meeting(second_call),
-    ApproveDialog: on_meeting(lambda page, sheet: ApproveDialog(page.context, page, sheet, (), print).open()),
-    SignDialog: on_meeting(lambda page, sheet: SignDialog(page.context, page, sheet, ("Léa",), (), print).open()),
-    AccountSheet: on_mail(lambda page, _row: open_account(page, page.context)),
-    LeftDialog: on_mail(lambda page, row: open_left(page, page.context, row.id)),
-    ReturnedDialog: on_mail(lambda page, _row: open_returned(page, page.context)),
-    MessagesDialog: on_mail(lambda page, row: open_readers(page, page.context, row)),
-    MessageDialog: on_mail(
-        lambda page, row: open_message(page, page.context, page.context.opened.outbox.messages(row.id)[0])
+    ApproveDialog: on_meeting(lambda page, detail: ApproveDialog(page.context, page, detail, (), print).open()),
+    SignDialog: on_meeting(lambda page, detail: SignDialog(page.context, page, detail, ("Léa",), (), print).open()),
+    MailAccountDialog: on_mail(lambda page, _row: open_account_dialog(page, page.context)),
+    MarkSentDialog: on_mail(lambda page, row: open_mark_sent_dialog(page, page.context, row.id)),
+    ReturnedLetterDialog: on_mail(lambda page, _row: open_returned_letter_dialog(page, page.context)),
+    MessageListDialog: on_mail(lambda page, row: open_mailing_recipients(page, page.context, row)),
+    SentMessageDialog: on_mail(
+        lambda page, row: open_sent_message(page, page.context, page.context.opened.outbox.messages(row.id)[0])
     ),
-    PeopleDialog: on_letter(lambda parts: parts._list_without_domains()),
-    ErratumDialog: on_meeting(lambda page, sheet: ErratumDialog(page.context, page, sheet, print).open()),
+    NewsletterReadersDialog: on_letter(lambda parts: parts._list_without_domains()),
+    ErratumDialog: on_meeting(lambda page, detail: ErratumDialog(page.context, page, detail, print).open()),
     FactDialog: a_vote,
-    RepeatDialog: lambda window: window.go_to(NextSeason()),
-    BadgesDialog: on_event(lambda page, sheet: open_badges(page, page.context, sheet)),
+    RepeatDialog: lambda window: window.go_to(NextSeasonRoute()),
+    BadgesDialog: on_event(lambda page, detail: open_badges(page, page.context, detail)),
     HalfDaysDialog: on_event(open_half_days),
-    ListDialog: places.a_pasted_list,
-    WhichEventDialog: places.which_event,
-    PackDialog: on_meeting(
-        lambda page, sheet: PackDialog(page.context, page, sheet, Pack(name="a", files=(), lacks=("Statuts",))).open()
+    ParticipantImportDialog: registration_forms.open_pasted_list,
+    WhichEventDialog: registration_forms.open_event_chooser,
+    PrefecturePackDialog: on_meeting(
+        lambda page, detail: PrefecturePackDialog(
+            page.context, page, detail, FilingPack(name="a", files=(), missing=("Statuts",))
+        ).open()
     ),
 }
 
 
-def standing() -> list[QWidget]:
-    return [each for each in QApplication.topLevelWidgets() if isinstance(each, QDialog) and each.isVisible()]
+def visible_dialogs() -> list[QWidget]:
+    return [widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QDialog) and widget.isVisible()]
 
 
 @pytest.mark.parametrize("screen", SIZES)
-def test_every_dialog_is_whole_and_closed_by_echap(opened: MainWindow, hands: Hands, screen: str) -> None:
+def test_every_dialog_is_whole_and_closed_by_echap(opened: MainWindow, hands: SimulatedUser, screen: str) -> None:
     """WINDOW-03, WINDOW-10: no button outside of the screen, and Échap closes, at every scale."""
     opened.resize(*SIZES[screen])
     faults = []
-    for dialog_class, open_it in WAYS.items():
+    for dialog_class, opener in OPENERS.items():
         name = dialog_class.__name__
-        open_it(opened)
+        opener(opened)
         settle(opened)
-        shown = standing()
+        shown = visible_dialogs()
         if not shown:
             faults.append(f"{name}: not opened")
             continue
         dialog = shown[-1]
         if type(dialog) is not dialog_class:
             faults.append(f"{name}: {type(dialog).__name__} instead")
-        for look in (assert_within_reach, assert_accessible, lambda each: assert_no_cut_text(each, allow_elided=True)):
+        for look in (
+            assert_within_reach,
+            assert_accessible,
+            lambda widget: assert_no_cut_text(widget, allow_elided=True),
+        ):
             try:
                 look(dialog)
-            except AssertionError as said:
-                faults.append(f"{name}: {said}")
+            except AssertionError as error:
+                faults.append(f"{name}: {error}")
         if not opened.geometry().contains(dialog.geometry()):
             faults.append(f"{name}: leaves the window")
         hands.press("Esc")
@@ -292,15 +302,17 @@ def test_every_dialog_is_whole_and_closed_by_echap(opened: MainWindow, hands: Ha
 
 def test_every_dialog_is_walked() -> None:
     dialogs = find_subclasses(QDialog, secretariat.ui)
-    assert dialogs - {base for dialog in dialogs for base in dialog.__bases__} == set(WAYS)
+    assert dialogs - {base for dialog in dialogs for base in dialog.__bases__} == set(OPENERS)
 
 
-def test_a_sheet_that_is_told_to_stand_in_the_corner_finds_its_place_again(window: QWidget, hands: Hands) -> None:
-    sheet = SheetDialog(window, "Titre")
-    sheet.open()
+def test_a_sheet_that_is_told_to_stand_in_the_corner_finds_its_place_again(
+    window: QWidget, hands: SimulatedUser
+) -> None:
+    dialog = ModalDialog(window, "Titre")
+    dialog.open()
     hands.wait()
-    place = sheet.pos()
-    sheet.move(0, 0)
+    position = dialog.pos()
+    dialog.move(0, 0)
     hands.wait()
-    assert (sheet.pos(), place.isNull()) == (place, False)
-    sheet.reject()
+    assert (dialog.pos(), position.isNull()) == (position, False)
+    dialog.reject()

@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from dataclasses import replace
-from datetime import date, datetime
+from datetime import date
 from decimal import Decimal
 from inspect import unwrap
 from pathlib import Path
-from zoneinfo import ZoneInfo
 
 import pytest
 from PySide6.QtCore import QPoint, Qt
@@ -16,95 +14,32 @@ from PySide6.QtWidgets import QApplication, QDialog, QLabel, QMenu, QWidget
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
-from secretariat.base.clock import FixedClock
-from secretariat.base.settings import Settings
-from secretariat.directory.places import (
-    Acknowledging,
-    CallingDues,
-    Dues,
-    DuesCall,
-    LateDues,
-    NewPayment,
-    Place,
-    Reminding,
+from secretariat.core.settings import Settings
+from secretariat.dues.commands import RecordPayment, SetDueFollowUp
+from secretariat.dues.rules import DuesStatus, PaymentMethod
+from secretariat.overview.routes import (
+    DuesRoute,
+    LateDuesRoute,
+    NewCampaignRoute,
+    NewPaymentRoute,
+    SendDuesCallRoute,
+    SendReceiptsRoute,
+    SendRemindersRoute,
 )
-from secretariat.dues.commands import FollowDue, RecordPayment
-from secretariat.dues.rules import PaymentMethod, Standing
-from secretariat.store.store import Store
-from secretariat.ui.context import UiContext, make_context
-from secretariat.ui.dues.calling import CallDialog
+from secretariat.ui.context import make_context
+from secretariat.ui.dues.call_dues_dialog import CallDuesDialog
 from secretariat.ui.dues.page import DuesPage
-from secretariat.ui.dues.side import SideForm
-from secretariat.ui.shown_list import list_of
+from secretariat.ui.dues.side_form import SideForm
+from secretariat.ui.list_export import build_exportable_list
 from secretariat.ui.theme import Theme
-from tests.services.dues_sample import add_member, called, prepare, save_scale, terms
-from tests.ui.hands import Hands
-from tests.ui.looking import assert_accessible, assert_no_cut_text
-from tests.ui.windows import preview_shown
-
-NOON = datetime(2027, 6, 1, 12, 0, tzinfo=ZoneInfo("Europe/Paris"))
-
-
-@pytest.fixture
-def app(tmp_path: Path) -> Iterator[Application]:
-    made = Application(
-        Store.create(tmp_path / "dues.secretariat", clock=FixedClock(NOON), actor="Camille", seat="seat-1")
-    )
-    yield made
-    made.close()
-
-
-class Screen:
-    """The page, shown, with what a test needs around it."""
-
-    def __init__(self, qtbot: QtBot, look: Theme, app: Application, width: int = 1366) -> None:
-        self.page: DuesPage
-        self.notices: list[str] = []
-        self.went: list[Place] = []
-        self.context: UiContext = make_context(QApplication.instance(), look, app)  # type: ignore[arg-type]
-        self.context.go_to = self.went.append
-        self.context.notices.posted.connect(lambda notice: self.notices.append(notice.text))
-        app.changes.subscribe(self.context.feed.post)
-        self.page = DuesPage(self.context)
-        qtbot.addWidget(self.page)
-        self.page.resize(width, 719)
-        self.page.go_to(Dues())
-        self.page.show()
-        self.page.activate()
-        self.qtbot = qtbot
-        self.settle()
-
-    def settle(self) -> None:
-        """Let every job end and every answer arrive."""
-        follow = self.page.campaign._follow
-        self.qtbot.waitUntil(lambda: not follow.isActive() and not self.context.runner.pending())
-        QApplication.processEvents()
-        self.qtbot.waitUntil(lambda: not follow.isActive() and not self.context.runner.pending())
-
-    def shown(self) -> list[str]:
-        return [row.name for row in self.page.campaign.list.model.shown_rows()]
-
-    def select(self, name: str) -> None:
-        table = self.page.campaign.list.table
-        row = next(row for row in self.page.campaign.list.model.rows if row.name == name)
-        table.select_id(row.id)
-        self.settle()
-
-    def close(self) -> None:
-        self.context.runner.close()
-
-
-@pytest.fixture
-def members(app: Application) -> dict[str, int]:
-    """Three dues of 2027, all late; party ids by name."""
-    return called(app)
-
-
-@pytest.fixture
-def screen(qtbot: QtBot, look: Theme, app: Application, members: dict[str, int]) -> Iterator[Screen]:
-    made = Screen(qtbot, look, app)
-    yield made
-    made.close()
+from tests.helpers.services.dues_sample import add_member, build_dues_call, prepare, prepare_with_dues, save_scale
+from tests.helpers.ui.dues_page import Screen
+from tests.helpers.ui.dues_page import app as app
+from tests.helpers.ui.dues_page import members as members
+from tests.helpers.ui.dues_page import screen as screen
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import preview_shown
 
 
 def test_the_campaign_shows_its_figures_its_dues_and_the_first_payment_to_type(screen: Screen) -> None:
@@ -158,16 +93,16 @@ def test_a_payment_is_typed_and_recorded_from_the_keyboard(screen: Screen, app: 
     assert view.payment.method.value() is PaymentMethod.CHEQUE
 
 
-@pytest.mark.parametrize("is_asked", [False, True])
+@pytest.mark.parametrize("waits_for_panel", [False, True])
 def test_a_payment_begun_before_the_panel_has_followed_the_list_is_that_of_the_chosen_member(
-    screen: Screen, members: dict[str, int], hands: Hands, is_asked: bool
+    screen: Screen, members: dict[str, int], hands: SimulatedUser, waits_for_panel: bool
 ) -> None:
     view = screen.page.campaign
-    view._follow.setInterval(60_000)
+    view._selection_timer.setInterval(60_000)
     view.list.table.setFocus()
     with hands.slow_computer():
         view.list.table.select_id(next(row.id for row in view.list.model.rows if row.name == "Nacelle"))
-        hands.wait(60_000 if is_asked else 0)
+        hands.wait(60_000 if waits_for_panel else 0)
         screen.page.new_record()
         assert screen.page.focusWidget() is not view.payment.amount, "it is still that of the member before"
     assert (view.payment.party_id, screen.page.focusWidget()) == (members["Nacelle"], view.payment.amount)
@@ -179,14 +114,14 @@ def test_after_each_payment_the_next_cheque_finds_an_empty_form_whatever_the_lis
 ) -> None:
     """The line that was double-clicked before came back with its amount, one key from being recorded."""
     view = screen.page.campaign
-    view.list.choose(shown)
+    view.list.select_filter(shown)
     view._close_panel()
     screen.select("Caillou & Fils")
     view.list.table.activated_row.emit(view.list.table.current_row())
     screen.settle()
     button = view.payment.record.mapTo(screen.page, QPoint())
     for name in ("Nacelle", "Atelier Brume"):
-        view.payment.payer.set_value(next(each.party_id for each in app.dues.payers() if each.name == name))
+        view.payment.payer.set_value(next(payer.party_id for payer in app.dues.payers() if payer.name == name))
         view.payment.payer.value_changed.emit(view.payment.payer.value())
         screen.settle()
         view.payment.submit()
@@ -194,7 +129,7 @@ def test_after_each_payment_the_next_cheque_finds_an_empty_form_whatever_the_lis
         assert (view.payment.payer.text(), view.payment.amount.value()) == ("", None)
         assert screen.page.focusWidget() is view.payment.payer
         assert view.payment.record.mapTo(screen.page, QPoint()) == button, "the mouse stays there"
-    assert sorted(each.name for each in app.dues.payments()) == ["Atelier Brume", "Nacelle"]
+    assert sorted(payment.name for payment in app.dues.payments()) == ["Atelier Brume", "Nacelle"]
 
 
 def test_more_than_is_owed_must_be_kept_as_credit_on_purpose(screen: Screen, app: Application) -> None:
@@ -206,7 +141,7 @@ def test_more_than_is_owed_must_be_kept_as_credit_on_purpose(screen: Screen, app
     screen.settle()
     assert app.dues.payments() == ()
     assert view.payment.strip.isVisible()
-    view.payment.allocation.keep.setChecked(True)
+    view.payment.allocation.keep_credit_box.setChecked(True)
     view.payment.submit()
     screen.settle()
     assert app.dues.payments()[0].credit == Decimal("50.00")
@@ -235,7 +170,7 @@ def test_what_was_typed_for_a_member_is_found_again(screen: Screen) -> None:
 
 
 def paid(app: Application, members: dict[str, int], name: str, amount: int, day: int = 28) -> None:
-    """What another seat records."""
+    """Record a payment in May 2027 without using the UI."""
     app.dues.record_payment(RecordPayment(party_id=members[name], paid_on=date(2027, 5, day), amount=Decimal(amount)))
 
 
@@ -243,7 +178,7 @@ def test_an_open_payment_follows_what_was_paid_elsewhere_and_keeps_what_was_type
     screen: Screen, app: Application, members: dict[str, int]
 ) -> None:
     view, panel = screen.page.campaign, screen.page.campaign.payment
-    view.list.choose("open")
+    view.list.select_filter("open")
     screen.select("Caillou & Fils")
     screen.qtbot.keyClicks(panel.reference, "VIR CAILLOU")
     paid(app, members, "Caillou", 100)
@@ -274,7 +209,7 @@ def test_a_payer_chosen_by_hand_stays_when_the_list_is_read_again(
 ) -> None:
     panel = screen.page.campaign.payment
     screen.select("Atelier Brume")
-    screen.page.campaign._paying.read(members["Nacelle"])
+    screen.page.campaign._payment_controller.load_member(members["Nacelle"])
     screen.settle()
     screen.qtbot.keyClicks(panel.reference, "VIR")
     paid(app, members, "Caillou", 100)
@@ -286,7 +221,7 @@ def test_a_name_typed_before_the_members_were_read_is_found_when_they_are(screen
     """The list of dues is there first: a large association's payers come while one types."""
     panel = screen.page.campaign.payment
     panel.payer.set_payers(())
-    panel.begin_empty()
+    panel.reset_form()
     screen.qtbot.keyClicks(panel.payer, "nacelle")
     assert panel.payer.value() is None
     panel.payer.set_payers(app.dues.payers())
@@ -347,16 +282,16 @@ def test_a_payment_begun_from_elsewhere_asks_who_pays(screen: Screen, part: str)
     if part == "payments":
         screen.page.new_record()
     else:
-        screen.page.go_to(NewPayment())
+        screen.page.go_to(NewPaymentRoute())
     screen.settle()
-    row = screen.page.pile.row
+    row = screen.page.batch.row
     assert (row.name.text(), row.amount.value()) == ("", None)
     assert screen.page.focusWidget() is row.name
 
 
 def test_a_member_is_found_by_words_in_any_order(screen: Screen) -> None:
     panel = screen.page.campaign.payment
-    panel.begin_empty()
+    panel.reset_form()
     screen.qtbot.keyClicks(panel.payer, "fils cail")
     popup = panel.payer.completer().popup()
     assert popup is not None
@@ -371,7 +306,7 @@ def test_chips_and_search_narrow_the_list_and_an_empty_one_says_why(screen: Scre
     view = screen.page.campaign
     app.dues.record_payment(RecordPayment(party_id=1, paid_on=date(2027, 5, 1), amount=Decimal(600)))
     screen.settle()
-    view.list.choose("late")
+    view.list.select_filter("late")
     assert screen.shown() == ["Caillou & Fils", "Nacelle"]
     field = screen.page.search_field()
     assert field is not None
@@ -388,7 +323,7 @@ def test_a_due_is_followed_adjusted_and_cancelled_beside_the_list(screen: Screen
     screen.select("Nacelle")
     row = view.list.table.current_row()
     assert row is not None
-    menu = view.row_menu((row,))
+    menu = view.build_row_menu((row,))
     assert isinstance(menu, QMenu)
     assert menu.actions()[0].text() == "Enregistrer un paiement"
     menu.actions()[1].trigger()
@@ -397,7 +332,7 @@ def test_a_due_is_followed_adjusted_and_cancelled_beside_the_list(screen: Screen
     form.form.set_values({"promised_on": date(2027, 5, 30), "is_disputed": False})
     form.submit()
     screen.settle()
-    assert app.dues.dues_of(row.party_id)[0].promised_on == date(2027, 5, 30)
+    assert app.dues.member_dues(row.party_id)[0].promised_on == date(2027, 5, 30)
     assert view.payment.tasks_section.isVisible()
 
     screen.page.edit_record()
@@ -409,7 +344,7 @@ def test_a_due_is_followed_adjusted_and_cancelled_beside_the_list(screen: Screen
     form.form.set_values({"amount": Decimal(900), "reason": "Effectif revu"})
     form.submit()
     screen.settle()
-    assert app.dues.dues_of(row.party_id)[0].called == Decimal("900.00")
+    assert app.dues.member_dues(row.party_id)[0].called == Decimal("900.00")
     assert view._split.side.currentWidget() is view.payment
 
 
@@ -419,7 +354,7 @@ def test_a_payment_is_cancelled_with_its_reason(screen: Screen, app: Application
     screen.settle()
     view = screen.page.payments
     view.list.table.selectRow(0)
-    assert view.sheet.title.text() == "PAI-2027-0001"
+    assert view.inspector.title.text() == "PAI-2027-0001"
     view.cancel_current()
     form = view._split.side.currentWidget()
     assert isinstance(form, SideForm)
@@ -427,8 +362,8 @@ def test_a_payment_is_cancelled_with_its_reason(screen: Screen, app: Application
     form.submit()
     screen.settle()
     assert app.dues.payments()[0].cancel_reason == "Chèque sans provision"
-    assert (view.sheet.pill.text, view.sheet.cancel.isHidden()) == ("Annulé", True)
-    assert app.dues.standing(2).standing is Standing.LATE
+    assert (view.inspector.pill.text, view.inspector.cancel.isHidden()) == ("Annulé", True)
+    assert app.dues.dues_status(2).standing is DuesStatus.LATE
 
 
 def test_the_chips_of_the_payments_stay_whole_when_there_is_no_room_for_all(
@@ -448,21 +383,21 @@ def test_the_chips_of_the_payments_stay_whole_when_there_is_no_room_for_all(
     assert_no_cut_text(screen.page.payments.list.chips)
 
 
-def test_a_year_is_called_from_its_preview_in_one_step(qtbot: QtBot, look: Theme, app: Application) -> None:
+def test_a_year_is_called_from_its_preview_in_one_step(qtbot: QtBot, app_theme: Theme, app: Application) -> None:
     prepare(app)
     add_member(app, "Sans Effectif")
     save_scale(app)
-    screen = Screen(qtbot, look, app)
+    screen = Screen(qtbot, app_theme, app)
     assert screen.page.campaign._empty.title.text() == "Aucune cotisation appelée"
     assert_no_cut_text(screen.page)
-    screen.page.go_to(DuesCall())
+    screen.page.go_to(NewCampaignRoute())
     screen.settle()
-    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, CallDialog) and w.isVisible())
+    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, CallDuesDialog) and w.isVisible())
     assert dialog.figure.text() == "2\u202f100,00\u00a0€"
-    assert dialog.go.text() == "Appeler 3 cotisations"
+    assert dialog.call_button.text() == "Appeler 3 cotisations"
     assert_no_cut_text(dialog)
     assert_accessible(dialog)
-    dialog.call()
+    dialog.call_dues()
     screen.settle()
     assert not [w for w in QApplication.topLevelWidgets() if isinstance(w, QDialog) and w.isVisible()]
     assert screen.shown() == ["Atelier Brume", "Caillou & Fils", "Nacelle"]
@@ -474,8 +409,10 @@ def test_a_year_is_called_from_its_preview_in_one_step(qtbot: QtBot, look: Theme
     screen.close()
 
 
-def test_without_members_or_scale_the_tab_says_what_comes_first(qtbot: QtBot, look: Theme, app: Application) -> None:
-    screen = Screen(qtbot, look, app)
+def test_without_members_or_scale_the_tab_says_what_comes_first(
+    qtbot: QtBot, app_theme: Theme, app: Application
+) -> None:
+    screen = Screen(qtbot, app_theme, app)
     assert screen.page.campaign._empty.title.text() == "Aucun adhérent"
     unwrap(prepare)(app)  # a remembered one is put in place behind the back of the page
     screen.settle()
@@ -484,9 +421,9 @@ def test_without_members_or_scale_the_tab_says_what_comes_first(qtbot: QtBot, lo
     screen.close()
 
 
-def test_a_scale_is_typed_with_its_faults_beside_the_brackets(qtbot: QtBot, look: Theme, app: Application) -> None:
+def test_a_scale_is_typed_with_its_faults_beside_the_brackets(qtbot: QtBot, app_theme: Theme, app: Application) -> None:
     prepare(app)
-    screen = Screen(qtbot, look, app)
+    screen = Screen(qtbot, app_theme, app)
     screen.page.tabs.choose("scale")
     screen.settle()
     view = screen.page.scale
@@ -503,7 +440,7 @@ def test_a_scale_is_typed_with_its_faults_beside_the_brackets(qtbot: QtBot, look
     assert_no_cut_text(screen.page)
     view.save()
     screen.settle()
-    (scale,) = app.dues.scale_sheet().scales
+    (scale,) = app.dues.scale_detail().scales
     assert [(line.category, line.bracket, line.amount) for line in scale.lines] == [
         ("Entreprises", "0-9", Decimal("300.00")),
         ("Entreprises", "10+", Decimal("600.00")),
@@ -535,9 +472,9 @@ def test_the_box_to_correct_is_the_one_that_is_framed_and_has_the_keyboard(
     getattr(rows[row], box).setText(typed)
     view.save()
     screen.settle()
-    boxes = {(at, name): getattr(each, name) for at, each in enumerate(rows) for name in vars(each) if "_edit" in name}
-    boxes |= {(at, "amount"): each.amount for at, each in enumerate(rows)}
-    framed = [place for place, edit in boxes.items() if edit.property("state") == "error"]
+    boxes = {(at, name): getattr(row, name) for at, row in enumerate(rows) for name in vars(row) if "_edit" in name}
+    boxes |= {(at, "amount"): row.amount for at, row in enumerate(rows)}
+    framed = [key for key, edit in boxes.items() if edit.property("state") == "error"]
     assert framed == [(wrong_row, wrong_box)]
     assert view.window().focusWidget() is boxes[framed[0]]
 
@@ -547,10 +484,10 @@ def test_a_scale_that_served_is_read_only_and_duplicated(screen: Screen) -> None
     screen.settle()
     view = screen.page.scale
     assert view.strip.isVisible()
-    assert not view.record.isVisible()
+    assert not view.save_button.isVisible()
     view.duplicate()
     assert view.name.text() == "Barème 2028"
-    assert view.record.isVisible()
+    assert view.save_button.isVisible()
     assert [row.amount.value() for row in view.cards[0].rows] == [300, 600, 900, 1200]
 
 
@@ -568,8 +505,8 @@ def test_the_list_is_exported_as_it_is_shown(screen: Screen, tmp_path: Path) -> 
 
 def test_the_name_of_the_member_gives_way_last(screen: Screen, app: Application, members: dict[str, int]) -> None:
     """« Ancre Rése… », « Ancre Servi… »: nobody could be chosen, while every reference stood there whole."""
-    (due,) = app.dues.dues_of(members["Nacelle"])
-    app.dues.follow_due(FollowDue(id=due.id, version=due.version, promised_on=date(2027, 9, 28)))
+    (due,) = app.dues.member_dues(members["Nacelle"])
+    app.dues.set_due_follow_up(SetDueFollowUp(id=due.id, version=due.version, promised_on=date(2027, 9, 28)))
     table = screen.page.campaign.list.table
     for width in (1366, 1280):
         screen.page.resize(width, 719)
@@ -577,17 +514,17 @@ def test_the_name_of_the_member_gives_way_last(screen: Screen, app: Application,
         assert screen.page.campaign._split.is_panel_shown
         widths = {column.key: table.columnWidth(at) for at, column in enumerate(table.rows_model().columns)}
         assert widths["name"] >= 150, width
-        words = table.fontMetrics().horizontalAdvance("Promesse · 28 sept.")
-        assert widths["follow_up"] > words + 16
+        text_width = table.fontMetrics().horizontalAdvance("Promesse · 28 sept.")
+        assert widths["follow_up"] > text_width + 16
 
 
 def test_a_printed_list_says_what_it_leaves_out_and_what_it_adds_up_to(screen: Screen, app: Application) -> None:
     """The board read the late dues as those of the whole year."""
     view = screen.page.campaign
-    view.list.choose("late")
+    view.list.select_filter("late")
     view.list.search.setText("caillou")
     screen.settle()
-    assert [each.replace("\u00a0", " ") for each in list_of(view.list.table).notes] == [
+    assert [note.replace("\u00a0", " ") for note in build_exportable_list(view.list.table).notes] == [
         "Un filtre est actif : En retard, « caillou ».",
         "appelé 300,00 € · reçu 0,00 € · reste 300,00 €",
     ]
@@ -611,41 +548,41 @@ def test_a_payment_has_its_receipt_until_it_is_cancelled(screen: Screen, app: Ap
     screen.settle()
     view = screen.page.payments
     view.list.table.selectRow(0)
-    screen.qtbot.mouseClick(view.sheet.receipt, Qt.MouseButton.LeftButton)
-    assert screen.went == [Acknowledging((payment,))]
-    (said,) = app.dues_letters.receipts([payment]).addressees
-    assert said.name == "Caillou & Fils"
+    screen.qtbot.mouseClick(view.inspector.receipt, Qt.MouseButton.LeftButton)
+    assert screen.went == [SendReceiptsRoute((payment,))]
+    (recipient,) = app.dues_letters.prepare_receipts([payment]).addressees
+    assert recipient.name == "Caillou & Fils"
     app.undo()
     screen.settle()
-    assert view.sheet.receipt.isHidden()
+    assert view.inspector.receipt.isHidden()
 
 
 def test_the_footer_says_how_many_of_how_many_and_adds_up(screen: Screen) -> None:
     footer = screen.page.campaign.list.footer
-    assert "3 cotisations" in said_by(footer)
-    assert "sur" not in said_by(footer)
+    assert "3 cotisations" in footer_text(footer)
+    assert "sur" not in footer_text(footer)
     screen.page.campaign.list.search.setText("caillou")
     screen.settle()
-    assert "1 cotisation sur 3" in said_by(footer)
-    assert "appelé 300,00\u00a0€" in said_by(footer)
+    assert "1 cotisation sur 3" in footer_text(footer)
+    assert "appelé 300,00\u00a0€" in footer_text(footer)
     screen.page.campaign.list.search.clear()
     screen.page.campaign.list.table.selectAll()
     screen.settle()
-    assert "3 cotisations sélectionnées" in said_by(footer)
-    assert "appelé 2\u202f100,00\u00a0€" in said_by(footer)
+    assert "3 cotisations sélectionnées" in footer_text(footer)
+    assert "appelé 2\u202f100,00\u00a0€" in footer_text(footer)
 
 
-def said_by(footer: QWidget) -> str:
-    return " · ".join(each.text() for each in footer.findChildren(QLabel) if each.text())
+def footer_text(footer: QWidget) -> str:
+    return " · ".join(label.text() for label in footer.findChildren(QLabel) if label.text())
 
 
-def test_the_columns_of_both_lists_come_back(screen: Screen, qtbot: QtBot, look: Theme, app: Application) -> None:
+def test_the_columns_of_both_lists_come_back(screen: Screen, qtbot: QtBot, app_theme: Theme, app: Application) -> None:
     page, settings = screen.page, Settings()
     page.context.settings = settings
-    page.campaign.list.table.layout_of_columns.set_shown("number", True)
-    page.payments.list.table.layout_of_columns.set_shown("bank", True)
+    page.campaign.list.table.column_layout.set_shown("number", True)
+    page.payments.list.table.column_layout.set_shown("bank", True)
     page.save_state()
-    context = make_context(look, look, app, settings)
+    context = make_context(app_theme, app_theme, app, settings)
     again = DuesPage(context)
     qtbot.addWidget(again)
     assert "number" in [column.key for column in again.campaign.list.table.shown_columns()]
@@ -658,15 +595,15 @@ def test_the_columns_of_both_lists_come_back(screen: Screen, qtbot: QtBot, look:
 def test_escape_steps_back_without_losing_anything(screen: Screen) -> None:
     view = screen.page.campaign
     view.list.search.setText("nac")
-    screen.page.step_back()
+    screen.page.on_escape()
     assert view.list.search.text() == ""
-    screen.page.step_back()
+    screen.page.on_escape()
     assert view._split.side.isHidden()
 
 
-def test_on_a_narrow_window_the_panel_covers_the_list(qtbot: QtBot, look: Theme, app: Application) -> None:
-    called(app)
-    screen = Screen(qtbot, look, app, width=900)
+def test_on_a_narrow_window_the_panel_covers_the_list(qtbot: QtBot, app_theme: Theme, app: Application) -> None:
+    prepare_with_dues(app)
+    screen = Screen(qtbot, app_theme, app, width=900)
     assert_no_cut_text(screen.page, allow_elided=True)
     screen.close()
 
@@ -679,14 +616,14 @@ def test_closing_a_year_asks_once(screen: Screen, app: Application) -> None:
         return True
 
     screen.context.ask = answer
-    screen.page.campaign.year.close_year()
+    screen.page.campaign.year_actions.close_year()
     screen.settle()
     assert asked == [
         "Clôturer l’année 2027\u202f? 3 cotisations restent dues et pourront être réglées après la clôture."
     ]
-    sheet = app.dues.campaign_sheet()
-    assert sheet.campaign is not None
-    assert not sheet.campaign.is_open
+    detail = app.dues.campaign_detail()
+    assert detail.campaign is not None
+    assert not detail.campaign.is_open
     assert screen.page.campaign.card.pill.text == "Clôturée"
 
 
@@ -694,17 +631,17 @@ def test_what_is_late_stays_to_be_done_when_another_year_is_called(screen: Scree
     """DUES-03: « Rien ne vous attend », while earlier years were owed."""
     scale_id = app.dues.campaign_draft().scale_id
     assert scale_id is not None
-    app.dues.call_dues(replace(terms(scale_id, year=2028), due_on=date(2028, 3, 31)))
+    app.dues.call_dues(replace(build_dues_call(scale_id, year=2028), due_on=date(2028, 3, 31)))
     screen.settle()
-    sheet = app.dues.campaign_sheet()
-    assert sheet.campaign is not None
-    assert sheet.campaign.year == 2028
-    assert [(late.year, late.figure.count) for late in sheet.late] == [(2027, 3)]
-    screen.page.go_to(LateDues())
+    detail = app.dues.campaign_detail()
+    assert detail.campaign is not None
+    assert detail.campaign.year == 2028
+    assert [(late.year, late.figure.count) for late in detail.late] == [(2027, 3)]
+    screen.page.go_to(LateDuesRoute())
     screen.settle()
     late = [row.name for row in screen.page.debts.list.table.shown_rows() if row.late]
     assert late == ["Atelier Brume", "Caillou & Fils", "Nacelle"]
-    screen.page.go_to(Dues())
+    screen.page.go_to(DuesRoute())
     screen.page.campaign.show_late()
     screen.settle()
     assert screen.page.campaign.card.title.text() == "Campagne 2027"
@@ -715,18 +652,24 @@ def test_the_letters_that_come_next_are_one_click_away(screen: Screen, members: 
     view = screen.page.campaign
     assert view.card.write.text() == "Relancer"
     view.card.write.click()
-    menu = view.row_menu(tuple(view.list.model.rows[:2]))
-    next(each for each in menu.actions() if each.text() == "Relancer").trigger()
-    next(each for each in view.card.more_menu().actions() if each.text() == "Écrire les appels").trigger()
-    assert screen.went == [Reminding(), Reminding((members["Brume"], members["Caillou"])), CallingDues(2027)]
+    menu = view.build_row_menu(tuple(view.list.model.rows[:2]))
+    next(action for action in menu.actions() if action.text() == "Relancer").trigger()
+    next(action for action in view.card.build_more_menu().actions() if action.text() == "Écrire les appels").trigger()
+    assert screen.went == [
+        SendRemindersRoute(),
+        SendRemindersRoute((members["Brume"], members["Caillou"])),
+        SendDuesCallRoute(2027),
+    ]
 
 
-def test_calls_are_written_until_they_left_or_their_day_has_passed(qtbot: QtBot, look: Theme, app: Application) -> None:
+def test_calls_are_written_until_they_left_or_their_day_has_passed(
+    qtbot: QtBot, app_theme: Theme, app: Application
+) -> None:
     prepare(app)
-    app.dues.call_dues(replace(terms(save_scale(app)), called_on=date(2027, 6, 1), due_on=date(2027, 7, 1)))
-    screen = Screen(qtbot, look, app)
+    app.dues.call_dues(replace(build_dues_call(save_scale(app)), called_on=date(2027, 6, 1), due_on=date(2027, 7, 1)))
+    screen = Screen(qtbot, app_theme, app)
     assert screen.page.campaign.card.write.text() == "Écrire les appels"
-    screen.page.campaign.year.mark_sent()
+    screen.page.campaign.year_actions.mark_sent()
     screen.settle()
     assert screen.page.campaign.card.write.isHidden()
     screen.close()
@@ -739,5 +682,5 @@ def test_a_form_that_is_asked_for_right_after_its_row_stays(screen: Screen) -> N
     view.edit_record()
     screen.settle()
     assert isinstance(view._split.form(), SideForm)
-    view.step_back()
+    view.on_escape()
     assert view.payment.payer.text().startswith("Caillou & Fils")

@@ -2,11 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from datetime import date, datetime, time, timedelta
 from pathlib import Path
 from typing import Any
-from zoneinfo import ZoneInfo
 
 import pypdfium2
 import pytest
@@ -15,52 +13,16 @@ from PySide6.QtWidgets import QLineEdit, QMenu
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
-from secretariat.association.commands import CreateAssociation
-from secretariat.base.clock import FixedClock
-from secretariat.directory.places import OneMeeting, Place
-from secretariat.events.commands import BulkEvent, BulkRegistration, CreateEvent
+from secretariat.core.clock import FixedClock
+from secretariat.db.store import Store
 from secretariat.events.rules import EventKind, EventState, EventStatus, RegistrationState
-from secretariat.store.store import Store
-from secretariat.ui.context import UiContext, make_context
-from secretariat.ui.events.page import EventsPage
+from secretariat.overview.routes import MeetingRoute, Route
 from secretariat.ui.theme import Theme
-from tests.ui.looking import assert_accessible, assert_no_cut_text
-from tests.ui.windows import preview_shown
-
-PARIS = ZoneInfo("Europe/Paris")
-MORNING = datetime(2027, 6, 1, 8, 40, tzinfo=PARIS)
-
-
-def event(on: date, title: str, kind: EventKind, *people: str, hour: int = 14, **changes: Any) -> BulkEvent:
-    start = datetime.combine(on, time(hour))
-    end = start + changes.pop("length", timedelta(hours=2))
-    state = changes.pop("state", EventState.OPEN)
-    details = CreateEvent(
-        title=title,
-        kind=kind,
-        starts_on=start.date(),
-        starts=start.time(),
-        ends_on=end.date(),
-        ends=end.time(),
-        **{"place": "Salle Lavande", "city": "Clairvent", **changes},
-    )
-    registrations = tuple(
-        BulkRegistration(name=name, organisation_name="Quai Libre", registered_at=MORNING) for name in people
-    )
-    return BulkEvent(details=details, state=state, registrations=registrations)
-
-
-@pytest.fixture
-def clock() -> FixedClock:
-    return FixedClock(MORNING)
-
-
-@pytest.fixture
-def app(tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
-    made = Application(Store.create(tmp_path / "events.secretariat", clock=clock, actor="Camille", seat="seat-1"))
-    made.association.create_association(CreateAssociation(name="Arvenne Numérique"))
-    yield made
-    made.close()
+from tests.helpers.ui.events_page import PARIS, Screen, event, show
+from tests.helpers.ui.events_page import app as app
+from tests.helpers.ui.events_page import clock as clock
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.windows import preview_shown
 
 
 @pytest.fixture
@@ -89,49 +51,16 @@ def filled(app: Application) -> Application:
     return app
 
 
-class Screen:
-    """The page with what a test needs around it."""
-
-    def __init__(self, page: EventsPage, context: UiContext) -> None:
-        self.page, self.context = page, context
-        self.notices: list[Any] = []
-        context.notices.posted.connect(self.notices.append)
-
-    def settle(self) -> None:
-        """Wait until every job, and every job it started, has answered."""
-        from PySide6.QtCore import QCoreApplication
-
-        for _round in range(6):
-            self.context.runner.wait_idle()
-            QCoreApplication.processEvents()
-
-    def titles(self) -> list[str]:
-        return [entry.title for entry in self.page.model.shown_rows()]
-
-
-def show(qtbot: QtBot, look: Theme, app: Application, size: tuple[int, int] = (1366, 719)) -> Screen:
-    context = make_context(look, look, app)
-    app.changes.subscribe(context.feed.post)
-    page = EventsPage(context)
-    qtbot.addWidget(page)
-    page.resize(*size)
-    page.show()
-    screen = Screen(page, context)
-    page.activate()
-    screen.settle()
-    return screen
-
-
 @pytest.fixture
-def screen(qtbot: QtBot, look: Theme, filled: Application) -> Screen:
-    return show(qtbot, look, filled)
+def screen(qtbot: QtBot, app_theme: Theme, filled: Application) -> Screen:
+    return show(qtbot, app_theme, filled)
 
 
 def test_today_and_what_runs_are_shown_first(screen: Screen) -> None:
     page = screen.page
     assert page.month.day == date(2027, 6, 1)
-    assert page.panel.sheet is not None
-    assert page.panel.sheet.row.title == "Petit déjeuner IA"
+    assert page.panel.detail is not None
+    assert page.panel.detail.row.title == "Petit déjeuner IA"
     assert page.bar.year.text() == "1 tenus sur 6 en 2027"
     assert page.bar.chips.chip("").text() == "Tous 6"
     assert page.bar.chips.chip("club").text() == "Clubs 2"
@@ -147,9 +76,9 @@ def test_the_screen_has_no_cut_text_and_every_control_a_name(screen: Screen) -> 
 
 @pytest.mark.parametrize("size", [(1366, 639), (900, 451), (1920, 1031)])
 def test_the_screen_fits_small_and_large_windows(
-    qtbot: QtBot, look: Theme, filled: Application, size: tuple[int, int]
+    qtbot: QtBot, app_theme: Theme, filled: Application, size: tuple[int, int]
 ) -> None:
-    screen = show(qtbot, look, filled, size)
+    screen = show(qtbot, app_theme, filled, size)
     assert (screen.page.width(), screen.page.height()) == size
     assert_no_cut_text(screen.page)
     screen.page.new_record()
@@ -179,8 +108,8 @@ def test_the_month_is_walked_with_the_keyboard(screen: Screen, qtbot: QtBot) -> 
     for _press in range(2):
         qtbot.keyClick(month, Qt.Key.Key_Space)
         screen.settle()
-        assert screen.page.panel.sheet is not None
-        chosen.append(screen.page.panel.sheet.row.title)
+        assert screen.page.panel.detail is not None
+        chosen.append(screen.page.panel.detail.row.title)
     assert chosen == ["Formation RGPD", "Afterwork d’été"]
 
 
@@ -199,15 +128,15 @@ def test_another_year_is_read_when_the_month_leaves_this_one(screen: Screen, qtb
 def test_an_event_is_opened_by_a_click_and_its_place_found(screen: Screen, qtbot: QtBot) -> None:
     month = screen.page.month
     month.grab()
-    box, entry = next((box, entry) for box, entry in month._zones if entry.title == "Club Cyber")
+    box, entry = next((box, entry) for box, entry in month._entry_rects if entry.title == "Club Cyber")
     qtbot.mouseClick(month, Qt.MouseButton.LeftButton, pos=box.center())
     screen.settle()
     panel = screen.page.panel
-    assert panel.sheet is not None
-    assert panel.sheet.row.title == entry.title
+    assert panel.detail is not None
+    assert panel.detail.row.title == entry.title
     assert panel._state.text == "Complet"
     assert panel._where.text() == "Salle Lavande, Clairvent · 1 place"
-    assert panel.door.beside.text() == "plus aucune place"
+    assert panel.check_in.status_label.text() == "plus aucune place"
 
 
 def test_a_family_is_filtered_in_month_and_list(screen: Screen) -> None:
@@ -235,7 +164,7 @@ def test_the_search_looks_through_the_whole_year(screen: Screen, qtbot: QtBot) -
     field.setText("visite galerne")
     qtbot.waitUntil(lambda: screen.titles() == ["Visite Galerne"])
     assert screen.page.bar.chips.chip("club").text() == "Clubs 1"
-    screen.page.step_back()
+    screen.page.on_escape()
     assert "Visite Galerne" not in screen.titles()
 
 
@@ -251,9 +180,9 @@ def test_an_event_is_created_on_the_day_of_the_keyboard(screen: Screen, qtbot: Q
     assert form.fields["kind"].control.hasFocus()
     qtbot.keyClick(title, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
     screen.settle()
-    assert page.panel.sheet is not None
-    assert page.panel.sheet.row.title == "Visite usine"
-    assert page.panel.sheet.row.starts_at == datetime(2027, 6, 10, 9, tzinfo=PARIS)
+    assert page.panel.detail is not None
+    assert page.panel.detail.row.title == "Visite usine"
+    assert page.panel.detail.row.starts_at == datetime(2027, 6, 10, 9, tzinfo=PARIS)
     assert screen.context.drafts.names() == ()
     assert page.bar.chips.chip("").text() == "Tous 7"
 
@@ -265,7 +194,7 @@ def test_the_form_says_what_is_wrong_where_it_is(screen: Screen) -> None:
     form.fields["ends"].control.setText("7h")
     form.fields["capacity"].control.setText("beaucoup")
     page.editor.submit()
-    assert form.wrong_keys() == ("title", "ends", "capacity")
+    assert form.invalid_keys() == ("title", "ends", "capacity")
     assert page.editor.problems.isVisible()
     for key, text in (("title", "Gala"), ("ends", "12h"), ("capacity", "")):
         form.fields[key].control.setText(text)
@@ -274,7 +203,7 @@ def test_the_form_says_what_is_wrong_where_it_is(screen: Screen) -> None:
     form.fields["starts"].control.setText("2h30")
     page.editor.submit()
     screen.settle()
-    assert form.wrong_keys() == ("starts",), "the clocks jump over this hour: only the service knows"
+    assert form.invalid_keys() == ("starts",), "the clocks jump over this hour: only the service knows"
 
 
 def test_an_event_without_its_hours_is_asked_for_them(screen: Screen) -> None:
@@ -283,24 +212,24 @@ def test_an_event_without_its_hours_is_asked_for_them(screen: Screen) -> None:
     for key, text in (("title", "Gala"), ("starts", ""), ("ends", "")):
         page.editor.form.fields[key].control.setText(text)
     page.editor.submit()
-    assert page.editor.form.wrong_keys() == ("starts", "ends")
+    assert page.editor.form.invalid_keys() == ("starts", "ends")
 
 
 @pytest.mark.parametrize("year", [2, 9999])
 def test_an_event_that_an_older_file_dates_absurdly_is_shown_and_corrected(
     screen: Screen, app: Application, year: int
 ) -> None:
-    from secretariat.events.records import Event
+    from secretariat.events.models import Event
 
     page = screen.page
-    assert page.panel.sheet is not None
-    event_id = page.panel.sheet.row.id
+    assert page.panel.detail is not None
+    event_id = page.panel.detail.row.id
 
     def misdate(_progress: object) -> None:
         with app.store.write("Misdated") as unit:
-            found = unit.load(Event, event_id)
-            found.starts_at = datetime(year, 12, 31, 8, tzinfo=PARIS)
-            found.ends_at = datetime(year, 12, 31, 22, tzinfo=PARIS)
+            record = unit.load(Event, event_id)
+            record.starts_at = datetime(year, 12, 31, 8, tzinfo=PARIS)
+            record.ends_at = datetime(year, 12, 31, 22, tzinfo=PARIS)
 
     screen.context.runner.submit(misdate)
     screen.settle()
@@ -310,7 +239,7 @@ def test_an_event_that_an_older_file_dates_absurdly_is_shown_and_corrected(
     assert page.month.day.year == (2200 if year > 2200 else 1800)
     page.edit_record()
     page.editor.submit()
-    assert page.editor.form.wrong_keys() == ("starts_on", "ends_on")
+    assert page.editor.form.invalid_keys() == ("starts_on", "ends_on")
 
 
 def test_a_start_moved_from_a_wrong_year_moves_the_end_without_harm(screen: Screen) -> None:
@@ -322,7 +251,7 @@ def test_a_start_moved_from_a_wrong_year_moves_the_end_without_harm(screen: Scre
         form.fields["ends_on"].control.setText(end)
         form._move_end()
     page.editor.submit()
-    assert form.wrong_keys() == ("title", "starts_on", "ends_on")
+    assert form.invalid_keys() == ("title", "starts_on", "ends_on")
 
 
 def test_the_end_follows_the_start(screen: Screen, qtbot: QtBot) -> None:
@@ -345,23 +274,23 @@ def test_what_was_typed_is_offered_again(screen: Screen, qtbot: QtBot) -> None:
     page.new_record()
     assert title.text() == "Gala"
     assert page.editor.draft_pill.isVisible()
-    page.editor.give_up()
+    page.editor.discard_and_close()
     page.new_record()
     assert title.text() == ""
 
 
 def test_a_unique_name_is_checked_in_by_enter(screen: Screen, qtbot: QtBot) -> None:
-    door = screen.page.panel.door
+    door = screen.page.panel.check_in
     qtbot.keyClicks(door.field, "toumi")
     qtbot.keyClick(door.field, Qt.Key.Key_Return)
     screen.settle()
     assert door.result.text.text() == "Yasmine Toumi est présent"
     assert "8\u00a0h\u00a040" in door.result.detail.text()
     assert door.field.text() == ""
-    sheet = screen.page.panel.sheet
-    assert sheet is not None
-    assert (sheet.row.counts.present, sheet.row.counts.expected) == (1, 2)
-    assert door.beside.text().startswith("en cours depuis")
+    detail = screen.page.panel.detail
+    assert detail is not None
+    assert (detail.row.counts.present, detail.row.counts.expected) == (1, 2)
+    assert door.status_label.text().startswith("en cours depuis")
     qtbot.keyClicks(door.field, "toumi")
     qtbot.keyClick(door.field, Qt.Key.Key_Return)
     screen.settle()
@@ -369,13 +298,13 @@ def test_a_unique_name_is_checked_in_by_enter(screen: Screen, qtbot: QtBot) -> N
 
 
 def test_a_check_in_is_taken_back_at_once(screen: Screen, qtbot: QtBot, app: Application) -> None:
-    door = screen.page.panel.door
-    door.desk.check_in(door.model.rows[0].id)
+    door = screen.page.panel.check_in
+    door.controller.check_in(door.model.rows[0].id)
     screen.settle()
     qtbot.mouseClick(door.result.undo, Qt.MouseButton.LeftButton)
     screen.settle()
-    assert screen.page.panel.sheet is not None
-    assert screen.page.panel.sheet.row.counts.present == 0
+    assert screen.page.panel.detail is not None
+    assert screen.page.panel.detail.row.counts.present == 0
     assert not door.result.isVisible()
 
 
@@ -388,19 +317,19 @@ def menu_of(door: Any) -> QMenu:
 def test_the_list_and_the_panel_count_the_registered_alike(screen: Screen, app: Application) -> None:
     page = screen.page
     page.bar.segment.choose("list")
-    assert page.panel.sheet is not None
-    excused = page.panel.sheet.registrations[0]
+    assert page.panel.detail is not None
+    excused = page.panel.detail.registrations[0]
     screen.context.runner.submit(
         lambda _progress: app.events.mark_registration(excused.id, RegistrationState.EXCUSED, excused.version)
     )
     screen.settle()
-    assert page.panel.sheet.row.counts.registered == 3
+    assert page.panel.detail.row.counts.registered == 3
     (row,) = [entry for entry in page.model.shown_rows() if entry.title == "Petit déjeuner IA"]
     assert row.registered == "3 / 10"
 
 
 def test_two_people_who_answer_are_offered(screen: Screen, qtbot: QtBot) -> None:
-    door = screen.page.panel.door
+    door = screen.page.panel.check_in
     qtbot.keyClicks(door.field, "hugo")
     qtbot.keyClick(door.field, Qt.Key.Key_Return)
     menu = menu_of(door)
@@ -412,7 +341,7 @@ def test_two_people_who_answer_are_offered(screen: Screen, qtbot: QtBot) -> None
 
 
 def test_a_name_that_nobody_has_says_what_entree_does(screen: Screen, qtbot: QtBot) -> None:
-    door = screen.page.panel.door
+    door = screen.page.panel.check_in
     qtbot.keyClicks(door.field, "zinedine")
     assert not door.people.isVisible()
     assert door.empty.isVisible()
@@ -424,7 +353,7 @@ def test_a_name_that_nobody_has_says_what_entree_does(screen: Screen, qtbot: QtB
 
 
 def test_an_unknown_name_enters_as_a_guest(screen: Screen, qtbot: QtBot) -> None:
-    door = screen.page.panel.door
+    door = screen.page.panel.check_in
     qtbot.keyClicks(door.field, "Olivier Perrot, Ville")
     qtbot.keyClick(door.field, Qt.Key.Key_Return)
     screen.settle()
@@ -433,14 +362,14 @@ def test_an_unknown_name_enters_as_a_guest(screen: Screen, qtbot: QtBot) -> None
     menu.close()
     screen.settle()
     assert door.result.detail.text().startswith("Ville")
-    assert screen.page.panel.sheet is not None
-    assert screen.page.panel.sheet.row.counts.present == 1
+    assert screen.page.panel.detail is not None
+    assert screen.page.panel.detail.row.counts.present == 1
 
 
 def test_before_the_day_people_are_registered_up_to_the_waiting_list(screen: Screen, qtbot: QtBot) -> None:
     screen.page.show_record(2)
     screen.settle()
-    door = screen.page.panel.door
+    door = screen.page.panel.check_in
     assert door.title.text() == "Inscriptions"
     qtbot.keyClicks(door.field, "Ines Carlier")
     qtbot.keyClick(door.field, Qt.Key.Key_Return)
@@ -450,8 +379,8 @@ def test_before_the_day_people_are_registered_up_to_the_waiting_list(screen: Scr
     menu.close()
     screen.settle()
     assert door.result.text.text().startswith("Ines Carlier est en liste d’attente")
-    assert screen.page.panel.sheet is not None
-    assert screen.page.panel.sheet.row.counts.waiting == 1
+    assert screen.page.panel.detail is not None
+    assert screen.page.panel.detail.row.counts.waiting == 1
 
 
 def test_an_event_leaves_with_its_month(screen: Screen, qtbot: QtBot) -> None:
@@ -469,39 +398,41 @@ def test_an_event_leaves_with_its_month(screen: Screen, qtbot: QtBot) -> None:
 
 def test_delete_withdraws_a_registration_and_cancels_an_event(screen: Screen, qtbot: QtBot, app: Application) -> None:
     page = screen.page
-    people = page.panel.door.people
+    people = page.panel.check_in.people
     people.step(1)
     qtbot.keyClick(people, Qt.Key.Key_Delete)
     screen.settle()
-    assert page.panel.sheet is not None
-    states = [row.state for row in page.panel.sheet.registrations]
+    assert page.panel.detail is not None
+    states = [row.state for row in page.panel.detail.registrations]
     assert states.count(RegistrationState.CANCELLED) == 1
     page.bar.segment.choose("list")
     page.list.select_id("event:3")
     screen.settle()
     qtbot.keyClick(page.list, Qt.Key.Key_Delete)
     screen.settle()
-    assert page.panel.sheet.row.status is EventStatus.CANCELLED
+    assert page.panel.detail.row.status is EventStatus.CANCELLED
 
 
 def test_the_menu_offers_what_makes_sense(screen: Screen) -> None:
     page = screen.page
-    sheet = page.panel.sheet
-    assert sheet is not None
-    texts = [action.text() for action in page.actions_of.menu(sheet, page.edit_record).actions() if action.text()]
+    detail = page.panel.detail
+    assert detail is not None
+    texts = [
+        action.text() for action in page.outbox_actions.build_menu(detail, page.edit_record).actions() if action.text()
+    ]
     assert "Supprimer l’événement" not in texts, "it has registrations"
     assert texts[:3] == ["Modifier", "Refaire…", "Clore les inscriptions"]
     page.show_record(3)
     screen.settle()
-    assert page.panel.sheet is not None
-    menu = page.actions_of.menu(page.panel.sheet, page.edit_record)
+    assert page.panel.detail is not None
+    menu = page.outbox_actions.build_menu(page.panel.detail, page.edit_record)
     next(action for action in menu.actions() if action.text() == "Supprimer l’événement").trigger()
     screen.settle()
     assert page.bar.chips.chip("").text() == "Tous 5"
 
 
-def test_an_empty_file_explains_itself(qtbot: QtBot, look: Theme, app: Application) -> None:
-    screen = show(qtbot, look, app)
+def test_an_empty_file_explains_itself(qtbot: QtBot, app_theme: Theme, app: Application) -> None:
+    screen = show(qtbot, app_theme, app)
     page = screen.page
     assert page._right.isHidden()
     page.bar.segment.choose("list")
@@ -546,30 +477,30 @@ def test_the_people_of_an_event_are_exported_as_a_table(screen: Screen, tmp_path
     """IMPORT-18"""
     target = tmp_path / "inscrits.csv"
     screen.context.ask_save = lambda *_args: target
-    sheet = screen.page.panel.sheet
-    assert sheet is not None
-    menu = screen.page.actions_of.menu(sheet, screen.page.edit_record)
+    detail = screen.page.panel.detail
+    assert detail is not None
+    menu = screen.page.outbox_actions.build_menu(detail, screen.page.edit_record)
     next(action for action in menu.actions() if action.text() == "Exporter les participants…").trigger()
     screen.settle()
     headers, *lines = target.read_text("utf-8-sig").splitlines()
     assert headers == "Nom;Organisme;Numéro d’adhérent;E-mail;Prix à payer;Notes;Statut;Inscrit par"
-    assert len(lines) == sum(row.state is not RegistrationState.CANCELLED for row in sheet.registrations)
+    assert len(lines) == sum(row.state is not RegistrationState.CANCELLED for row in detail.registrations)
 
 
 def test_a_change_made_elsewhere_is_shown(screen: Screen, app: Application, tmp_path: Path, clock: FixedClock) -> None:
-    other = Application(Store.open(tmp_path / "events.secretariat", clock=clock, seat="seat-2"))
+    other = Application(Store.open(tmp_path / "events.secretariat", clock=clock, workstation="seat-2"))
     screen.context.runner.submit(lambda _progress: other.events.cancel_event(1))
     screen.settle()
     screen.context.runner.submit(lambda _progress: app.store.poll())
     screen.settle()
     other.close()
     assert screen.page.panel._state.text == "Annulé"
-    assert not screen.page.panel.door.field.isEnabled()
+    assert not screen.page.panel.check_in.field.isEnabled()
 
 
 def test_more_than_a_day_can_show_is_listed(screen: Screen, qtbot: QtBot) -> None:
     month = screen.page.month
-    month.open_day(date(2027, 6, 8), QPoint(10, 10))
+    month.open_day_menu(date(2027, 6, 8), QPoint(10, 10))
     (menu,) = [menu for menu in month.findChildren(QMenu) if menu.isVisible()]
     assert [action.text() for action in menu.actions()] == ["9\u00a0h   Formation RGPD", "18\u00a0h   Afterwork d’été"]
     menu.close()
@@ -587,28 +518,28 @@ def test_a_meeting_shares_the_month_and_opens_on_its_own_tab(screen: Screen, app
     (entry,) = screen.page.month.entries_on(date(2027, 6, 17))
     assert (entry.title, entry.tone, entry.hour) == ("AG ordinaire", "accent", "18\u00a0h\u00a030")
     assert screen.page.bar.chips.chip("body").text() == "Instances 2"
-    went: list[Place] = []
+    went: list[Route] = []
     screen.context.go_to = went.append
     screen.page.month.entry_chosen.emit(entry.id)
-    assert went == [OneMeeting(entry.record_id)]
+    assert went == [MeetingRoute(entry.record_id)]
 
 
 def test_the_door_takes_the_focus_back_while_people_arrive(screen: Screen) -> None:
-    door = screen.page.panel.door
+    door = screen.page.panel.check_in
     door._go_to_people()
     assert door.people.hasFocus()
-    assert door._back.isActive()
-    door._back.timeout.emit()
+    assert door._refocus_timer.isActive()
+    door._refocus_timer.timeout.emit()
     assert door.field.hasFocus()
     screen.page.show_record(2)
     screen.settle()
     door._go_to_people()
-    door._back.timeout.emit()
+    door._refocus_timer.timeout.emit()
     assert door.people.hasFocus(), "nobody arrives before the day"
 
 
 def printed(screen: Screen, target: Path) -> str:
-    """The words of the list that is printed now."""
+    """Print the current list to PDF and return its text."""
     screen.context.ask_save = lambda *_args: target
     screen.page.print_rows()
     screen.settle()
@@ -621,26 +552,26 @@ def printed(screen: Screen, target: Path) -> str:
 
 
 def test_the_month_is_printed_as_a_list(screen: Screen, tmp_path: Path) -> None:
-    words = printed(screen, tmp_path / "juin.pdf")
-    assert "Petit déjeuner IA" in words
-    assert "Lieu" in words
+    text = printed(screen, tmp_path / "juin.pdf")
+    assert "Petit déjeuner IA" in text
+    assert "Lieu" in text
 
 
 def test_the_list_is_printed_with_its_columns_and_its_filter(screen: Screen, tmp_path: Path, qtbot: QtBot) -> None:
     screen.page.search_field().setText("afterwork")
-    screen.page.list.layout_of_columns.set_shown("place", False)
+    screen.page.list.column_layout.set_shown("place", False)
     qtbot.waitUntil(lambda: len(screen.titles()) == 1)
-    words = printed(screen, tmp_path / "juin.pdf")
-    assert "Afterwork" in words
-    assert "Petit déjeuner IA" not in words
-    assert "Lieu" not in words
+    text = printed(screen, tmp_path / "juin.pdf")
+    assert "Afterwork" in text
+    assert "Petit déjeuner IA" not in text
+    assert "Lieu" not in text
 
 
 def test_the_list_is_exported_with_its_columns_and_its_order(screen: Screen, tmp_path: Path) -> None:
     target = tmp_path / "liste.csv"
     screen.context.ask_save = lambda *_args: target
     screen.page.bar.segment.choose("list")
-    screen.page.list.layout_of_columns.set_shown("place", False)
+    screen.page.list.column_layout.set_shown("place", False)
     screen.page.model.sort_by("title", descending=True)
     screen.page.export_rows()
     screen.settle()

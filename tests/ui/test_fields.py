@@ -16,18 +16,18 @@ from PySide6.QtGui import QFocusEvent
 from PySide6.QtWidgets import QApplication, QLineEdit, QPlainTextEdit, QWidget
 from pytestqt.qtbot import QtBot
 
-from secretariat.base.dates import Tense
-from secretariat.base.errors import Invalid, Refusal
-from secretariat.base.money import XPF
-from secretariat.ui.drafts import Drafts
+from secretariat.core.dates import DateTense
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.money import XPF
+from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.theme import Theme
-from secretariat.ui.widgets.dates import DateEdit, TimeEdit
-from secretariat.ui.widgets.editor import Editor
-from secretariat.ui.widgets.fields import ComboField, FieldRow, SearchField
-from secretariat.ui.widgets.form import Form
-from secretariat.ui.widgets.tags import CommuneCompleter, TagsEdit
-from secretariat.ui.widgets.values import CountEdit, MoneyEdit, ValueEdit
-from tests.ui.looking import assert_accessible, assert_no_cut_text
+from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.form import FormWidget
+from secretariat.ui.widgets.form_fields import ComboField, FieldRow, SearchField
+from secretariat.ui.widgets.record_editor import RecordEditor
+from secretariat.ui.widgets.tag_and_town_fields import CommuneCompleter, TagsEdit
+from secretariat.ui.widgets.value_fields import CountEdit, MoneyEdit, ValueEdit
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 
 TODAY = date(2027, 6, 1)
 
@@ -36,7 +36,7 @@ def leave(widget: QWidget) -> None:
     QApplication.sendEvent(widget, QFocusEvent(QEvent.Type.FocusOut))
 
 
-def test_the_point_of_the_keypad_is_a_comma(qtbot: QtBot, look: Theme) -> None:
+def test_the_point_of_the_keypad_is_a_comma(qtbot: QtBot, app_theme: Theme) -> None:
     field = MoneyEdit()
     qtbot.addWidget(field)
     qtbot.keyClicks(field, "12")
@@ -48,11 +48,11 @@ def test_the_point_of_the_keypad_is_a_comma(qtbot: QtBot, look: Theme) -> None:
 
 @given(amount=st.decimals(min_value=-99999, max_value=99999, places=2))
 @settings(max_examples=60, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
-def test_an_amount_shown_is_read_back_as_it_was(look: Theme, amount: Decimal) -> None:
+def test_an_amount_shown_is_read_back_as_it_was(app_theme: Theme, amount: Decimal) -> None:
     assert MoneyEdit(amount).value() == amount
 
 
-def test_an_amount_is_written_out_when_the_field_is_left(qtbot: QtBot, look: Theme) -> None:
+def test_an_amount_is_written_out_when_the_field_is_left(qtbot: QtBot, app_theme: Theme) -> None:
     field = MoneyEdit()
     qtbot.addWidget(field)
     field.show()
@@ -68,11 +68,11 @@ def test_an_amount_is_written_out_when_the_field_is_left(qtbot: QtBot, look: The
         (MoneyEdit, Decimal(310)),
         (TimeEdit, time(18, 30)),
         (CountEdit, 38),
-        (lambda: DateEdit(Tense.PAST, today=lambda: TODAY), TODAY),
+        (lambda: DateEdit(DateTense.PAST, today=lambda: TODAY), TODAY),
     ],
 )
 def test_typing_replaces_a_value_that_was_there_or_that_came_under_the_keyboard(
-    qtbot: QtBot, look: Theme, make: Callable[[], ValueEdit[Any]], shown: object
+    qtbot: QtBot, app_theme: Theme, make: Callable[[], ValueEdit[Any]], shown: object
 ) -> None:
     """An amount proposed under the cursor became « 300310,00 € »."""
     field = make()
@@ -92,16 +92,16 @@ def test_typing_replaces_a_value_that_was_there_or_that_came_under_the_keyboard(
     assert field.text() == "300"
 
 
-def test_a_wrong_amount_is_refused_in_words_and_francs_have_no_decimals(qtbot: QtBot, look: Theme) -> None:
+def test_a_wrong_amount_is_refused_in_words_and_francs_have_no_decimals(qtbot: QtBot, app_theme: Theme) -> None:
     field = MoneyEdit()
     qtbot.addWidget(field)
     field.setText("douze")
     assert field.value() is None
-    with pytest.raises(Refusal):
+    with pytest.raises(UserError):
         field.checked_value()
     field.set_currency(XPF)
     field.setText("10,5")
-    with pytest.raises(Refusal):
+    with pytest.raises(UserError):
         field.checked_value()
 
 
@@ -115,15 +115,15 @@ def test_a_wrong_amount_is_refused_in_words_and_francs_have_no_decimals(qtbot: Q
         ("31/02/2027", None),
     ],
 )
-def test_days_are_understood_as_people_write_them(qtbot: QtBot, look: Theme, typed: str, day: date | None) -> None:
-    field = DateEdit(Tense.PAST, today=lambda: TODAY)
+def test_days_are_understood_as_people_write_them(qtbot: QtBot, app_theme: Theme, typed: str, day: date | None) -> None:
+    field = DateEdit(DateTense.PAST, today=lambda: TODAY)
     qtbot.addWidget(field)
     qtbot.keyClicks(field, typed)
     assert field.value() == day
 
 
-def test_keys_put_today_and_change_the_day(qtbot: QtBot, look: Theme) -> None:
-    field = DateEdit(Tense.EITHER, today=lambda: TODAY)
+def test_keys_put_today_and_change_the_day(qtbot: QtBot, app_theme: Theme) -> None:
+    field = DateEdit(DateTense.EITHER, today=lambda: TODAY)
     qtbot.addWidget(field)
     qtbot.keyClick(field, Qt.Key.Key_Semicolon, Qt.KeyboardModifier.ControlModifier)
     assert field.value() == TODAY
@@ -134,9 +134,9 @@ def test_keys_put_today_and_change_the_day(qtbot: QtBot, look: Theme) -> None:
     assert field.value() == date(2027, 5, 31)
 
 
-def test_keys_stay_within_the_years_that_may_be_typed(qtbot: QtBot, look: Theme) -> None:
+def test_keys_stay_within_the_years_that_may_be_typed(qtbot: QtBot, app_theme: Theme) -> None:
     today = date(2199, 6, 1)
-    field = DateEdit(Tense.ENTRY, date(2200, 12, 31), today=lambda: today)
+    field = DateEdit(DateTense.ENTRY, date(2200, 12, 31), today=lambda: today)
     qtbot.addWidget(field)
     qtbot.keyClick(field, Qt.Key.Key_Up)
     assert field.value() == date(2200, 12, 31)
@@ -148,10 +148,10 @@ def test_keys_stay_within_the_years_that_may_be_typed(qtbot: QtBot, look: Theme)
     assert field.value() == today, "a day that an old file holds and nobody can mean"
 
 
-def test_the_calendar_starts_on_monday_and_closes_on_a_choice(qtbot: QtBot, look: Theme) -> None:
+def test_the_calendar_starts_on_monday_and_closes_on_a_choice(qtbot: QtBot, app_theme: Theme) -> None:
     from PySide6.QtWidgets import QCalendarWidget
 
-    field = DateEdit(Tense.EITHER, TODAY, today=lambda: TODAY)
+    field = DateEdit(DateTense.EITHER, TODAY, today=lambda: TODAY)
     qtbot.addWidget(field)
     field.show()
     field.open_calendar()
@@ -161,7 +161,7 @@ def test_the_calendar_starts_on_monday_and_closes_on_a_choice(qtbot: QtBot, look
     assert field.value() == date(2027, 6, 3)
 
 
-def test_hours_are_understood_and_move_by_a_quarter(qtbot: QtBot, look: Theme) -> None:
+def test_hours_are_understood_and_move_by_a_quarter(qtbot: QtBot, app_theme: Theme) -> None:
     field = TimeEdit()
     qtbot.addWidget(field)
     qtbot.keyClicks(field, "18h30")
@@ -170,7 +170,7 @@ def test_hours_are_understood_and_move_by_a_quarter(qtbot: QtBot, look: Theme) -
     assert field.value() == time(18, 45)
 
 
-def test_a_postcode_fills_its_only_town(qtbot: QtBot, look: Theme) -> None:
+def test_a_postcode_fills_its_only_town(qtbot: QtBot, app_theme: Theme) -> None:
     code, town = QLineEdit(), QLineEdit()
     qtbot.addWidget(code)
     qtbot.addWidget(town)
@@ -179,8 +179,8 @@ def test_a_postcode_fills_its_only_town(qtbot: QtBot, look: Theme) -> None:
     assert town.text() == "Brioude"
 
 
-def test_a_town_that_is_not_the_postcode_s_makes_room(qtbot: QtBot, look: Theme) -> None:
-    form = Form()
+def test_a_town_that_is_not_the_postcode_s_makes_room(qtbot: QtBot, app_theme: Theme) -> None:
+    form = FormWidget()
     qtbot.addWidget(form)
     form.add("postcode", "Code postal", QLineEdit())
     form.add("city", "Ville", QLineEdit())
@@ -204,7 +204,7 @@ def test_a_town_that_is_not_the_postcode_s_makes_room(qtbot: QtBot, look: Theme)
     assert form.fields["city"].state == ""
 
 
-def test_tags_are_added_once_and_taken_away(qtbot: QtBot, look: Theme) -> None:
+def test_tags_are_added_once_and_taken_away(qtbot: QtBot, app_theme: Theme) -> None:
     field = TagsEdit(["Audit"], name="Domaines")
     qtbot.addWidget(field)
     inner = field.findChild(QLineEdit)
@@ -215,18 +215,18 @@ def test_tags_are_added_once_and_taken_away(qtbot: QtBot, look: Theme) -> None:
     assert field.value() == ("Audit",)
 
 
-def test_escape_empties_a_search_and_the_arrow_leaves_it(qtbot: QtBot, look: Theme) -> None:
+def test_escape_empties_a_search_and_the_arrow_leaves_it(qtbot: QtBot, app_theme: Theme) -> None:
     field = SearchField("Nom, SIRET, ville…", key="Ctrl+F")
     qtbot.addWidget(field)
     with qtbot.waitSignal(field.searched, check_params_cb=lambda text: text == "cob"):
         qtbot.keyClicks(field, "cob")
-    with qtbot.waitSignal(field.left_down):
+    with qtbot.waitSignal(field.list_focus_requested):
         qtbot.keyClick(field, Qt.Key.Key_Down)
     qtbot.keyClick(field, Qt.Key.Key_Escape)
     assert field.text() == ""
 
 
-def test_a_field_says_one_thing_at_a_time_and_tells_screen_readers(qtbot: QtBot, look: Theme) -> None:
+def test_a_field_says_one_thing_at_a_time_and_tells_screen_readers(qtbot: QtBot, app_theme: Theme) -> None:
     field = FieldRow("SIRET", QLineEdit(), help="14 chiffres")
     qtbot.addWidget(field)
     assert field.message == "14 chiffres"
@@ -236,36 +236,36 @@ def test_a_field_says_one_thing_at_a_time_and_tells_screen_readers(qtbot: QtBot,
     assert (field.state, field.message) == ("help", "14 chiffres")
 
 
-def a_form() -> Form:
-    form = Form()
-    form.section("Identité")
+def a_form() -> FormWidget:
+    form = FormWidget()
+    form.add_section("Identité")
     form.add("name", "Raison sociale", QLineEdit(), 9, required=True)
     form.add("legal_form", "Forme juridique", ComboField([("sas", "SAS"), ("sarl", "SARL")]), 3)
     form.add("jobs", "Effectif", QLineEdit(), 4, check=lambda text: None if text.isdigit() else ("error", "Un nombre."))
     form.add("note", "Note", QPlainTextEdit(), 12)
-    form.add("paid_on", "Date", DateEdit(Tense.PAST, today=lambda: TODAY), 4)
+    form.add("paid_on", "Date", DateEdit(DateTense.PAST, today=lambda: TODAY), 4)
     return form
 
 
 @pytest.fixture
-def editor(qtbot: QtBot, look: Theme) -> Editor:
-    made = Editor(
+def editor(qtbot: QtBot, app_theme: Theme) -> RecordEditor:
+    form_editor = RecordEditor(
         a_form(),
         lambda values: values,
         title="Nouvel adhérent",
         verb="Créer l’adhérent",
-        drafts=Drafts(),
+        drafts=FormDrafts(),
         draft_name="member:new",
     )
-    qtbot.addWidget(made)
-    made.resize(744, 640)
-    made.show()
-    qtbot.waitExposed(made)
-    made.begin({"legal_form": "sarl"})
-    return made
+    qtbot.addWidget(form_editor)
+    form_editor.resize(744, 640)
+    form_editor.show()
+    qtbot.waitExposed(form_editor)
+    form_editor.begin({"legal_form": "sarl"})
+    return form_editor
 
 
-def test_entry_goes_from_field_to_field_and_records_in_the_last(editor: Editor, qtbot: QtBot) -> None:
+def test_entry_goes_from_field_to_field_and_records_in_the_last(editor: RecordEditor, qtbot: QtBot) -> None:
     fields = editor.form.fields
     editor.activateWindow()
     qtbot.keyClicks(fields["name"].control, "Tramontane IA")
@@ -278,13 +278,13 @@ def test_entry_goes_from_field_to_field_and_records_in_the_last(editor: Editor, 
     assert recorded.args[0]["legal_form"] == "sarl"
 
 
-def test_control_enter_records_from_anywhere(editor: Editor, qtbot: QtBot) -> None:
+def test_control_enter_records_from_anywhere(editor: RecordEditor, qtbot: QtBot) -> None:
     qtbot.keyClicks(editor.form.fields["name"].control, "Nacelle")
     with qtbot.waitSignal(editor.recorded):
         qtbot.keyClick(editor.form.fields["note"].control, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
 
 
-def test_nothing_is_red_while_typing_then_each_stroke_is_checked(editor: Editor, qtbot: QtBot) -> None:
+def test_nothing_is_red_while_typing_then_each_stroke_is_checked(editor: RecordEditor, qtbot: QtBot) -> None:
     jobs = editor.form.fields["jobs"]
     jobs.control.setFocus()
     qtbot.keyClicks(jobs.control, "1x")
@@ -295,22 +295,22 @@ def test_nothing_is_red_while_typing_then_each_stroke_is_checked(editor: Editor,
     assert jobs.state == ""
 
 
-def test_recording_goes_to_the_first_error_and_lists_them_as_links(editor: Editor, qtbot: QtBot) -> None:
+def test_recording_goes_to_the_first_error_and_lists_them_as_links(editor: RecordEditor, qtbot: QtBot) -> None:
     qtbot.keyClicks(editor.form.fields["paid_on"].control, "32/13")
     with qtbot.assertNotEmitted(editor.recorded):
         editor.submit()
-    assert editor.form.wrong_keys() == ("name", "paid_on")
+    assert editor.form.invalid_keys() == ("name", "paid_on")
     assert editor.problems.isVisible()
     assert editor.problems.accessibleName().startswith("2 points à corriger")
     assert_no_cut_text(editor)
     assert_accessible(editor)
 
 
-def test_a_long_refusal_has_the_width_of_a_narrow_panel(editor: Editor) -> None:
+def test_a_long_refusal_has_the_width_of_a_narrow_panel(editor: RecordEditor) -> None:
     """Beside the buttons it was a column one word wide, cut above and below."""
     editor.resize(430, 600)
-    editor.show_refusal(
-        Refusal(
+    editor.show_error(
+        UserError(
             "La réunion est terminée et son ordre du jour ne change plus : écrivez ce qui a été "
             "dit dans le procès-verbal, au point qui en parle."
         )
@@ -320,21 +320,21 @@ def test_a_long_refusal_has_the_width_of_a_narrow_panel(editor: Editor) -> None:
     assert_no_cut_text(editor)
 
 
-def test_errors_of_the_command_stand_beside_their_fields(qtbot: QtBot, look: Theme) -> None:
+def test_errors_of_the_command_stand_beside_their_fields(qtbot: QtBot, app_theme: Theme) -> None:
     def make(values: dict[str, Any]) -> object:
-        raise Invalid({"jobs": Refusal("Trop."), "elsewhere": Refusal("Ailleurs.")})
+        raise ValidationError({"jobs": UserError("Trop."), "elsewhere": UserError("Ailleurs.")})
 
-    made = Editor(a_form(), make, title="Nouvel adhérent", verb="Créer")
-    qtbot.addWidget(made)
-    made.show()
-    made.begin({"name": "Nacelle"})
-    made.submit()
-    assert made.form.fields["jobs"].message == "Trop."
-    made.show_refusal(Refusal("Ce numéro est déjà pris."))
-    assert made.problems.accessibleName() == "Ce numéro est déjà pris."
+    form_editor = RecordEditor(a_form(), make, title="Nouvel adhérent", verb="Créer")
+    qtbot.addWidget(form_editor)
+    form_editor.show()
+    form_editor.begin({"name": "Nacelle"})
+    form_editor.submit()
+    assert form_editor.form.fields["jobs"].message == "Trop."
+    form_editor.show_error(UserError("Ce numéro est déjà pris."))
+    assert form_editor.problems.accessibleName() == "Ce numéro est déjà pris."
 
 
-def test_leaving_a_form_keeps_a_draft_that_is_offered_again(editor: Editor, qtbot: QtBot) -> None:
+def test_leaving_a_form_keeps_a_draft_that_is_offered_again(editor: RecordEditor, qtbot: QtBot) -> None:
     qtbot.keyClicks(editor.form.fields["name"].control, "Tramontane")
     qtbot.keyClicks(editor.form.fields["paid_on"].control, "31/5")
     qtbot.keyClick(editor, Qt.Key.Key_Escape)
@@ -342,37 +342,37 @@ def test_leaving_a_form_keeps_a_draft_that_is_offered_again(editor: Editor, qtbo
     assert editor.form.value("name") == "Tramontane"
     assert editor.form.value("paid_on") == date(2027, 5, 31)
     assert editor.draft_pill.isVisible()
-    editor.close_recorded()
+    editor.close_after_save()
     editor.begin({"name": ""})
     assert editor.form.value("name") == ""
 
 
-def test_drafts_are_handed_over_to_be_kept(look: Theme) -> None:
+def test_drafts_are_handed_over_to_be_kept(app_theme: Theme) -> None:
     kept: list[dict[str, dict[str, Any]]] = []
-    drafts = Drafts(persist=kept.append)
-    drafts.keep("payment", {"amount": "300"})
-    drafts.keep("payment", {"amount": "300"})
-    drafts.forget("payment")
+    drafts = FormDrafts(persist=kept.append)
+    drafts.save("payment", {"amount": "300"})
+    drafts.save("payment", {"amount": "300"})
+    drafts.discard("payment")
     assert kept == [{"payment": {"amount": "300"}}, {}]
 
 
 def test_drafts_survive_a_crash_and_stay_with_their_association(tmp_path: Path) -> None:
     mine, other = tmp_path / "drafts" / "mine.json", tmp_path / "drafts" / "other.json"
-    drafts = Drafts()
-    drafts.keep_in(mine)
-    drafts.keep("member:12", {"name": "Œuvre d’été"})
-    drafts.keep_in(other)
+    drafts = FormDrafts()
+    drafts.use_file(mine)
+    drafts.save("member:12", {"name": "Œuvre d’été"})
+    drafts.use_file(other)
     assert drafts.get("member:12") is None
-    again = Drafts()
-    again.keep_in(mine)
+    again = FormDrafts()
+    again.use_file(mine)
     assert again.get("member:12") == {"name": "Œuvre d’été"}
-    again.forget("member:12")
+    again.discard("member:12")
     assert not mine.exists()
 
 
 def test_a_damaged_file_of_drafts_counts_as_none(tmp_path: Path) -> None:
     file = tmp_path / "drafts.json"
     file.write_text("{")
-    drafts = Drafts()
-    drafts.keep_in(file)
+    drafts = FormDrafts()
+    drafts.use_file(file)
     assert drafts.names() == ()

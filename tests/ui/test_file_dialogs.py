@@ -8,9 +8,9 @@ import pytest
 from PySide6.QtWidgets import QFileDialog, QLabel
 from pytestqt.qtbot import QtBot
 
-from secretariat.ui.dialogs.files import ask_folder, ask_open_file, ask_save_file, file_dialog
+from secretariat.ui.dialogs.file_chooser import ask_folder, ask_open_file, ask_save_file, build_file_dialog
 from secretariat.ui.main_window import MainWindow
-from tests.helpers.beside import is_guarded
+from tests.helpers.external_reader import holds_file_locks
 
 MODES = (QFileDialog.FileMode.ExistingFile, QFileDialog.FileMode.AnyFile, QFileDialog.FileMode.Directory)
 
@@ -22,12 +22,12 @@ def test_a_dialog_on_the_folder_of_the_association_takes_no_lock(
     """STORE-01."""
     assert opened.context.app is not None
     file = home / "demo.secretariat"
-    dialog = file_dialog(opened, "Ouvrir", str(home), [("Fichiers", "*")], mode)
+    dialog = build_file_dialog(opened, "Ouvrir", str(home), [("Fichiers", "*")], mode)
     dialog.show()
     listed = dialog.findChild(object, "listView") if mode is not QFileDialog.FileMode.Directory else None
     if listed is not None:
         qtbot.waitUntil(lambda: listed.model().rowCount(listed.rootIndex()) > 0)
-    assert is_guarded(file)
+    assert holds_file_locks(file)
     dialog.close()
     dialog.deleteLater()
 
@@ -37,13 +37,13 @@ def test_a_dialog_starts_in_a_folder_of_the_user_in_his_language(
     window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch, mode: QFileDialog.FileMode
 ) -> None:
     """A fresh account has no « Documents », and a stick that was chosen last is gone."""
-    monkeypatch.setattr("secretariat.ui.dialogs.files.documents_folder", lambda: home / "Documents")
+    monkeypatch.setattr("secretariat.ui.dialogs.file_chooser.documents_folder", lambda: home / "Documents")
     monkeypatch.setattr(Path, "home", lambda: home)
-    dialog = file_dialog(window, "Enregistrer", str(home / "stick" / "liste.pdf"), [("PDF", "*.pdf")], mode)
+    dialog = build_file_dialog(window, "Enregistrer", str(home / "stick" / "liste.pdf"), [("PDF", "*.pdf")], mode)
     assert Path(dialog.directory().path()) == home
-    said = " ".join(each.text() for each in dialog.findChildren(QLabel))
-    assert "Look" not in said
-    assert "type" not in said
+    text = " ".join(label.text() for label in dialog.findChildren(QLabel))
+    assert "Look" not in text
+    assert "type" not in text
     dialog.deleteLater()
 
 

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from secretariat.ui.dialogs import files
-from secretariat.ui.dialogs.files import ask_save_file
-from secretariat.ui.home.assistant_steps import FileStep
+from secretariat.ui.dialogs import file_chooser
+from secretariat.ui.dialogs.file_chooser import ask_save_file
+from secretariat.ui.home.new_association_steps import FileLocationStep
 from secretariat.ui.main_window import MainWindow
 
 KINDS = (("Classeur Excel", "*.xlsx"), ("CSV pour Excel", "*.csv *.txt"))
@@ -16,9 +16,9 @@ KINDS = (("Classeur Excel", "*.xlsx"), ("CSV pour Excel", "*.csv *.txt"))
 
 @pytest.fixture
 def choose(monkeypatch: pytest.MonkeyPatch) -> list[tuple[str, str]]:
-    """What the user answers to the system's dialog: (path, filter)."""
+    """Stub the file dialog and return the list from which it pops (path, filter) answers."""
     answers: list[tuple[str, str]] = []
-    monkeypatch.setattr(files, "choose_path", lambda *_arguments: answers.pop())
+    monkeypatch.setattr(file_chooser, "choose_path", lambda *_arguments: answers.pop())
     return answers
 
 
@@ -37,9 +37,9 @@ def test_the_chosen_name_is_one_that_travels(
     choose: list[tuple[str, str]], tmp_path: Path, typed: str, kind: str, name: str
 ) -> None:
     choose.append((str(tmp_path / typed), kind))
-    found = ask_save_file(None, "Exporter", "liste.xlsx", KINDS)
-    assert found is not None
-    assert found.name == name
+    path = ask_save_file(None, "Exporter", "liste.xlsx", KINDS)
+    assert path is not None
+    assert path.name == name
 
 
 def test_a_name_that_was_completed_replaces_nothing(choose: list[tuple[str, str]], tmp_path: Path) -> None:
@@ -54,12 +54,12 @@ def test_giving_up_gives_no_file(choose: list[tuple[str, str]]) -> None:
 
 
 def test_the_file_of_an_association_gets_a_name_that_travels(window: MainWindow, home: Path) -> None:
-    step = FileStep(window.context)
+    step = FileLocationStep(window.context)
     step.path.setText(str(home / "AG: amis ?"))
     assert step.file() == home / "AG-amis.secretariat"
-    level, words = step._check_place("") or ("", "")
+    level, message = step._check_path("") or ("", "")
     assert level == "warning"
-    assert "AG-amis.secretariat" in words
+    assert "AG-amis.secretariat" in message
     step.path.setText(str(home / "Amis n° 1. été"))
-    assert step._check_place("") is None
+    assert step._check_path("") is None
     step.deleteLater()

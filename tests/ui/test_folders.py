@@ -8,16 +8,16 @@ import pytest
 from PySide6.QtCore import QCoreApplication, QProcess
 from PySide6.QtGui import QDesktopServices
 
-from secretariat.ui import handing
-from secretariat.ui.handing import open_file, show_in_folder
+from secretariat.ui import open_external
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.written import say_written
-from tests.ui.windows import settle
+from secretariat.ui.open_external import open_file, show_in_folder
+from secretariat.ui.save_file import notify_file_saved
+from tests.helpers.ui.windows import settle
 
 
 @pytest.fixture
 def shown(monkeypatch: pytest.MonkeyPatch) -> list[object]:
-    """What the system was asked to show."""
+    """Capture requests to open a URL or start a process."""
     asked: list[object] = []
     monkeypatch.setattr(QDesktopServices, "openUrl", lambda url: not asked.append(Path(url.toLocalFile())))
     monkeypatch.setattr(QProcess, "startDetached", lambda *command: asked.append(command))
@@ -27,9 +27,9 @@ def shown(monkeypatch: pytest.MonkeyPatch) -> list[object]:
 def test_the_folder_of_a_written_file_is_one_click_away(
     window: MainWindow, home: Path, shown: list[object], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(handing.sys, "platform", "linux")
+    monkeypatch.setattr(open_external.sys, "platform", "linux")
     notice = window.overlay.notice
-    say_written(window.context, window, "Écrit", home / "Été 2027" / "cartes.pdf")
+    notify_file_saved(window.context, window, "Écrit", home / "Été 2027" / "cartes.pdf")
     assert notice.folder.isVisible()
     assert notice.folder.text() == "Ouvrir le dossier"
     notice.folder.click()
@@ -39,7 +39,7 @@ def test_the_folder_of_a_written_file_is_one_click_away(
 
 
 def test_the_explorer_selects_the_file(home: Path, shown: list[object], monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(handing.sys, "platform", "win32")
+    monkeypatch.setattr(open_external.sys, "platform", "win32")
     file = home / "Été 2027.pdf"
     file.touch()
     show_in_folder(file, pytest.fail)
@@ -51,7 +51,7 @@ def test_the_explorer_selects_the_file(home: Path, shown: list[object], monkeypa
 
 def test_both_buttons_fit_in_the_smallest_window(window: MainWindow, home: Path) -> None:
     window.resize(900, 500)
-    say_written(window.context, window, "« 2027-06-01 Convocations.pdf » enregistré", home / "a.pdf")
+    notify_file_saved(window.context, window, "« 2027-06-01 Convocations.pdf » enregistré", home / "a.pdf")
     settle(window)
     QCoreApplication.processEvents()
     notice = window.overlay.notice

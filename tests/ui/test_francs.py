@@ -14,46 +14,46 @@ from PySide6.QtWidgets import QAbstractButton, QLabel, QLineEdit, QTableView, QW
 
 from secretariat import bootstrap
 from secretariat.application import Application
-from secretariat.association.printing import letterhead
-from secretariat.base.fields import made_from
-from secretariat.base.money import XPF
-from secretariat.base.settings import Settings
-from secretariat.documents.letter_mail import plain_text
-from secretariat.documents.letter_parts import Settling
-from secretariat.documents.tabled import write_tabled
+from secretariat.association.documents import build_letterhead
+from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.money import XPF
+from secretariat.core.settings import Settings
 from secretariat.dues.commands import (
     CorrectCalls,
     CreditInvoice,
     IssueInvoices,
-    NoteHeadcounts,
+    RecordHeadcounts,
     RecordPayment,
     SaveScale,
-    TryScale,
+    SimulateScale,
 )
-from secretariat.dues.printing import settling
-from secretariat.dues.printing.scales import scale_paper
+from secretariat.dues.documents import build_payment_instructions
+from secretariat.dues.documents.scale_handout import build_scale_handout
 from secretariat.dues.rules import PaymentMethod
-from secretariat.dues.rules.invoices import Taxation
+from secretariat.dues.rules.invoice_tax import Taxation
+from secretariat.pdf.letter_content import PaymentInstructions
+from secretariat.pdf.letter_to_email import render_letter_text
+from secretariat.pdf.table_document import write_table_document
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.widgets.elided import ElidedLabel
-from tests.helpers.reading import pages_of
-from tests.helpers.remembered import made_once
-from tests.services.books_sample import files_in, sheet_rows
-from tests.ui.screens import an_app, show
-from tests.ui.windows import settle
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.services.accounting_sample import files_in, read_worksheet_rows
+from tests.helpers.setup_cache import build_file_once
+from tests.helpers.ui.screens import get_app, show
+from tests.helpers.ui.windows import settle
 
 pytestmark = pytest.mark.leaves_home
 NO_FRANC = re.compile(r".{0,30}(?:€|\b(?:euros?|EUR|FEC)\b|\d,\d\d(?!\d|\s%)|\d,\d+\sF).{0,30}")
 
 
 def _build(file: Path) -> None:
-    """A year with a slip, a corrected call, an invoice with TGC, a credit note, and the list of a local bank."""
+    """Build a New Caledonian demo with a deposit slip, corrected call, TGC invoice, credit note and statement."""
     app = bootstrap.new_association(file, Settings(actor="Camille Morel"))
     app.build_demonstration(profile="caledonie", members=40)
-    small = min(app.dues.headcount_sheet().rows, key=lambda row: row.known or 0)
-    app.dues.note_headcounts(NoteHeadcounts(counts={small.id: 300}))
-    app.dues.correct_calls(CorrectCalls(changes={e.due_id: e.change for e in app.dues.headcount_sheet().to_correct}))
-    due = next(each for each in app.dues.debts() if each.party_id == small.id)
+    small = min(app.dues.headcount_detail().rows, key=lambda row: row.known or 0)
+    app.dues.record_headcounts(RecordHeadcounts(counts={small.id: 300}))
+    app.dues.correct_calls(CorrectCalls(changes={e.due_id: e.change for e in app.dues.headcount_detail().to_correct}))
+    due = next(debt for debt in app.dues.debts() if debt.party_id == small.id)
     cheque = RecordPayment(
         party_id=due.party_id,
         paid_on=app.today,
@@ -63,7 +63,7 @@ def _build(file: Path) -> None:
         bank="BCI",
     )
     app.dues.record_payment(cheque)
-    app.dues.make_slip(app.dues.waiting_cheques().ids)
+    app.dues.create_deposit_slip(app.dues.undeposited_cheques().ids)
     invoicing = IssueInvoices(due_ids=(due.id,), taxation=Taxation.TGC)
     app.dues.credit_invoice(CreditInvoice(id=app.dues.issue_invoices(invoicing)[0], reason="Erreur"))
     app.dues.issue_invoices(invoicing)
@@ -75,20 +75,20 @@ def _build(file: Path) -> None:
 
 @pytest.fixture(scope="module")
 def demonstration(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    return made_once(tmp_path_factory, "francs", _build)
+    return build_file_once(tmp_path_factory, "francs", _build)
 
 
 def _shown(page: QWidget) -> Iterator[str]:
-    for each in (each for each in page.findChildren(QWidget) if each.isVisible()):
-        yield from (each.toolTip(), each.accessibleName(), each.accessibleDescription())
-        if isinstance(each, ElidedLabel):
-            yield each.whole_text()
-        elif isinstance(each, QLineEdit):
-            yield f"{each.text()} {each.placeholderText()}"
-        elif isinstance(each, (QLabel, QAbstractButton)):
-            yield each.text()
-        elif isinstance(each, QTableView):
-            model = each.model()
+    for widget in (widget for widget in page.findChildren(QWidget) if widget.isVisible()):
+        yield from (widget.toolTip(), widget.accessibleName(), widget.accessibleDescription())
+        if isinstance(widget, ElidedLabel):
+            yield widget.whole_text()
+        elif isinstance(widget, QLineEdit):
+            yield f"{widget.text()} {widget.placeholderText()}"
+        elif isinstance(widget, (QLabel, QAbstractButton)):
+            yield widget.text()
+        elif isinstance(widget, QTableView):
+            model = widget.model()
             cells = ((line, at) for line in range(model.rowCount()) for at in range(model.columnCount()))
             yield from (str(model.index(*cell).data() or "") for cell in cells)
 
@@ -98,53 +98,60 @@ def assert_francs(name: str, text: str) -> None:
 
 
 def test_no_screen_shows_a_decimal_or_a_euro(opened: MainWindow) -> None:
-    assert sorted(line.amount for line in an_app(opened).bank.lines()) == [-1237, 15001]
+    assert sorted(line.amount for line in get_app(opened).bank.lines()) == [-1237, 15001]
     for name in ("home", "debts", "dues", "payments", "pile", "bank", "scales", "headcounts", "accountant"):
         page = show(opened, name)
-        said = [*_shown(page)]
-        for table in (each for each in page.findChildren(QTableView) if each.isVisible()):
+        texts = [*_shown(page)]
+        for table in (widget for widget in page.findChildren(QTableView) if widget.isVisible()):
             table.selectRow(0)
             settle(opened)
-            said += _shown(page)
-        assert_francs(name, "\n".join(said))
+            texts += _shown(page)
+        assert_francs(name, "\n".join(texts))
 
 
-def _papers(app: Application) -> Iterator[tuple[str, bytes]]:
-    year, write = app.dues.campaign_sheet().campaigns[0].year, app.dues_letters
+def _iter_documents(app: Application) -> Iterator[tuple[str, bytes]]:
+    year, write = app.dues.campaign_detail().campaigns[0].year, app.dues_letters
     note, invoice = (row.id for row in app.dues.invoices().rows[1:])
     for letters in (
-        write.calls(year),
-        write.reminders(),
-        write.notices(),
-        write.corrections(),
-        write.certificates(year),
-        write.receipts([app.dues.payments()[0].id]),
-        write.invoices([invoice]),
-        write.invoices([note]),
+        write.prepare_calls(year),
+        write.prepare_reminders(),
+        write.prepare_formal_notices(),
+        write.prepare_corrections(),
+        write.prepare_certificates(year),
+        write.prepare_receipts([app.dues.payments()[0].id]),
+        write.prepare_invoices([invoice]),
+        write.prepare_invoices([note]),
     ):
         for reader in letters.addressees[:1]:
             letters.write_pages(file := io.BytesIO(), [reader], ())
-            assert not NO_FRANC.findall(plain_text(letters.letter(reader, by_email=True)))
-            yield letters.wording.name, file.getvalue()
-    app.dues.write_slip(app.dues.slips()[0].id, file := io.BytesIO())
+            assert not NO_FRANC.findall(render_letter_text(letters.build_letter(reader, by_email=True)))
+            yield letters.template.name, file.getvalue()
+    app.dues.write_deposit_slip(app.dues.deposit_slips()[0].id, file := io.BytesIO())
     yield "slip", file.getvalue()
-    scale = replace(made_from(SaveScale, app.dues.scale_sheet().scales[0]), id=None, effective_on=date(year + 1, 1, 1))
-    found, head = app.dues.try_scale(made_from(TryScale, scale)).forecast, letterhead(app.association.sheet(), None)
-    write_tabled(file := io.BytesIO(), scale_paper(head, scale, found, XPF, app.today, ""))
+    scale = replace(
+        copy_fields(SaveScale, app.dues.scale_detail().scales[0]), id=None, effective_on=date(year + 1, 1, 1)
+    )
+    forecast, head = (
+        app.dues.simulate_scale(copy_fields(SimulateScale, scale)).forecast,
+        build_letterhead(app.association.detail(), None),
+    )
+    write_table_document(file := io.BytesIO(), build_scale_handout(head, scale, forecast, XPF, app.today, ""))
     yield "scale", file.getvalue()
 
 
 def test_no_paper_does_and_there_is_neither_a_code_for_transfers_nor_a_fec(opened: MainWindow, tmp_path: Path) -> None:
-    app = an_app(opened)
-    app.books.make_file(tmp_path / "a.zip", app.books.accounts().years[0])
+    app = get_app(opened)
+    app.accounting.export_archive(tmp_path / "a.zip", app.accounting.accounts().years[0])
     held = files_in(tmp_path / "a.zip")
     del held["Relevés originaux/01 bci.csv"]
     assert {Path(name).suffix for name in held} == {".pdf", ".xlsx"}
-    for name, content in (*_papers(app), *held.items()):
+    for name, content in (*_iter_documents(app), *held.items()):
         if name.endswith(".xlsx"):
-            figures = [cell for row in sheet_rows(content)[0] for cell in row.values() if isinstance(cell, float)]
-            assert all(each.is_integer() for each in figures), name
+            figures = [
+                cell for row in read_worksheet_rows(content)[0] for cell in row.values() if isinstance(cell, float)
+            ]
+            assert all(figure.is_integer() for figure in figures), name
         else:
-            assert_francs(name, pages_of(content))
-    how: Settling = settling(app.association.sheet(), app.dues.debts()[0].balance, "COT")
+            assert_francs(name, extract_pdf_text(content))
+    how: PaymentInstructions = build_payment_instructions(app.association.detail(), app.dues.debts()[0].balance, "COT")
     assert not how.code

@@ -5,21 +5,21 @@ from __future__ import annotations
 from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QPushButton
 
-from secretariat.ui.gestures import count_each_click
+from secretariat.ui.double_click_guard import allow_rapid_clicks
 from secretariat.ui.main_window import MainWindow
-from tests.ui.hands import Hands
+from tests.helpers.ui.simulated_user import SimulatedUser
 
 
-def test_the_search_answers_after_each_letter(opened: MainWindow, hands: Hands) -> None:
+def test_the_search_answers_after_each_letter(opened: MainWindow, hands: SimulatedUser) -> None:
     """WINDOW-01: the answers to what stands in the field, after each letter."""
     app = opened.context.app
     assert app is not None
-    name = app.directory.rows()[0].name
+    name = app.overview.rows()[0].name
     hands.press("Ctrl+K")
     for letter in name[:6]:
         hands.type(letter)
-        assert opened.search_sheet is not None
-        lines = opened.search_sheet.lines
+        assert opened.search_palette is not None
+        lines = opened.search_palette.results_view
         assert lines.isVisible()
         assert lines.hits
         assert lines.height() >= 40 * min(10, len(lines.hits))
@@ -27,14 +27,14 @@ def test_the_search_answers_after_each_letter(opened: MainWindow, hands: Hands) 
     assert lines.height() >= 40 * min(10, len(lines.hits))
 
 
-def test_accents_and_capitals_arrive(opened: MainWindow, hands: Hands) -> None:
+def test_accents_and_capitals_arrive(opened: MainWindow, hands: SimulatedUser) -> None:
     opened.find_everywhere()
-    assert opened.search_sheet is not None
-    hands.type("École d’été", into=opened.search_sheet.field)
-    assert opened.search_sheet.field.text() == "École d’été"
+    assert opened.search_palette is not None
+    hands.type("École d’été", into=opened.search_palette.field)
+    assert opened.search_palette.field.text() == "École d’été"
 
 
-def test_clocks_ring_in_their_order_without_waiting(opened: MainWindow, hands: Hands) -> None:
+def test_clocks_ring_in_their_order_without_waiting(opened: MainWindow, hands: SimulatedUser) -> None:
     rung: list[str] = []
     late, soon, often = QTimer(opened), QTimer(opened), QTimer(opened)
     for timer, name, ms in ((late, "late", 60_000), (soon, "soon", 20_000), (often, "often", 25_000)):
@@ -49,7 +49,7 @@ def test_clocks_ring_in_their_order_without_waiting(opened: MainWindow, hands: H
     assert rung.count("soon") == rung.count("late") == 1
 
 
-def test_a_clock_that_qt_rounds_up_rings_after_the_time_it_was_given(opened: MainWindow, hands: Hands) -> None:
+def test_a_clock_that_qt_rounds_up_rings_after_the_time_it_was_given(opened: MainWindow, hands: SimulatedUser) -> None:
     class Rounded(QTimer):
         def remainingTime(self) -> int:
             return self.interval() + 499
@@ -60,18 +60,18 @@ def test_a_clock_that_qt_rounds_up_rings_after_the_time_it_was_given(opened: Mai
     assert not timer.isActive()
 
 
-def test_a_double_click_arrives_as_two_clicks(opened: MainWindow, hands: Hands) -> None:
+def test_a_double_click_arrives_as_two_clicks(opened: MainWindow, hands: SimulatedUser) -> None:
     button = QPushButton("x", opened)
     pressed: list[int] = []
     button.clicked.connect(lambda: pressed.append(1))
-    count_each_click(button)
+    allow_rapid_clicks(button)
     button.move(600, 300)
     button.show()
     hands.double_click(button)
     assert len(pressed) == 2
 
 
-def test_on_a_slow_computer_the_answer_comes_later(opened: MainWindow, hands: Hands) -> None:
+def test_on_a_slow_computer_the_answer_comes_later(opened: MainWindow, hands: SimulatedUser) -> None:
     with hands.slow_computer():
         hands.press("Ctrl+2")
         table = opened.page("members").view  # type: ignore[attr-defined]

@@ -14,33 +14,33 @@ from pytestqt.qtbot import QtBot
 from secretariat import bootstrap
 from secretariat.association.commands import CreateAssociation
 from secretariat.association.rules import Territory
-from secretariat.base.settings import Settings
-from secretariat.directory.agenda import TodayLine, Urgency
-from secretariat.directory.places import (
-    Backups,
-    Candidates,
-    LateDues,
-    MeetingStep,
-    OneMeeting,
-    Place,
-    UnreachableMembers,
-)
+from secretariat.core.settings import Settings
+from secretariat.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.meetings.proxies.commands import RecordProxy
-from secretariat.meetings.sitting.commands import CheckIn
-from secretariat.members.commands import NewMember, SaveCategory, SaveCollege
-from secretariat.ui.dialogs.base import SheetDialog
-from secretariat.ui.home.assistant import NewAssociation, ask_new_association
-from secretariat.ui.home.help import PAGES, AboutDialog, HelpDialog, help_text
+from secretariat.members.commands import NewMemberData, SaveCategory, SaveCollege
+from secretariat.overview.dashboard import TodoItem, Urgency
+from secretariat.overview.routes import (
+    ApplicantsRoute,
+    BackupsRoute,
+    LateDuesRoute,
+    MeetingRoute,
+    MeetingStep,
+    Route,
+    UnreachableMembersRoute,
+)
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.home.help import PAGES, AboutDialog, HelpDialog, read_help_page
+from secretariat.ui.home.new_association_wizard import NewAssociationWizard, ask_new_association
 from secretariat.ui.home.page import HomePage
-from secretariat.ui.home.safer_place import place_warning
-from secretariat.ui.home.today import TodayRow
+from secretariat.ui.home.todo_card import TodoRow
+from secretariat.ui.home.unsafe_location import format_new_file_warning
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.pages import FRAMED, TABS, tab_of
+from secretariat.ui.page_registry import PAGES_WITHOUT_TAB, TABS, get_page_spec_for_route
 from secretariat.ui.settings.backups import BackupsSection
 from secretariat.ui.settings.dialog import SettingsDialog
 from secretariat.ui.statutes.dialog import StatutesDialog
-from tests.ui.looking import assert_accessible, assert_no_cut_text
-from tests.ui.windows import settle, until
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.windows import settle, until
 
 
 def _home(window: MainWindow) -> HomePage:
@@ -53,7 +53,7 @@ def test_the_page_greets_and_counts(opened: MainWindow) -> None:
     page = _home(opened)
     assert page.header.title.text() == "Bonjour Camille"
     assert page.figures.members.figure.text() == "40"
-    assert page.today.shown_lines()
+    assert page.today.visible_items()
 
 
 def test_a_new_file_says_nothing_about_past_months(window: MainWindow, home: Path) -> None:
@@ -61,7 +61,7 @@ def test_a_new_file_says_nothing_about_past_months(window: MainWindow, home: Pat
     app = bootstrap.new_association(file, Settings())
     app.association.create_association(CreateAssociation(name="Chorale"))
     category = app.members.save_category(SaveCategory(name="Choristes"))
-    app.members.add_members_in_bulk([NewMember(name="Allain", category_id=category, joined_on=None)])
+    app.members.add_members_in_bulk([NewMemberData(name="Allain", category_id=category, joined_on=None)])
     app.store.close()
     window.open_target(str(file))
     settle(window)
@@ -78,8 +78,8 @@ def test_the_cards_are_whole_from_the_first_paint(
     """They were cut through the middle of their words until something else was shown."""
     show, lacking = HomePage._show, []
 
-    def shown(page: HomePage, found: Any) -> None:
-        show(page, found)
+    def shown(page: HomePage, data: Any) -> None:
+        show(page, data)
         content = page._scroller.widget()
         assert content is not None
         lacking.append(content.minimumSizeHint().height() - content.height())
@@ -97,25 +97,27 @@ def test_the_pouvoirs_of_the_next_assembly_are_those_that_its_desk_counts(opened
     app = opened.context.app
     assert app is not None
     meeting_id = app.meetings.find(app.next_assembly_reference())
-    before = app.proxies.desk(meeting_id)
+    before = app.proxies.detail(meeting_id)
     givers = {row.giver_id for row in before.rows}
-    voters = [each.party_id for each in app.meetings.roll(meeting_id).entries if each.may_vote]
-    free = [each for each in voters if each not in givers | {row.holder_id for row in before.rows}]
+    voters = [entry.party_id for entry in app.meetings.roll(meeting_id).entries if entry.may_vote]
+    free = [voter_id for voter_id in voters if voter_id not in givers | {row.holder_id for row in before.rows}]
     app.proxies.record(RecordProxy(meeting_id=meeting_id, giver_id=free[0], holder_id=free[1]))
-    count = app.proxies.desk(meeting_id).counting
+    count = app.proxies.detail(meeting_id).counting
     assert count == before.counting + 1
     figures = _home(opened).figures
     until(opened, lambda: f"{count} pouvoirs" in figures.quorum_legend.accessibleName(), qtbot)
     assert figures.assembly.sentence.text().startswith(f"{count} voix annoncées")
-    app.sitting.check_in(CheckIn(meeting_id=meeting_id, party_id=free[1]))
-    quorum = app.sitting.moment(meeting_id).quorum
+    app.live_meeting.check_in(MeetingCheckIn(meeting_id=meeting_id, party_id=free[1]))
+    quorum = app.live_meeting.snapshot(meeting_id).quorum
     assert (quorum.room, quorum.represented) == (1, 1)
     until(opened, lambda: "1 présent" in figures.quorum_legend.accessibleName(), qtbot)
     assert figures.assembly.sentence.text() == f"Quorum\u00a0: {quorum.counted} comptés, {quorum.threshold} requis"
 
 
 def test_only_the_most_urgent_line_has_a_primary_button(opened: MainWindow) -> None:
-    kinds = [row.act.property("kind") for row in _home(opened).today.findChildren(TodayRow) if not row.isHidden()]
+    kinds = [
+        row.action_button.property("kind") for row in _home(opened).today.findChildren(TodoRow) if not row.isHidden()
+    ]
     assert kinds[0] == "primary"
     assert set(kinds[1:]) <= {"secondary"}
 
@@ -125,14 +127,14 @@ def test_a_change_is_listed_and_undone_from_the_page(opened: MainWindow, qtbot: 
     assert app is not None
     app.members.save_college(SaveCollege(name="Nouveau collège"))
     page = _home(opened)
-    until(opened, lambda: "Nouveau collège" in _said(page), qtbot)
+    until(opened, lambda: "Nouveau collège" in _page_text(page), qtbot)
     entry = app.history(limit=1)[0]
-    page.changes.undo_asked.emit(entry.id)
+    page.changes.undo_requested.emit(entry.id)
     settle(opened)
-    assert "Nouveau collège" not in [each.name for each in app.members.colleges()]
+    assert "Nouveau collège" not in [college.name for college in app.members.colleges()]
 
 
-def _said(page: HomePage) -> str:
+def _page_text(page: HomePage) -> str:
     from PySide6.QtWidgets import QWidget
 
     return " ".join(child.accessibleName() for child in page.changes.findChildren(QWidget))
@@ -140,63 +142,63 @@ def _said(page: HomePage) -> str:
 
 def test_the_treasurers_desk_shows_only_its_lines(opened: MainWindow) -> None:
     page = _home(opened)
-    page.today.desk.choose("treasurer")
-    assert all(line.desk.value == "treasurer" for line in page.today.shown_lines())
+    page.today.owner_filter.choose("treasurer")
+    assert all(line.owner.value == "treasurer" for line in page.today.visible_items())
 
 
-def _fill(dialog: NewAssociation, file: Path) -> None:
+def _fill(dialog: NewAssociationWizard, file: Path) -> None:
     dialog.identity.set_values(
         {"name": "Les Amis du Marais", "short_name": "AM", "postcode": "79000", "city": "Niort", "actor": "Léa Ursin"}
     )
-    dialog.go_on()
+    dialog.go_next()
     dialog.year.amount.setText("50")
-    dialog.year.set_typed({"colleges": ["Usagers"]})
-    dialog.go_on()
-    dialog.place.path.setText(str(file))
+    dialog.year.restore_draft({"colleges": ["Usagers"]})
+    dialog.go_next()
+    dialog.file_step.path.setText(str(file))
 
 
 @pytest.mark.smoke
 def test_the_assistant_founds_an_association(window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     file = home / "marais.secretariat"
 
-    def answer(dialog: NewAssociation) -> SheetDialog.DialogCode:
+    def answer(dialog: NewAssociationWizard) -> ModalDialog.DialogCode:
         _fill(dialog, file)
-        dialog.go_on()
-        assert dialog.result() == SheetDialog.DialogCode.Accepted
-        return SheetDialog.DialogCode.Accepted
+        dialog.go_next()
+        assert dialog.result() == ModalDialog.DialogCode.Accepted
+        return ModalDialog.DialogCode.Accepted
 
-    monkeypatch.setattr(NewAssociation, "exec", answer)
+    monkeypatch.setattr(NewAssociationWizard, "exec", answer)
     window.create_association()
     settle(window)
     app = window.context.app
     assert app is not None
-    assert app.association.sheet().name == "Les Amis du Marais"
+    assert app.association.detail().name == "Les Amis du Marais"
     assert app.association.statute_rows() == (), "no rule is recorded that nobody said"
     (asked,) = window.findChildren(StatutesDialog)
     assert asked.isVisible()
     assert asked.is_asking
-    asked.leave()
-    assert [each.name for each in app.members.categories()] == ["Adhérent", "Membre d’honneur"]
-    assert [each.name for each in app.members.colleges()] == ["Usagers"]
-    assert app.dues.scale_sheet().scales
+    asked.request_close()
+    assert [category.name for category in app.members.categories()] == ["Adhérent", "Membre d’honneur"]
+    assert [college.name for college in app.members.colleges()] == ["Usagers"]
+    assert app.dues.scale_detail().scales
     assert app.store.actor == "Léa Ursin"
     assert file.exists()
     assert window.settings.actor == "Léa Ursin"
 
 
 def test_a_step_is_left_only_when_it_is_right(window: MainWindow) -> None:
-    dialog = NewAssociation(window, window.context)
-    dialog.go_on()
+    dialog = NewAssociationWizard(window, window.context)
+    dialog.go_next()
     assert dialog.stack.currentIndex() == 0
-    assert "name" in dialog.identity.wrong_keys()
+    assert "name" in dialog.identity.invalid_keys()
     dialog.identity.set_values({"name": "Les Amis", "rna": "W12"})
-    dialog.go_on()
-    assert dialog.identity.wrong_keys() == ("rna",)
+    dialog.go_next()
+    assert dialog.identity.invalid_keys() == ("rna",)
     dialog.deleteLater()
 
 
 def test_a_caledonian_postcode_brings_its_territory_and_money(window: MainWindow, qtbot: QtBot) -> None:
-    dialog = NewAssociation(window, window.context)
+    dialog = NewAssociationWizard(window, window.context)
     identity = dialog.identity
     postcode = identity.fields["postcode"].control
     qtbot.keyClicks(postcode, "98800")
@@ -213,7 +215,7 @@ def test_a_caledonian_postcode_brings_its_territory_and_money(window: MainWindow
 
 
 def test_giving_up_the_assistant_creates_nothing(window: MainWindow, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(NewAssociation, "exec", lambda _dialog: SheetDialog.DialogCode.Rejected)
+    monkeypatch.setattr(NewAssociationWizard, "exec", lambda _dialog: ModalDialog.DialogCode.Rejected)
     assert ask_new_association(window, window.context) is None
 
 
@@ -227,21 +229,21 @@ def test_giving_up_the_assistant_creates_nothing(window: MainWindow, monkeypatch
     ],
 )
 def test_risky_folders_are_warned_about(path: str) -> None:
-    assert place_warning(Path(path))
+    assert format_new_file_warning(Path(path))
 
 
 def test_a_folder_of_this_computer_is_fine() -> None:
-    assert place_warning(Path("/home/lea/Documents/asso.secretariat")) == ""
+    assert format_new_file_warning(Path("/home/lea/Documents/asso.secretariat")) == ""
 
 
 @pytest.mark.parametrize("size", [(1366, 768), (900, 500)])
 @pytest.mark.parametrize("step", range(3))
 def test_every_step_is_whole_and_named(window: MainWindow, step: int, size: tuple[int, int]) -> None:
     window.resize(*size)
-    dialog = NewAssociation(window, window.context)
+    dialog = NewAssociationWizard(window, window.context)
     dialog.open()
-    dialog.place.propose("marais")
-    dialog._show(step)
+    dialog.file_step.suggest_path("marais")
+    dialog._show_step(step)
     QCoreApplication.processEvents()
     assert_accessible(dialog)
     assert_no_cut_text(dialog)
@@ -251,23 +253,23 @@ def test_every_step_is_whole_and_named(window: MainWindow, step: int, size: tupl
 @pytest.mark.parametrize("code", ["fr", "en"])
 @pytest.mark.parametrize("page", [key for key, _title, _icon in PAGES])
 def test_every_screen_has_its_page_of_help_in_both_languages(page: str, code: str) -> None:
-    text = help_text(page, code)
+    text = read_help_page(page, code)
     assert text.startswith("# ")
     assert len(text) > 200
     linked = [part.split(")")[0] for part in text.split("](")[1:]]
-    assert {each.removesuffix(".md") for each in linked} <= {key for key, _title, _icon in PAGES}
+    assert {link.removesuffix(".md") for link in linked} <= {key for key, _title, _icon in PAGES}
 
 
 @pytest.mark.parametrize("page", [key for key, _title, _icon in PAGES])
 def test_french_help_has_french_spaces(page: str) -> None:
-    text = help_text(page, "fr")
+    text = read_help_page(page, "fr")
     wrong = [text[max(0, at - 20) : at + 2] for at, sign in enumerate(text) if sign in ";!?»" and text[at - 1] == " "]
     wrong += [text[at - 20 : at + 2] for at in range(1, len(text) - 1) if text[at - 1 : at + 2] == " : "]
     assert wrong == []
 
 
 def test_no_page_is_without_its_help() -> None:
-    assert {tab.key for tab in (*TABS, *FRAMED)} <= {key for key, _title, _icon in PAGES}
+    assert {tab.key for tab in (*TABS, *PAGES_WITHOUT_TAB)} <= {key for key, _title, _icon in PAGES}
 
 
 def test_f1_opens_the_page_of_the_screen(opened: MainWindow) -> None:
@@ -276,7 +278,7 @@ def test_f1_opens_the_page_of_the_screen(opened: MainWindow) -> None:
     dialog = opened.findChild(HelpDialog)
     assert dialog is not None
     assert "Accueil" in dialog.reader.toPlainText()
-    dialog.choose("members")
+    dialog.select_page("members")
     assert "Adhérents" in dialog.reader.toPlainText()
     assert_accessible(dialog)
     assert_no_cut_text(dialog)
@@ -297,17 +299,17 @@ def test_about_names_what_is_shipped_and_can_be_copied(window: MainWindow) -> No
     dialog.close()
 
 
-@pytest.mark.parametrize("place", [LateDues(), Candidates(), UnreachableMembers()])
-def test_a_line_leads_to_the_filtered_list(opened: MainWindow, place: Place) -> None:
-    line = TodayLine(key="x", urgency=Urgency.URGENT, icon="alert", tone="bad", title="x", verb="Voir", place=place)
+@pytest.mark.parametrize("route", [LateDuesRoute(), ApplicantsRoute(), UnreachableMembersRoute()])
+def test_a_line_leads_to_the_filtered_list(opened: MainWindow, route: Route) -> None:
+    line = TodoItem(key="x", urgency=Urgency.URGENT, icon="alert", tone="bad", title="x", verb="Voir", route=route)
     page = _home(opened)
     page.today.chosen.emit(line)
     settle(opened)
-    arrived: Any = opened.page(tab_of(place).key)
+    arrived: Any = opened.page(get_page_spec_for_route(route).key)
     assert opened.current_page() is arrived
-    if place == LateDues():
+    if route == LateDuesRoute():
         assert arrived.debts.list.table.isVisible()
-    elif place == Candidates():
+    elif route == ApplicantsRoute():
         assert arrived.toolbar.chips.current() == "candidates"
     else:
         assert arrived.toolbar.values == {"missing": "address"}
@@ -316,15 +318,15 @@ def test_a_line_leads_to_the_filtered_list(opened: MainWindow, place: Place) -> 
 def test_minutes_to_write_lead_to_their_editor(opened: MainWindow) -> None:
     app = opened.context.app
     assert app is not None
-    meeting = next(each for each in app.meetings.meetings() if each.is_past)
-    line = TodayLine(
+    meeting = next(row for row in app.meetings.meetings() if row.is_past)
+    line = TodoItem(
         key="x",
         urgency=Urgency.TODAY,
         icon="sign",
         tone="warn",
         title="x",
         verb="Rédiger",
-        place=OneMeeting(meeting.id, MeetingStep.MINUTES),
+        route=MeetingRoute(meeting.id, MeetingStep.MINUTES),
     )
     _home(opened).today.chosen.emit(line)
     settle(opened)
@@ -333,14 +335,14 @@ def test_minutes_to_write_lead_to_their_editor(opened: MainWindow) -> None:
 
 
 def test_the_backup_line_opens_the_backups(opened: MainWindow) -> None:
-    line = TodayLine(
+    line = TodoItem(
         key="copy",
         urgency=Urgency.WEEK,
         icon="download",
         tone="neutral",
         title="x",
         verb="Copier",
-        place=Backups(),
+        route=BackupsRoute(),
     )
     _home(opened).today.chosen.emit(line)
     settle(opened)

@@ -15,18 +15,18 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation
-from secretariat.base.fields import made_from
+from secretariat.core.dataclass_fields import copy_fields
+from secretariat.db.store import Store
 from secretariat.dues.commands import CallDues, SaveScale
-from secretariat.dues.rules.scales import ScaleLineRow
-from secretariat.members.commands import SaveOwnField
-from secretariat.members.transfer.rows import Choice, LineStatus
-from secretariat.store.store import Store
+from secretariat.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.members.commands import SaveCustomField
+from secretariat.members.importing.rows import LineStatus, MemberImportAction
 from secretariat.ui.context import UiContext, make_context
-from secretariat.ui.members.import_review import done_with
-from secretariat.ui.members.import_wizard import COLUMNS, FILE, REVIEW, ImportWizard, open_import
+from secretariat.ui.members.import_review import format_line_outcome
+from secretariat.ui.members.import_wizard import COLUMNS, FILE, REVIEW, ImportWizard, open_member_import
 from secretariat.ui.theme import Theme
-from tests.services.import_files import csv_file, names
-from tests.ui.looking import assert_accessible, assert_no_cut_text
+from tests.helpers.services.import_files import csv_file, names
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 
 ROWS = (
     ("Machin", "CP", "Ville", "Courriel"),
@@ -38,7 +38,7 @@ ROWS = (
 
 @pytest.fixture
 def app(tmp_path: Path) -> Iterator[Application]:
-    application = Application(Store.create(tmp_path / "a.secretariat", actor="Camille", seat="s"))
+    application = Application(Store.create(tmp_path / "a.secretariat", actor="Camille", workstation="s"))
     application.association.create_association(CreateAssociation(name="Les Amis du Marais"))
     yield application
     application.close()
@@ -46,18 +46,18 @@ def app(tmp_path: Path) -> Iterator[Application]:
 
 @pytest.fixture
 def window(qtbot: QtBot) -> QWidget:
-    made = QWidget()
-    made.resize(1366, 768)
-    qtbot.addWidget(made)
-    made.show()
-    return made
+    widget = QWidget()
+    widget.resize(1366, 768)
+    qtbot.addWidget(widget)
+    widget.show()
+    return widget
 
 
 @pytest.fixture
-def context(window: QWidget, look: Theme, app: Application) -> Iterator[UiContext]:
-    made = make_context(window, look, app)
-    yield made
-    made.runner.close()
+def context(window: QWidget, app_theme: Theme, app: Application) -> Iterator[UiContext]:
+    ui_context = make_context(window, app_theme, app)
+    yield ui_context
+    ui_context.runner.close()
 
 
 @pytest.fixture
@@ -66,7 +66,7 @@ def source(tmp_path: Path) -> Path:
 
 
 def _open(qtbot: QtBot, window: QWidget, context: UiContext, source: Path | None) -> ImportWizard:
-    wizard = open_import(window, context, source)
+    wizard = open_member_import(window, context, source)
     context.runner.wait_idle()
     return wizard
 
@@ -89,10 +89,10 @@ def test_a_list_is_imported_in_three_steps(
     report = wizard.review_step.report
     assert report is not None
     assert [line.status for line in report.lines] == [LineStatus.NEW, LineStatus.DOUBTFUL, LineStatus.REFUSED]
-    assert (wizard.next.text(), "1 ligne à choisir" in wizard.waiting.text()) == ("Importer 1 adhérent", True)
+    assert (wizard.next.text(), "1 ligne à choisir" in wizard.undecided_label.text()) == ("Importer 1 adhérent", True)
     qtbot.keyClick(wizard.review_step.view, "2")
     context.runner.wait_idle()
-    assert (wizard.next.text(), wizard.waiting.text()) == ("Importer 2 adhérents", "")
+    assert (wizard.next.text(), wizard.undecided_label.text()) == ("Importer 2 adhérents", "")
     wizard.next.click()
     context.runner.wait_idle()
     assert not wizard.isVisible()
@@ -111,9 +111,9 @@ def test_a_list_that_is_understood_is_shown_at_once_as_it_will_be(
     first = wizard.review_step.view.current_row()
     assert first is not None
     assert first.line.status is LineStatus.DOUBTFUL
-    assert done_with(first.line) == "À choisir"
+    assert format_line_outcome(first.line) == "À choisir"
     qtbot.keyClick(wizard.review_step.view, "1")
-    assert wizard.review_step.choices() == {3: Choice.SKIP}
+    assert wizard.review_step.choices() == {3: MemberImportAction.SKIP}
     assert wizard.next.text() == "Importer 1 adhérent"
     wizard.next.click()
     context.runner.wait_idle()
@@ -177,16 +177,16 @@ def test_what_was_said_before_the_import_does_not_cover_its_undo(
     rows = (*ROWS[:1], ("Menuiserie Océane", "17000", "La Rochelle", "contact@menuiserie.fr", "trop", "trop"))
     wizard = _open(qtbot, window, context, csv_file(tmp_path / "large.csv", rows))
     _choose_field(wizard, 0, "name")
-    wizard.check()
+    wizard.check_lines()
     context.runner.wait_idle()
     assert wizard.review_step.report is not None
     assert wizard.review_step.report.notes, "the line with too many cells is told"
-    said: list[str] = []
-    monkeypatch.setattr(UiContext, "notify", lambda _context, text, **_options: said.append(text))
-    wizard.write()
+    messages: list[str] = []
+    monkeypatch.setattr(UiContext, "notify", lambda _context, text, **_options: messages.append(text))
+    wizard.run_import()
     context.runner.wait_idle()
     assert len(names(app)) == 1
-    assert said == []
+    assert messages == []
 
 
 def _choose_field(wizard: ImportWizard, column: int, key: str) -> None:
@@ -211,18 +211,18 @@ def test_a_doubtful_line_is_left_out_with_the_keyboard_or_the_mouse(
 ) -> None:
     wizard = _open(qtbot, window, context, source)
     _choose_field(wizard, 0, "name")
-    wizard.check()
+    wizard.check_lines()
     context.runner.wait_idle()
     review = wizard.review_step
     current = review.view.current_row()
     assert current is not None
     assert current.line.status is LineStatus.DOUBTFUL
-    assert review.panel.card(Choice.MERGE) is None
-    review.panel.card(Choice.SKIP).setFocus()
-    qtbot.keyClick(review.panel.card(Choice.SKIP), Qt.Key.Key_Space)
-    assert review.choices() == {3: Choice.SKIP}
+    assert review.panel.card(MemberImportAction.MERGE) is None
+    review.panel.card(MemberImportAction.SKIP).setFocus()
+    qtbot.keyClick(review.panel.card(MemberImportAction.SKIP), Qt.Key.Key_Space)
+    assert review.choices() == {3: MemberImportAction.SKIP}
     assert wizard.next.text() == "Importer 1 adhérent"
-    wizard.write()
+    wizard.run_import()
     context.runner.wait_idle()
     assert names(app) == ["Menuiserie Océane"]
 
@@ -234,7 +234,7 @@ def test_changes_are_shown_before_and_after(
     app.imports.import_file(first)
     later = csv_file(tmp_path / "b.csv", (("Société", "CP", "Ville"), ("Les Roseaux", "16000", "Soyaux")))
     wizard = _open(qtbot, window, context, later)
-    wizard.check()
+    wizard.check_lines()
     context.runner.wait_idle()
     texts = [label.text() for label in wizard.review_step.panel._texts.findChildren(type(wizard.title))]
     assert texts == ["Ville", "Soyaux", "avant\u00a0: Angoulême"]
@@ -246,14 +246,14 @@ def test_what_becomes_of_a_new_member_is_shown_too(
 ) -> None:
     rows = (("Société", "Resp.", "Mail", "Cotis."), ("Moreau Frères", "Moreau J.-L.", "a@m.fr; b@m.fr", "900"))
     wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
-    wizard.check()
+    wizard.check_lines()
     context.runner.wait_idle()
     review = wizard.review_step
     texts = [label.text() for label in review.panel._texts.findChildren(type(wizard.title))]
-    told = dict(zip(texts[::2], texts[1::2], strict=True))
-    assert told["Contact (prénom / nom)"] == "J.-L. / Moreau"
-    assert "b@m.fr" in told["Notes"]
-    assert "900" in " ".join(told.values()), "a column without a field is kept on the record, and shown"
+    summary = dict(zip(texts[::2], texts[1::2], strict=True))
+    assert summary["Contact (prénom / nom)"] == "J.-L. / Moreau"
+    assert "b@m.fr" in summary["Notes"]
+    assert "900" in " ".join(summary.values()), "a column without a field is kept on the record, and shown"
     wizard.reject()
 
 
@@ -266,59 +266,59 @@ def test_what_a_merge_changes_is_shown_before_it_is_done(
     )
     later = (headers, ("Alfa Conseil", "16000", "Angoulême", "neuf@alpha.fr"))
     wizard = _open(qtbot, window, context, csv_file(tmp_path / "b.csv", later))
-    wizard.check()
+    wizard.check_lines()
     context.runner.wait_idle()
     review = wizard.review_step
-    merge = review.panel.card(Choice.MERGE)
+    merge = review.panel.card(MemberImportAction.MERGE)
     assert merge.accessibleName() == "1 · Alpha Conseil"
     assert "sur sa fiche\u00a0: vieux@alpha.fr" in merge.accessibleDescription()
 
-    def told() -> list[str]:
+    def panel_texts() -> list[str]:
         blocks = [review.panel._list.itemAt(at).widget() for at in range(review.panel._list.count())]
         return [label.text() for block in blocks for label in block.findChildren(type(wizard.title))]
 
-    assert "avant\u00a0: vieux@alpha.fr" not in told()
+    assert "avant\u00a0: vieux@alpha.fr" not in panel_texts()
     merge.setFocus()
     qtbot.keyClick(merge, Qt.Key.Key_Space)
     context.runner.wait_idle()
-    assert {"neuf@alpha.fr", "avant\u00a0: vieux@alpha.fr"} <= set(told())
+    assert {"neuf@alpha.fr", "avant\u00a0: vieux@alpha.fr"} <= set(panel_texts())
     assert merge.hasFocus()
     current = review.view.current_row()
     assert current is not None
     assert "vieux@alpha.fr → neuf@alpha.fr" in current.line.summary
-    review.panel.card(Choice.CREATE).click()
+    review.panel.card(MemberImportAction.CREATE).click()
     context.runner.wait_idle()
-    assert "avant\u00a0: vieux@alpha.fr" not in told()
+    assert "avant\u00a0: vieux@alpha.fr" not in panel_texts()
     wizard.reject()
 
 
 def test_what_was_decided_outlives_a_look_at_the_columns(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
 ) -> None:
-    known = "Agglomération de communes du Haut-Estuaire"
+    existing_name = "Agglomération de communes du Haut-Estuaire"
     headers = ("Société", "CP", "Ville")
-    app.imports.import_file(csv_file(tmp_path / "a.csv", (headers, (known, "16000", "Angoulême"))))
-    later = csv_file(tmp_path / "b.csv", (headers, (f"{known}s", "16000", "Angoulême")))
+    app.imports.import_file(csv_file(tmp_path / "a.csv", (headers, (existing_name, "16000", "Angoulême"))))
+    later = csv_file(tmp_path / "b.csv", (headers, (f"{existing_name}s", "16000", "Angoulême")))
     wizard = _open(qtbot, window, context, later)
-    wizard.check()
+    wizard.check_lines()
     context.runner.wait_idle()
     review = wizard.review_step
-    card = review.panel.card(Choice.MERGE)
+    card = review.panel.card(MemberImportAction.MERGE)
     assert card.width() <= review.panel.parentWidget().width(), "a long name widens nothing"
     qtbot.keyClick(review.view, Qt.Key.Key_3)
     context.runner.wait_idle()
     wizard.go_back()
-    wizard.go_on()
+    wizard.go_next()
     context.runner.wait_idle()
-    assert review.choices() == {2: Choice.SKIP}
-    assert review.view.current_row().line.choice is Choice.SKIP  # type: ignore[union-attr]
+    assert review.choices() == {2: MemberImportAction.SKIP}
+    assert review.view.current_row().line.choice is MemberImportAction.SKIP  # type: ignore[union-attr]
     wizard.reject()
 
 
 def test_the_chips_filter_the_lines(qtbot: QtBot, window: QWidget, context: UiContext, source: Path) -> None:
     wizard = _open(qtbot, window, context, source)
     _choose_field(wizard, 0, "name")
-    wizard.check()
+    wizard.check_lines()
     context.runner.wait_idle()
     wizard.review_step.chips.choose(str(LineStatus.REFUSED))
     assert [row.id for row in wizard.review_step.model.shown_rows()] == [4]
@@ -388,7 +388,7 @@ def test_the_report_can_be_saved(
     context.ask_save = lambda *_args, **_more: target
     wizard = _open(qtbot, window, context, source)
     _choose_field(wizard, 0, "name")
-    wizard.check()
+    wizard.check_lines()
     context.runner.wait_idle()
     wizard.save.click()
     context.runner.wait_idle()
@@ -403,7 +403,7 @@ def test_going_back_keeps_the_columns_that_were_told(
 ) -> None:
     wizard = _open(qtbot, window, context, source)
     _choose_field(wizard, 0, "name")
-    wizard.check()
+    wizard.check_lines()
     context.runner.wait_idle()
     wizard.back.click()
     assert _step(wizard) == COLUMNS
@@ -414,16 +414,22 @@ def test_going_back_keeps_the_columns_that_were_told(
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("size", [(1366, 768), (900, 500)])
 def test_every_step_is_named_and_nothing_is_cut(
-    qtbot: QtBot, window: QWidget, context: UiContext, source: Path, look: Theme, scheme: str, size: tuple[int, int]
+    qtbot: QtBot,
+    window: QWidget,
+    context: UiContext,
+    source: Path,
+    app_theme: Theme,
+    scheme: str,
+    size: tuple[int, int],
 ) -> None:
-    look.choose(scheme=scheme)
+    app_theme.choose(scheme=scheme)
     window.resize(*size)
     wizard = _open(qtbot, window, context, source)
     _choose_field(wizard, 0, "name")
-    wizard.check()
+    wizard.check_lines()
     context.runner.wait_idle()
     for step in (FILE, COLUMNS, REVIEW):
-        wizard._show(step)
+        wizard._show_step(step)
         QCoreApplication.processEvents()
         assert wizard.width() <= size[0]
         assert_accessible(wizard)
@@ -460,7 +466,7 @@ def test_another_key_keeps_it_as_it_is_written(
     wizard = _open(qtbot, window, context, path)
     qtbot.keyClick(wizard.review_step.question.buttons[True], Qt.Key.Key_Delete)
     context.runner.wait_idle()
-    wizard.write()
+    wizard.run_import()
     context.runner.wait_idle()
     assert app.dues.payments() == ()
 
@@ -473,7 +479,7 @@ def test_any_line_can_be_left_out(
     qtbot.keyClick(wizard.review_step.view, "2")
     context.runner.wait_idle()
     assert wizard.next.text() == "Importer 1 adhérent"
-    wizard.write()
+    wizard.run_import()
     context.runner.wait_idle()
     assert names(app) == ["Les Aulnes"]
 
@@ -482,12 +488,12 @@ def test_a_line_that_nobody_decided_of_makes_nobody_and_that_is_said(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", (("Société", *ROWS[0][1:]), *ROWS[1:])))
-    said: list[str] = []
-    monkeypatch.setattr(UiContext, "notify", lambda _context, text, **_options: said.append(text))
-    wizard.write()
+    messages: list[str] = []
+    monkeypatch.setattr(UiContext, "notify", lambda _context, text, **_options: messages.append(text))
+    wizard.run_import()
     context.runner.wait_idle()
     assert names(app) == ["Menuiserie Océane"]
-    assert said == ["1 ligne à choisir n’est pas importée."]
+    assert messages == ["1 ligne à choisir n’est pas importée."]
 
 
 def test_what_was_decided_outlives_echap_and_the_keys_of_a_french_keyboard_decide(
@@ -500,7 +506,7 @@ def test_what_was_decided_outlives_echap_and_the_keys_of_a_french_keyboard_decid
     context.runner.wait_idle()
     wizard.reject()
     again = _open(qtbot, window, context, path)
-    assert again.review_step.choices() == {3: Choice.CREATE}
+    assert again.review_step.choices() == {3: MemberImportAction.CREATE}
     again.reject()
 
 
@@ -512,7 +518,7 @@ def test_one_key_makes_a_member_of_what_looked_like_a_title(
     wizard.review_step.view.select_id(3)
     qtbot.keyClick(wizard.review_step.view, "1")
     context.runner.wait_idle()
-    wizard.write()
+    wizard.run_import()
     context.runner.wait_idle()
     assert names(app) == ["Lucie Adam", "Tom Cler", "Duval"]
 
@@ -520,7 +526,7 @@ def test_one_key_makes_a_member_of_what_looked_like_a_title(
 def test_a_column_fills_a_field_of_the_association_that_is_there_or_is_made(
     qtbot: QtBot, window: QWidget, context: UiContext, app: Application, tmp_path: Path
 ) -> None:
-    app.members.save_own_field(SaveOwnField(name="Taille du maillot"))
+    app.members.save_custom_field(SaveCustomField(name="Taille du maillot"))
     rows = (("Société", "T-shirt", "Stand"), ("Les Roseaux", "M", "B12"))
     wizard = _open(qtbot, window, context, csv_file(tmp_path / "a.csv", rows))
     assert "T-shirt, Stand" in wizard.review_step.notes.text.text()
@@ -528,14 +534,14 @@ def test_a_column_fills_a_field_of_the_association_that_is_there_or_is_made(
     _choose_field(wizard, 1, "own:Taille du maillot")
     _choose_field(wizard, 2, "own:")
     for _left in (COLUMNS, REVIEW):
-        wizard.go_on()
+        wizard.go_next()
         context.runner.wait_idle()
-    assert app.directory.rows()[0].extra == {"Taille du maillot": "M", "Stand": "B12"}
-    assert [each.title for each in app.members.extra_fields()][-2:] == ["Taille du maillot", "Stand"]
+    assert app.overview.rows()[0].extra == {"Taille du maillot": "M", "Stand": "B12"}
+    assert [field.title for field in app.members.extra_fields()][-2:] == ["Taille du maillot", "Stand"]
     later = app.imports.read_source(csv_file(tmp_path / "b.csv", (rows[0], ("Les Aulnes", "L", "C3"))))
     assert later.mapping.own == {1: "Taille du maillot", 2: "Stand"}
     app.undo()
-    assert [each.title for each in app.members.extra_fields()][-1] == "Taille du maillot"
+    assert [field.title for field in app.members.extra_fields()][-1] == "Taille du maillot"
 
 
 def test_nothing_is_imported_while_the_question_about_payments_waits(
@@ -549,7 +555,7 @@ def test_nothing_is_imported_while_the_question_about_payments_waits(
         "30,00\u00a0€ en tout, lus dans «\u00a0Payé\u00a0». Les paiements sans date sont datés d’aujourd’hui."
     )
     wizard.review_step.view.setFocus()
-    wizard.write()
+    wizard.run_import()
     context.runner.wait_idle()
     assert wizard.isVisible()
     assert wizard.focusWidget() is question.buttons[True]
@@ -565,7 +571,7 @@ def _call_dues(app: Application) -> None:
     line = ScaleLineRow(category_id=category.id, category=category.name, from_headcount=0, amount=Decimal(30))
     draft = app.dues.campaign_draft()
     scale = app.dues.save_scale(SaveScale(name="Barème", effective_on=draft.starts_on, lines=(line,)))
-    app.dues.call_dues(made_from(CallDues, draft, scale_id=scale))
+    app.dues.call_dues(copy_fields(CallDues, draft, scale_id=scale))
 
 
 def test_entree_presses_the_button_that_has_the_focus(
@@ -578,8 +584,8 @@ def test_entree_presses_the_button_that_has_the_focus(
     assert asked
     wizard.read(csv_file(tmp_path / "a.csv", (("Société", "Ville"), ("Les Roseaux", "Niort"))))
     context.runner.wait_idle()
-    wizard.leave.setFocus()
-    qtbot.keyClick(wizard.leave, Qt.Key.Key_Return)
+    wizard.cancel_button.setFocus()
+    qtbot.keyClick(wizard.cancel_button, Qt.Key.Key_Return)
     context.runner.wait_idle()
     assert not wizard.isVisible()
     assert names(app) == []

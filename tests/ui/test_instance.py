@@ -14,14 +14,14 @@ from PySide6.QtWidgets import QApplication, QDialog
 from pytestqt.qtbot import QtBot
 
 from secretariat.__main__ import main
-from secretariat.base.folders import drafts_folder, instance_lock
-from secretariat.base.settings import load_settings
-from secretariat.ui import instance as instances
-from secretariat.ui.instance import Instance, ask_to_quit
+from secretariat.core.settings import load_settings
+from secretariat.core.user_dirs import drafts_folder, instance_lock_file
+from secretariat.ui import single_instance as instances
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members.page import MembersPage
-from tests.ui.members_sample import type_in
-from tests.ui.windows import another_association, settle
+from secretariat.ui.single_instance import SingleInstance, ask_to_quit
+from tests.helpers.ui.members_sample import type_in
+from tests.helpers.ui.windows import another_association, settle
 
 LIMIT_S = 60
 Start = Callable[..., "subprocess.Popen[bytes]"]
@@ -29,7 +29,7 @@ Start = Callable[..., "subprocess.Popen[bytes]"]
 
 @pytest.fixture
 def start(home: Path) -> Iterator[Start]:
-    """Starts the real program on this seat, offscreen."""
+    """Yield a function that starts the program offscreen in a subprocess."""
     started: list[subprocess.Popen[bytes]] = []
 
     def begin(*arguments: object) -> subprocess.Popen[bytes]:
@@ -48,19 +48,19 @@ def start(home: Path) -> Iterator[Start]:
 @pytest.fixture
 def files(demonstration: Path, home: Path) -> tuple[Path, Path]:
     """Two associations."""
-    made = home / "Été 2027.secretariat"
-    shutil.copy(demonstration, made)
-    return made, another_association(demonstration, home / "autre.secretariat")
+    path = home / "Été 2027.secretariat"
+    shutil.copy(demonstration, path)
+    return path, another_association(demonstration, home / "autre.secretariat")
 
 
 @pytest.fixture
-def reachable(opened: MainWindow) -> Iterator[Instance]:
-    """The instance of this process, as ``run_window`` makes it."""
-    made = Instance()
-    assert made.claim()
-    made.listen(opened)
-    yield made
-    made.deleteLater()
+def reachable(opened: MainWindow) -> Iterator[SingleInstance]:
+    """Claim the single-instance lock and listen, as ``run_window`` does."""
+    new_instance = SingleInstance()
+    assert new_instance.claim()
+    new_instance.listen(opened)
+    yield new_instance
+    new_instance.deleteLater()
 
 
 def test_a_second_start_hands_its_file_to_the_first_and_leaves(
@@ -83,7 +83,7 @@ def test_quitting_when_nothing_is_open_succeeds(home: Path) -> None:
 def test_a_window_that_stays_open_is_told_to_the_installer(
     home: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    held = Instance()
+    held = SingleInstance()
     assert held.claim()
     monkeypatch.setattr(instances.ask_to_quit, "__defaults__", (50,))
     assert main(["--quit"]) == 1
@@ -92,33 +92,33 @@ def test_a_window_that_stays_open_is_told_to_the_installer(
 
 def test_a_lock_left_by_a_process_that_died_holds_nobody_up(start: Start, home: Path, qtbot: QtBot) -> None:
     first = start()
-    qtbot.waitUntil(instance_lock().exists)
+    qtbot.waitUntil(instance_lock_file().exists)
     first.kill()
     first.wait()
-    assert instance_lock().exists()
-    assert Instance().claim()
+    assert instance_lock_file().exists()
+    assert SingleInstance().claim()
 
 
 def test_a_seat_that_cannot_hold_a_lock_still_gets_its_window(home: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (home / "notes").write_text("")
     monkeypatch.setenv("SECRETARIAT_HOME", str(home / "notes" / "seat"))
-    assert Instance().claim()
+    assert SingleInstance().claim()
 
 
-def test_what_answers_is_quiet_about_nonsense(reachable: Instance, opened: MainWindow, qtbot: QtBot) -> None:
+def test_what_answers_is_quiet_about_nonsense(reachable: SingleInstance, opened: MainWindow, qtbot: QtBot) -> None:
     from PySide6.QtNetwork import QLocalSocket
 
-    for words in (b"hello\n", b"[]\n", b"{}\n", b"x" * 70_000):
+    for payload in (b"hello\n", b"[]\n", b"{}\n", b"x" * 70_000):
         socket = QLocalSocket()
-        socket.connectToServer(instances._name())
+        socket.connectToServer(instances._get_server_name())
         assert socket.waitForConnected(5_000)
-        socket.write(words)
+        socket.write(payload)
         qtbot.waitUntil(lambda socket=socket: socket.state() == QLocalSocket.LocalSocketState.UnconnectedState)  # type: ignore[misc]
     assert opened.isVisible()
 
 
 def test_the_file_that_is_open_already_only_comes_forward(
-    reachable: Instance, opened: MainWindow, monkeypatch: pytest.MonkeyPatch
+    reachable: SingleInstance, opened: MainWindow, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked: list[str] = []
     monkeypatch.setattr(opened, "open_target", asked.append)
@@ -130,7 +130,11 @@ def test_the_file_that_is_open_already_only_comes_forward(
 
 
 def test_a_file_waits_for_the_dialog_that_is_open(
-    reachable: Instance, opened: MainWindow, files: tuple[Path, Path], monkeypatch: pytest.MonkeyPatch, qtbot: QtBot
+    reachable: SingleInstance,
+    opened: MainWindow,
+    files: tuple[Path, Path],
+    monkeypatch: pytest.MonkeyPatch,
+    qtbot: QtBot,
 ) -> None:
     asked: list[str] = []
     monkeypatch.setattr(opened, "open_target", asked.append)
@@ -144,10 +148,10 @@ def test_a_file_waits_for_the_dialog_that_is_open(
 
 
 def test_quitting_keeps_what_is_typed_as_a_draft_without_a_question(
-    reachable: Instance, opened: MainWindow, monkeypatch: pytest.MonkeyPatch, qtbot: QtBot
+    reachable: SingleInstance, opened: MainWindow, monkeypatch: pytest.MonkeyPatch, qtbot: QtBot
 ) -> None:
     questions: list[object] = []
-    monkeypatch.setattr(opened.context, "ask", lambda *words, **_options: questions.append(words))
+    monkeypatch.setattr(opened.context, "ask", lambda *args, **_options: questions.append(args))
     opened.show_tab("members")
     settle(opened)
     opened.new_record()
@@ -161,7 +165,7 @@ def test_quitting_keeps_what_is_typed_as_a_draft_without_a_question(
     assert any("Brasserie du canal" in file.read_text(encoding="utf-8") for file in drafts_folder().glob("*.json"))
 
 
-def test_quitting_closes_a_dialog_first(reachable: Instance, opened: MainWindow, qtbot: QtBot) -> None:
+def test_quitting_closes_a_dialog_first(reachable: SingleInstance, opened: MainWindow, qtbot: QtBot) -> None:
     opened.show_settings()
     settle(opened)
     assert QApplication.activeModalWidget() is not None
@@ -174,8 +178,8 @@ def test_a_window_that_is_closing_lets_the_next_start_take_its_place(
 ) -> None:
     first = start("open", files[0])
     qtbot.waitUntil(lambda: load_settings().last_file == str(files[0]))
-    leaving, second = start("--quit"), start("open", files[1])
-    assert leaving.wait(LIMIT_S) == 0
+    quitting, second = start("--quit"), start("open", files[1])
+    assert quitting.wait(LIMIT_S) == 0
     assert first.wait(LIMIT_S) == 0
     if second.poll() is None:
         qtbot.waitUntil(lambda: load_settings().last_file == str(files[1]))

@@ -12,8 +12,8 @@ from pytestqt.qtbot import QtBot
 from shiboken6 import Shiboken
 
 from secretariat import ui
-from secretariat.ui.sitting.resolution import ResolutionCard
-from secretariat.ui.widgets.basics import show_added
+from secretariat.ui.live_meeting.resolution_card import ResolutionCard
+from secretariat.ui.widgets.basic_controls import show_added_widgets
 
 # Each round leaves wrappers of freed layout items behind, so that the next allocations reuse their addresses.
 REFRESH_AMONG_STALE_WRAPPERS = """
@@ -62,7 +62,7 @@ def test_show_added_leaves_no_wrapper_behind_a_deleted_widget(qtbot: QtBot) -> N
     host.show()
     before = layout_item_wrappers()
     layout.addWidget(label)
-    show_added(layout)
+    show_added_widgets(layout)
     assert label.isVisible()
     label.deleteLater()
     QCoreApplication.sendPostedEvents(label, QEvent.Type.DeferredDelete)
@@ -73,7 +73,9 @@ def test_a_resolution_card_drops_the_wrapper_of_the_link_that_it_moves(qtbot: Qt
     before = {id(wrapper): wrapper for wrapper in layout_item_wrappers()}
     card = ResolutionCard()
     qtbot.addWidget(card)
-    wrappers = [item for item in layout_item_wrappers() if id(item) not in before and item.widget() is card.part]
+    wrappers = [
+        item for item in layout_item_wrappers() if id(item) not in before and item.widget() is card.split_button
+    ]
     card.set_compact(True)
     assert not any(map(Shiboken.isValid, wrappers))
 

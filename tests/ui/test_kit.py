@@ -14,23 +14,23 @@ from PySide6.QtWidgets import QApplication, QMainWindow, QPushButton, QWidget
 from pytestqt.qtbot import QtBot
 
 import secretariat.ui
-from secretariat.base.errors import EnvironmentFault, Refusal
-from secretariat.base.progress import Progress
-from secretariat.ui.act import act
-from secretariat.ui.context import Feed, Notice, UiContext, make_context
-from secretariat.ui.dialogs.bug import BugDialog, BugReporter
-from secretariat.ui.dialogs.question import Question
+from secretariat.core.errors import InfrastructureError, UserError
+from secretariat.core.progress import Progress
+from secretariat.ui.actions import act
+from secretariat.ui.background_jobs import Job, JobRunner
+from secretariat.ui.context import Notice, UiChangeFeed, UiContext, make_context
+from secretariat.ui.dialogs.bug_report import BugDialog, BugReporter
+from secretariat.ui.dialogs.prompts import ConfirmationDialog
 from secretariat.ui.draw import BarPart
-from secretariat.ui.jobs import Job, JobRunner
+from secretariat.ui.qt_translations import install_translator
 from secretariat.ui.theme import Theme
-from secretariat.ui.translator import install_translator
-from secretariat.ui.widgets.chips import Chip, ChipBar, Segment
-from secretariat.ui.widgets.notices import BulkBar, ListFoot, NoticeBar, StatusFooter
+from secretariat.ui.widgets.filter_chips import Chip, ChipBar, SegmentedControl
+from secretariat.ui.widgets.job_progress_bar import JobBar
+from secretariat.ui.widgets.message_bars import BulkBar, ListFooterStack, NoticeBar, StatusFooter
 from secretariat.ui.widgets.pdf_preview import PdfPreview
-from secretariat.ui.widgets.progress import JobBar
-from secretariat.ui.widgets.steps import Happening, Step, StepsRail, Timeline
-from tests.ui.gallery import gallery
-from tests.ui.looking import assert_accessible, assert_no_cut_text
+from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, StepsRail, TimelineItem, TimelineWidget
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.widget_gallery import build_gallery
 
 
 class Listener(QObject):
@@ -38,28 +38,28 @@ class Listener(QObject):
 
     def __init__(self) -> None:
         super().__init__()
-        self.told: list[Any] = []
+        self.received: list[Any] = []
         self.threads: set[int] = set()
 
-    def tell(self, *values: Any) -> None:
-        self.told.append(values[0] if len(values) == 1 else values)
+    def receive(self, *values: Any) -> None:
+        self.received.append(values[0] if len(values) == 1 else values)
         self.threads.add(threading.get_ident())
 
 
 @pytest.fixture
-def context(qapp: QApplication, look: Theme) -> Any:
+def context(qapp: QApplication, app_theme: Theme) -> Any:
     owner = QObject()
-    made = make_context(owner, look)
-    yield made
-    made.runner.close()
+    ui_context = make_context(owner, app_theme)
+    yield ui_context
+    ui_context.runner.close()
 
 
 def test_work_runs_elsewhere_and_its_answer_comes_back_here(runner: JobRunner) -> None:
     listener = Listener()
-    runner.submit(lambda progress: threading.get_ident(), on_done=listener.tell)
+    runner.submit(lambda progress: threading.get_ident(), on_done=listener.receive)
     assert runner.wait_idle(5000)
     assert listener.threads == {threading.get_ident()}
-    assert listener.told[0] != threading.get_ident()
+    assert listener.received[0] != threading.get_ident()
     assert runner.pending() == 0
 
 
@@ -91,12 +91,12 @@ def test_stopping_ends_a_job_as_cancelled_and_not_as_failed(runner: JobRunner) -
             progress.update(at, 10_000)
             threading.Event().wait(0.001)
 
-    job = runner.submit(work, lane="files", on_cancelled=listener.tell, on_failed=failed.tell)
+    job = runner.submit(work, lane="files", on_cancelled=listener.receive, on_failed=failed.receive)
     started.wait(60)
     job.cancel()
     assert runner.wait_idle(5000)
-    assert listener.told == [()]
-    assert failed.told == []
+    assert listener.received == [()]
+    assert failed.received == []
 
 
 def test_closing_waits_for_what_still_runs(runner: JobRunner) -> None:
@@ -132,61 +132,61 @@ def test_progress_shows_itself_only_when_a_job_is_slow(runner: JobRunner, qtbot:
     qtbot.waitUntil(lambda: bar.detail.text() == "97 sur 186")
     assert bar.title.text() == "Création des convocations"
     assert bar.stop.text() == "Arrêter"
-    bar.ask_stop()
+    bar.cancel_job()
     assert runner.wait_idle(5000)
     assert not bar.isVisible()
 
 
 def test_a_refusal_is_said_where_asked_or_as_a_warning(context: UiContext) -> None:
     here, board = Listener(), Listener()
-    context.notices.posted.connect(board.tell)
+    context.notices.posted.connect(board.receive)
 
-    def refuse(progress: Progress) -> None:
-        raise Refusal("Ce numéro est déjà pris.")
+    def fail(progress: Progress) -> None:
+        raise UserError("Ce numéro est déjà pris.")
 
-    act(context, refuse, on_refused=here.tell)
-    act(context, refuse)
+    act(context, fail, on_refused=here.receive)
+    act(context, fail)
     assert context.runner.wait_idle(5000)
-    assert [str(refusal) for refusal in here.told] == ["Ce numéro est déjà pris."]
-    assert [(notice.text, notice.kind) for notice in board.told] == [("Ce numéro est déjà pris.", "refused")]
+    assert [str(error) for error in here.received] == ["Ce numéro est déjà pris."]
+    assert [(notice.text, notice.kind) for notice in board.received] == [("Ce numéro est déjà pris.", "refused")]
 
 
 def test_a_fault_of_the_computer_can_be_tried_again(context: UiContext) -> None:
     board, done = Listener(), Listener()
-    context.notices.posted.connect(board.tell)
+    context.notices.posted.connect(board.receive)
     tries = []
 
     def work(progress: Progress) -> str:
         tries.append(1)
         if len(tries) == 1:
-            raise EnvironmentFault("Le disque est plein.")
+            raise InfrastructureError("Le disque est plein.")
         return "fait"
 
-    act(context, work, on_done=done.tell)
+    act(context, work, on_done=done.receive)
     context.runner.wait_idle(5000)
-    notice: Notice = board.told[0]
+    notice: Notice = board.received[0]
     assert notice.action == "Réessayer"
     assert notice.on_action is not None
     notice.on_action()
     context.runner.wait_idle(5000)
-    assert done.told == ["fait"]
+    assert done.received == ["fait"]
 
 
 def test_nothing_is_answered_to_a_page_that_is_gone(context: UiContext) -> None:
-    told: list[object] = []
+    received: list[object] = []
     page = QWidget()
-    act(context, lambda progress: 1, on_done=told.append, owner=page)
+    act(context, lambda progress: 1, on_done=received.append, owner=page)
     page.deleteLater()
     QApplication.sendPostedEvents(page, 0)
     del page
     context.runner.wait_idle(5000)
-    assert told == []
+    assert received == []
 
 
 @pytest.mark.expects_warnings
 def test_a_bug_is_shown_once_with_details_to_copy(context: UiContext, qtbot: QtBot, monkeypatch: Any) -> None:
     reporter = BugReporter()
-    monkeypatch.setattr(sys, "excepthook", reporter.catch)
+    monkeypatch.setattr(sys, "excepthook", reporter.handle_exception)
 
     def broken(progress: Progress) -> None:
         raise ZeroDivisionError("bug")
@@ -203,67 +203,69 @@ def test_a_bug_is_shown_once_with_details_to_copy(context: UiContext, qtbot: QtB
     dialogs[0].accept()
 
 
-def test_changes_reach_the_window_thread_from_any_thread(qtbot: QtBot, look: Theme) -> None:
-    feed, listener = Feed(), Listener()
-    feed.changed.connect(listener.tell)
+def test_changes_reach_the_window_thread_from_any_thread(qtbot: QtBot, app_theme: Theme) -> None:
+    feed, listener = UiChangeFeed(), Listener()
+    feed.changed.connect(listener.receive)
     thread = threading.Thread(target=feed.post, args=("changes",))
     thread.start()
     thread.join()
-    qtbot.waitUntil(lambda: listener.told == ["changes"])
+    qtbot.waitUntil(lambda: listener.received == ["changes"])
     assert listener.threads == {threading.get_ident()}
 
 
-def test_a_notice_leaves_by_itself_and_a_warning_stays(qtbot: QtBot, look: Theme) -> None:
+def test_a_notice_leaves_by_itself_and_a_warning_stays(qtbot: QtBot, app_theme: Theme) -> None:
     bar = NoticeBar()
     qtbot.addWidget(bar)
     bar.resize(600, 44)
     taken_back: list[str] = []
-    bar.say("Paiement enregistré", undo=True, on_action=lambda: taken_back.append("payment"))
+    bar.show_message("Paiement enregistré", undo=True, on_action=lambda: taken_back.append("payment"))
     assert bar.action.text() == "Annuler"
     assert_no_cut_text(bar)
     qtbot.mouseClick(bar.action, Qt.MouseButton.LeftButton)
     assert taken_back == ["payment"]
-    bar.say("Paiement enregistré", undo=True)
-    bar._clock.timeout.emit()
+    bar.show_message("Paiement enregistré", undo=True)
+    bar._hide_timer.timeout.emit()
     assert not bar.isVisible()
-    bar.say("Deux lignes illisibles", kind="warning")
-    assert not bar._clock.isActive()
+    bar.show_message("Deux lignes illisibles", kind="warning")
+    assert not bar._hide_timer.isActive()
     for kind in ("done", "refused"):
-        bar.say("Il n’y a rien à rétablir", kind=kind)
-        assert bar._clock.isActive()
+        bar.show_message("Il n’y a rien à rétablir", kind=kind)
+        assert bar._hide_timer.isActive()
     assert bar.height() == 44
 
 
-def test_what_can_be_held_back_stays_in_sight_until_it_leaves(qtbot: QtBot, look: Theme) -> None:
+def test_what_can_be_held_back_stays_in_sight_until_it_leaves(qtbot: QtBot, app_theme: Theme) -> None:
     bar = NoticeBar()
     qtbot.addWidget(bar)
     held: list[bool] = []
-    leaving = Notice(
+    outgoing_notice = Notice(
         text="",
         action="Retenir",
         seconds=3,
         text_at=lambda left: f"Départ dans {left} s",
         on_action=lambda: held.append(True),
     )
-    bar.show_notice(leaving)
+    bar.show_notice(outgoing_notice)
     bar.show_notice(Notice(text="« lettres.pdf » enregistré"))
     assert bar.text.text() == "« lettres.pdf » enregistré · Départ dans 3 s"
     bar.show_notice(Notice(text="Paiement enregistré", is_undoable=True))
-    assert not bar.hold_back(), "Ctrl+Z takes back what was done last"
+    assert not bar.trigger_countdown_action(), "Ctrl+Z takes back what was done last"
     for _second in range(3):
-        bar._second.timeout.emit()
+        bar._countdown_timer.timeout.emit()
     assert (bar.text.text(), bar.action.text()) == ("Paiement enregistré", "Annuler")
-    bar.show_notice(leaving)
+    bar.show_notice(outgoing_notice)
     bar.show_notice(Notice(text="« lettres.pdf » enregistré"))
     qtbot.mouseClick(bar.action, Qt.MouseButton.LeftButton)
     assert held == [True]
     assert not bar.isVisible()
 
 
-def test_the_bulk_bar_takes_the_footers_place_from_two_rows(qtbot: QtBot, look: Theme) -> None:
-    foot = ListFoot(StatusFooter(), BulkBar([("Cartes", "card", lambda: None)], [("Archiver", "", lambda: None)]))
+def test_the_bulk_bar_takes_the_footers_place_from_two_rows(qtbot: QtBot, app_theme: Theme) -> None:
+    foot = ListFooterStack(
+        StatusFooter(), BulkBar([("Cartes", "card", lambda: None)], [("Archiver", "", lambda: None)])
+    )
     qtbot.addWidget(foot)
-    foot.footer.say("184 adhérents", "2\u202f891 emplois représentés")
+    foot.footer.set_texts("184 adhérents", "2\u202f891 emplois représentés")
     assert foot.footer.left.text() == "184 adhérents · 2\u202f891 emplois représentés"
     foot.set_selected(1, "")
     assert foot.currentWidget() is foot.footer
@@ -272,13 +274,13 @@ def test_the_bulk_bar_takes_the_footers_place_from_two_rows(qtbot: QtBot, look: 
     assert foot.height() == 64
 
 
-def test_the_safe_answer_is_the_default_of_a_question_that_cannot_be_undone(qtbot: QtBot, look: Theme) -> None:
+def test_the_safe_answer_is_the_default_of_a_question_that_cannot_be_undone(qtbot: QtBot, app_theme: Theme) -> None:
     window = QMainWindow()
     qtbot.addWidget(window)
     window.resize(1000, 700)
     window.show()
     title = "Envoyer 152 e-mails\u202f?"
-    question = Question(window, title, "Rien ne pourra être rappelé.", verb="Envoyer 152 e-mails")
+    question = ConfirmationDialog(window, title, "Rien ne pourra être rappelé.", verb="Envoyer 152 e-mails")
     question.open()
     qtbot.waitExposed(question)
     assert question.safe.isDefault()
@@ -287,10 +289,12 @@ def test_the_safe_answer_is_the_default_of_a_question_that_cannot_be_undone(qtbo
     assert_no_cut_text(question)
     assert window.geometry().contains(question.geometry())
     qtbot.keyClick(question, Qt.Key.Key_Return)
-    assert question.result() == Question.DialogCode.Rejected
+    assert question.result() == ConfirmationDialog.DialogCode.Rejected
 
 
-def test_one_state_chip_is_always_chosen_and_a_field_chip_is_removed_by_its_cross(qtbot: QtBot, look: Theme) -> None:
+def test_one_state_chip_is_always_chosen_and_a_field_chip_is_removed_by_its_cross(
+    qtbot: QtBot, app_theme: Theme
+) -> None:
     bar = ChipBar()
     qtbot.addWidget(bar)
     bar.add_state("all", "Tous", 158)
@@ -304,19 +308,21 @@ def test_one_state_chip_is_always_chosen_and_a_field_chip_is_removed_by_its_cros
     field.set_value("Entreprises")
     QApplication.processEvents()
     with qtbot.waitSignal(field.removed):
-        qtbot.mouseClick(field, Qt.MouseButton.LeftButton, pos=field._cross().center())
+        qtbot.mouseClick(field, Qt.MouseButton.LeftButton, pos=field._get_icon_rect().center())
     assert_no_cut_text(bar)
 
 
-def test_arrows_move_in_a_segment(qtbot: QtBot, look: Theme) -> None:
-    segment = Segment([("month", "Mois"), ("list", "Liste")], name="Vue")
+def test_arrows_move_in_a_segment(qtbot: QtBot, app_theme: Theme) -> None:
+    segment = SegmentedControl([("month", "Mois"), ("list", "Liste")], name="Vue")
     qtbot.addWidget(segment)
     with qtbot.waitSignal(segment.chosen, check_params_cb=lambda key: key == "list"):
         qtbot.keyClick(segment, Qt.Key.Key_Right)
 
 
-def test_steps_answer_keys_and_say_where_things_stand(qtbot: QtBot, look: Theme) -> None:
-    rail = StepsRail([Step(key="a", name="Préparer", state="done"), Step(key="b", name="Convoquer", state="current")])
+def test_steps_answer_keys_and_say_where_things_stand(qtbot: QtBot, app_theme: Theme) -> None:
+    rail = StepsRail(
+        [ProgressStep(key="a", name="Préparer", state="done"), ProgressStep(key="b", name="Convoquer", state="current")]
+    )
     qtbot.addWidget(rail)
     assert rail.accessibleDescription() == "Préparer, faite; Convoquer, étape en cours"
     with qtbot.waitSignal(rail.chosen, check_params_cb=lambda key: key == "a"):
@@ -324,10 +330,10 @@ def test_steps_answer_keys_and_say_where_things_stand(qtbot: QtBot, look: Theme)
         qtbot.keyClick(rail, Qt.Key.Key_Return)
 
 
-def test_a_timeline_shows_four_lines_then_all(qtbot: QtBot, look: Theme) -> None:
-    line = Timeline()
+def test_a_timeline_shows_four_lines_then_all(qtbot: QtBot, app_theme: Theme) -> None:
+    line = TimelineWidget()
     qtbot.addWidget(line)
-    line.set_items([Happening(when=f"{day} mars", title="Cotisation encaissée") for day in range(1, 8)])
+    line.set_items([TimelineItem(when=f"{day} mars", title="Cotisation encaissée") for day in range(1, 8)])
     line.show()
     assert line.more.isVisible()
     short = line.sizeHint().height()
@@ -336,7 +342,9 @@ def test_a_timeline_shows_four_lines_then_all(qtbot: QtBot, look: Theme) -> None
     assert line.sizeHint().height() > short
 
 
-def test_the_preview_shows_pages_and_keeps_the_old_one_meanwhile(runner: JobRunner, qtbot: QtBot, look: Theme) -> None:
+def test_the_preview_shows_pages_and_keeps_the_old_one_meanwhile(
+    runner: JobRunner, qtbot: QtBot, app_theme: Theme
+) -> None:
     import pypdfium2
 
     document = pypdfium2.PdfDocument.new()
@@ -353,12 +361,12 @@ def test_the_preview_shows_pages_and_keeps_the_old_one_meanwhile(runner: JobRunn
     preview.show_pdf(buffer.getvalue())
     assert runner.wait_idle(5000)
     assert (preview.page, preview.page_count) == (1, 3)
-    first: QImage = preview._sheet.image  # type: ignore[assignment]
+    first: QImage = preview._canvas.image  # type: ignore[assignment]
     preview.turn(1)
-    assert preview._sheet.image is first
+    assert preview._canvas.image is first
     assert runner.wait_idle(5000)
     assert preview.page == 2
-    assert preview.where.text() == "page 2 sur 3"
+    assert preview.position_label.text() == "page 2 sur 3"
     preview.go_to(99)
     runner.wait_idle(5000)
     assert preview.page == 3
@@ -372,9 +380,9 @@ def test_qts_own_words_are_french(qapp: QApplication) -> None:
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_every_component_is_named_and_none_cuts_its_text(scheme: str, look: Theme, qtbot: QtBot) -> None:
-    look.choose(scheme=scheme)
-    page = gallery()
+def test_every_component_is_named_and_none_cuts_its_text(scheme: str, app_theme: Theme, qtbot: QtBot) -> None:
+    app_theme.choose(scheme=scheme)
+    page = build_gallery()
     qtbot.addWidget(page)
     page.resize(1366, 900)
     page.show()
@@ -383,20 +391,20 @@ def test_every_component_is_named_and_none_cuts_its_text(scheme: str, look: Them
     assert_accessible(page)
 
 
-def test_looking_finds_a_cut_text_and_a_nameless_button(qtbot: QtBot, look: Theme) -> None:
+def test_looking_finds_a_cut_text_and_a_nameless_button(qtbot: QtBot, app_theme: Theme) -> None:
     holder = QWidget()
     qtbot.addWidget(holder)
-    made = QPushButton("Créer l’adhérent", holder)
-    made.setFixedWidth(40)
+    push_button = QPushButton("Créer l’adhérent", holder)
+    push_button.setFixedWidth(40)
     holder.show()
     with pytest.raises(AssertionError, match="Créer"):
         assert_no_cut_text(holder)
-    made.setText("")
+    push_button.setText("")
     with pytest.raises(AssertionError, match="QPushButton"):
         assert_accessible(holder)
 
 
-def test_a_bar_says_its_figures_in_words(look: Theme, qtbot: QtBot) -> None:
+def test_a_bar_says_its_figures_in_words(app_theme: Theme, qtbot: QtBot) -> None:
     from secretariat.ui.widgets.charts import StackBar
 
     bar = StackBar([BarPart(value=3, token="ok_fill")], sentence="3 sur 4", total=4)
@@ -410,10 +418,10 @@ def test_a_job_belongs_to_the_window_thread(runner: JobRunner) -> None:
     runner.wait_idle()
 
 
-def test_sql_that_a_screen_runs_in_the_window_thread_is_noticed(look: Theme) -> None:
+def test_sql_that_a_screen_runs_in_the_window_thread_is_noticed(app_theme: Theme) -> None:
     from sqlalchemy import create_engine, text
 
-    from tests.ui import conftest
+    from tests.helpers.ui import guards
 
     engine = create_engine("sqlite://")
 
@@ -422,8 +430,8 @@ def test_sql_that_a_screen_runs_in_the_window_thread_is_noticed(look: Theme) -> 
             connection.execute(text("SELECT 1"))
 
     read()
-    assert conftest._statements == []
+    assert guards.gui_thread_statements == []
     screen = compile("read()", str(Path(secretariat.ui.__path__[0]) / "page.py"), "exec")
     exec(screen, {"read": read})
-    assert len(conftest._statements) == 1
-    conftest._statements.clear()
+    assert len(guards.gui_thread_statements) == 1
+    guards.gui_thread_statements.clear()

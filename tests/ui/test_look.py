@@ -10,17 +10,17 @@ from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtWidgets import QApplication, QWidget
 
 import secretariat.ui
-import secretariat.ui.widgets.completion
+import secretariat.ui.widgets.autocomplete
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.theme import Theme
-from secretariat.ui.widgets.completion import completion
-from secretariat.ui.widgets.fields import ComboField
+from secretariat.ui.widgets.autocomplete import make_completer
+from secretariat.ui.widgets.form_fields import ComboField
 from tests.helpers.discovery import (
     find_modules,
 )
-from tests.ui import test_screens
-from tests.ui.looking import assert_no_cut_text
-from tests.ui.windows import settle
+from tests.helpers.ui import screens_steps as test_screens
+from tests.helpers.ui.layout_checks import assert_no_cut_text
+from tests.helpers.ui.windows import settle
 
 
 class Strays(QObject):
@@ -40,12 +40,12 @@ class Strays(QObject):
 
 @pytest.fixture
 def strays(window: MainWindow) -> Iterator[Strays]:
-    found = Strays()
+    watcher = Strays()
     app = QApplication.instance()
     assert app is not None
-    app.installEventFilter(found)
-    yield found
-    app.removeEventFilter(found)
+    app.installEventFilter(watcher)
+    yield watcher
+    app.removeEventFilter(watcher)
 
 
 def test_no_page_flashes_windows_while_it_is_built(strays: Strays, opened: MainWindow) -> None:
@@ -57,14 +57,14 @@ def test_no_page_flashes_windows_while_it_is_built(strays: Strays, opened: MainW
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_lists_that_open_have_an_edge(look: Theme, window: MainWindow, scheme: str) -> None:
+def test_lists_that_open_have_an_edge(app_theme: Theme, window: MainWindow, scheme: str) -> None:
     """WINDOW-14: they melted into the form below them."""
-    look.choose(scheme=scheme)
+    app_theme.choose(scheme=scheme)
     combo = ComboField([(1, "Un"), (2, "Deux")])
     combo.setParent(window)
     combo.show()
     combo.showPopup()
-    popup = completion(["Un", "Deux"], window).popup()
+    popup = make_completer(["Un", "Deux"], window).popup()
     assert popup is not None
     popup.resize(120, 60)
     popup.show()
@@ -73,7 +73,7 @@ def test_lists_that_open_have_an_edge(look: Theme, window: MainWindow, scheme: s
         QApplication.processEvents()
         picture = view.grab().toImage()
         edge = [picture.pixelColor(picture.width() // 2, 0), picture.pixelColor(0, picture.height() // 2)]
-        assert edge == [look.color("border_strong")] * 2, type(view).__name__
+        assert edge == [app_theme.color("border_strong")] * 2, type(view).__name__
     popup.hide()
     combo.hidePopup()
 
@@ -81,7 +81,7 @@ def test_lists_that_open_have_an_edge(look: Theme, window: MainWindow, scheme: s
 def test_every_completion_looks_the_same() -> None:
     """WINDOW-14: those of names had no edge."""
     making = re.compile(r"\bQCompleter\(|\(QCompleter\)")
-    assert find_modules(making, secretariat.ui) == {secretariat.ui.widgets.completion}
+    assert find_modules(making, secretariat.ui) == {secretariat.ui.widgets.autocomplete}
 
 
 def test_the_header_says_the_whole_year_of_a_short_name(opened: MainWindow) -> None:
@@ -106,7 +106,7 @@ def test_the_actions_of_several_members_are_whole_beside_an_open_form(opened: Ma
         assert bulk.isVisible()
         assert_no_cut_text(bulk)
         assert bulk.parentWidget().rect().contains(bulk.geometry())
-        page.step_back()  # type: ignore[attr-defined]
+        page.on_escape()  # type: ignore[attr-defined]
         settle(opened)
 
 

@@ -11,24 +11,28 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QPushButton
 
 from secretariat.application import Application
-from secretariat.base.fields import KEPT
-from secretariat.base.i18n import _
+from secretariat.core.dataclass_fields import UNCHANGED
+from secretariat.core.i18n import _
 from secretariat.members.commands import EditMember
-from secretariat.members.rules import PartyKind, Role, State
-from secretariat.members.rules.facts import MEMBERSHIP_FACTS, PARTY_FACTS
+from secretariat.members.rules import ContactRoleKind, PartyKind, State
+from secretariat.members.rules.member_fields import MEMBERSHIP_FACTS, PARTY_FACTS
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.members.conflict import ConflictDialog
-from secretariat.ui.members.contact import open_contact
-from secretariat.ui.members.moves import open_headcount, open_readmission, open_state
+from secretariat.ui.members.contact_dialog import open_contact_dialog
+from secretariat.ui.members.edit_conflict_dialog import MemberConflictDialog
+from secretariat.ui.members.membership_dialogs import (
+    open_headcount_dialog,
+    open_readmission_dialog,
+    open_state_change_dialog,
+)
 from secretariat.ui.members.page import MembersPage
-from tests.helpers.seats import elsewhere
-from tests.ui.hands import Hands
-from tests.ui.members_sample import app, field_state, page, settle, type_in  # noqa: F401
+from tests.helpers.ui.members_sample import app, field_state, page, settle, type_in  # noqa: F401
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.workstations import other_workstation
 
 
 @pytest.fixture
 def editing(page: MembersPage, qtbot: Any) -> MembersPage:
-    """The page with the form of a new member open."""
+    """Open the new member form."""
     page.new_record()
     settle(page, qtbot)
     return page
@@ -76,17 +80,17 @@ def test_the_headcount_says_its_bracket_and_amount(editing: MembersPage, qtbot: 
 
 
 def test_a_record_that_looks_the_same_is_named_and_opens(editing: MembersPage, qtbot: Any) -> None:
-    known = next(row for row in editing.view.shown_rows() if row.name.isascii())
-    type_in(editing, "name", known.name + " SAS", qtbot)
+    existing = next(row for row in editing.view.shown_rows() if row.name.isascii())
+    type_in(editing, "name", existing.name + " SAS", qtbot)
     settle(editing, qtbot)
     state, text = field_state(editing, "name")
     assert state == "warning"
-    assert known.number in text
-    link = editing.editing.editor._open_twin  # type: ignore[union-attr]
+    assert existing.number in text
+    link = editing.editing.editor._duplicate_button  # type: ignore[union-attr]
     qtbot.mouseClick(link, Qt.MouseButton.LeftButton)
     settle(editing, qtbot)
     assert not editing.editing.is_open
-    assert editing.view.current_row() == known
+    assert editing.view.current_row() == existing
 
 
 def test_points_to_correct_are_links_to_their_fields(editing: MembersPage, qtbot: Any) -> None:
@@ -95,7 +99,7 @@ def test_points_to_correct_are_links_to_their_fields(editing: MembersPage, qtbot
     editor = editing.editing.editor
     assert editor is not None
     editor.submit()
-    assert set(editor.form.wrong_keys()) == {"name", "siret", "rep_email"}
+    assert set(editor.form.invalid_keys()) == {"name", "siret", "rep_email"}
     assert not editor.problems.isHidden()
     editor.problems.chosen.emit("rep_email")
     assert QApplication.focusWidget() in (editor.form.fields["rep_email"].control, None)
@@ -103,7 +107,7 @@ def test_points_to_correct_are_links_to_their_fields(editing: MembersPage, qtbot
 
 def test_what_was_typed_is_kept_as_a_draft(editing: MembersPage, qtbot: Any) -> None:
     type_in(editing, "name", "Brouillon et Fils", qtbot)
-    editing.step_back()
+    editing.on_escape()
     assert not editing.editing.is_open
     editing.new_record()
     settle(editing, qtbot)
@@ -111,7 +115,7 @@ def test_what_was_typed_is_kept_as_a_draft(editing: MembersPage, qtbot: Any) -> 
     assert editor is not None
     assert editor.form.value("name") == "Brouillon et Fils"
     assert not editor.draft_pill.isHidden()
-    editor.give_up()
+    editor.discard_and_close()
     editing.new_record()
     settle(editing, qtbot)
     assert editing.editing.editor.form.value("name") == ""  # type: ignore[union-attr]
@@ -120,7 +124,7 @@ def test_what_was_typed_is_kept_as_a_draft(editing: MembersPage, qtbot: Any) -> 
 def test_looking_at_a_record_keeps_no_draft(page: MembersPage, qtbot: Any) -> None:
     page.edit_record()
     settle(page, qtbot)
-    page.step_back()
+    page.on_escape()
     assert page.context.drafts.names() == ()
 
 
@@ -136,7 +140,7 @@ def test_a_member_is_created_with_the_keyboard_alone(page: MembersPage, app: App
     def focused() -> Any:
         return next(field.control for key, field in editor.form.fields.items() if key == at)
 
-    words = {
+    inputs = {
         "name": "Tramontane",
         "headcount": "38",
         "street": "3 quai des Lavandes",
@@ -149,9 +153,9 @@ def test_a_member_is_created_with_the_keyboard_alone(page: MembersPage, app: App
         control = focused()
         if not control.isEnabled() or at == "notes":
             continue
-        if at in words:
+        if at in inputs:
             control.clear()
-            qtbot.keyClicks(control, words[at])
+            qtbot.keyClicks(control, inputs[at])
         if at == "rep_email":
             qtbot.keyClick(control, Qt.Key.Key_Return, Qt.KeyboardModifier.ControlModifier)
             break
@@ -161,7 +165,7 @@ def test_a_member_is_created_with_the_keyboard_alone(page: MembersPage, app: App
     row = page.view.current_row()
     assert (row.name, row.number, row.headcount, row.departement) == ("Tramontane", number, 38, "43")
     detail = app.members.member(row.id)
-    assert detail.contacts[0].roles == (Role.REPRESENTATIVE,)
+    assert detail.contacts[0].roles == (ContactRoleKind.REPRESENTATIVE,)
 
 
 def test_a_person_has_a_form_of_its_own(editing: MembersPage, qtbot: Any) -> None:
@@ -201,14 +205,16 @@ def test_only_what_was_changed_is_sent(page: MembersPage, qtbot: Any) -> None:
     type_in(page, "website", "https://exemple.example", qtbot)
     page.editing.editor.submit()  # type: ignore[union-attr]
     settle(page, qtbot)
-    assert [name for name in (*PARTY_FACTS, *MEMBERSHIP_FACTS) if getattr(sent[0], name) is not KEPT] == ["website"]
+    assert [name for name in (*PARTY_FACTS, *MEMBERSHIP_FACTS) if getattr(sent[0], name) is not UNCHANGED] == [
+        "website"
+    ]
     assert not page.editing.is_open
 
 
 def test_another_headcount_is_that_of_today_and_the_old_one_stays(
     page: MembersPage, app: Application, qtbot: Any
 ) -> None:
-    row = next(each for each in page.view.shown_rows() if each.headcount)
+    row = next(member for member in page.view.shown_rows() if member.headcount)
     page.view.select_id(row.id)
     page.edit_record()
     settle(page, qtbot)
@@ -217,7 +223,7 @@ def test_another_headcount_is_that_of_today_and_the_old_one_stays(
     settle(page, qtbot)
     counts = app.members.member(row.id).headcounts
     assert counts[0].count == row.headcount + 1
-    assert row.headcount in [each.count for each in counts[1:]]
+    assert row.headcount in [headcount.count for headcount in counts[1:]]
 
 
 def test_two_changes_of_one_record_are_shown_field_by_field(page: MembersPage, app: Application, qtbot: Any) -> None:
@@ -225,7 +231,7 @@ def test_two_changes_of_one_record_are_shown_field_by_field(page: MembersPage, a
     page.edit_record()
     settle(page, qtbot)
     detail = app.members.member(row.id)
-    with elsewhere(app) as other:
+    with other_workstation(app) as other:
         other.members.edit_member(
             EditMember(party_id=row.id, version=detail.version, website="https://eux.example", notes="Vu au salon")
         )
@@ -235,21 +241,21 @@ def test_two_changes_of_one_record_are_shown_field_by_field(page: MembersPage, a
     dialog = asked_of_both(qtbot)
     assert dialog.keys == ["website"]
     dialog.choose("website", mine=True)
-    dialog.settle()
+    dialog.resolve()
     settle(page, qtbot)
     after = app.members.member(row.id)
     assert (after.website, after.notes) == ("https://nous.example", "Vu au salon")
     assert not page.editing.is_open
 
 
-def asked_of_both(qtbot: Any) -> ConflictDialog:
-    """The question that is open."""
+def asked_of_both(qtbot: Any) -> MemberConflictDialog:
+    """Wait for the conflict dialog and return it."""
 
-    def found() -> list[ConflictDialog]:
-        return [w for w in QApplication.topLevelWidgets() if isinstance(w, ConflictDialog) and w.isVisible()]
+    def conflict_dialogs() -> list[MemberConflictDialog]:
+        return [w for w in QApplication.topLevelWidgets() if isinstance(w, MemberConflictDialog) and w.isVisible()]
 
-    qtbot.waitUntil(lambda: bool(found()))
-    return found()[0]
+    qtbot.waitUntil(lambda: bool(conflict_dialogs()))
+    return conflict_dialogs()[0]
 
 
 def test_what_was_typed_outlives_a_second_change_elsewhere(page: MembersPage, app: Application, qtbot: Any) -> None:
@@ -259,12 +265,12 @@ def test_what_was_typed_outlives_a_second_change_elsewhere(page: MembersPage, ap
     type_in(page, "website", "https://nous.example", qtbot)
     record = page.editing.editor.submit  # type: ignore[union-attr]
     for theirs in ("https://un.example", "https://deux.example"):
-        with elsewhere(app) as other:
+        with other_workstation(app) as other:
             version = other.members.member(row.id).version
             other.members.edit_member(EditMember(party_id=row.id, version=version, website=theirs))
         record()
         dialog = asked_of_both(qtbot)
-        record = dialog.settle
+        record = dialog.resolve
     dialog.reject()
     settle(page, qtbot)
     page.editing.close_keeping()
@@ -277,30 +283,32 @@ def test_a_contact_is_added_and_a_second_representative_follows_the_first(
     page: MembersPage, app: Application, qtbot: Any
 ) -> None:
     row = page.view.current_row()
-    dialog = open_contact(page, row.id, row.name, None)
-    dialog.form.set_values({"first_name": "Nadia", "last_name": "Nasri", "roles": (Role.REPRESENTATIVE,)})
+    dialog = open_contact_dialog(page, row.id, row.name, None)
+    dialog.form.set_values({"first_name": "Nadia", "last_name": "Nasri", "roles": (ContactRoleKind.REPRESENTATIVE,)})
     dialog.submit()
     settle(page, qtbot)
-    held = [each for each in app.members.member(row.id).contacts if Role.REPRESENTATIVE in each.roles]
-    assert [each.name for each in held] == ["Nadia Nasri"]
+    held = [
+        contact for contact in app.members.member(row.id).contacts if ContactRoleKind.REPRESENTATIVE in contact.roles
+    ]
+    assert [contact.name for contact in held] == ["Nadia Nasri"]
     assert page.view.current_row().representative == "Nadia Nasri"
 
 
 def test_a_contact_without_a_name_stays_open_with_its_sentence(page: MembersPage) -> None:
     row = page.view.current_row()
-    dialog = open_contact(page, row.id, row.name, None)
+    dialog = open_contact_dialog(page, row.id, row.name, None)
     dialog.submit()
     assert dialog.form.fields["last_name"].state == "error"
     dialog.reject()
 
 
 def test_what_was_typed_of_a_contact_outlives_escape_until_it_is_recorded_or_forgotten(
-    page: MembersPage, hands: Hands
+    page: MembersPage, hands: SimulatedUser
 ) -> None:
     row = page.view.current_row()
 
     def opened() -> FormDialog:
-        dialog = open_contact(page, row.id, row.name, None)
+        dialog = open_contact_dialog(page, row.id, row.name, None)
         hands.wait()
         return dialog
 
@@ -308,29 +316,31 @@ def test_what_was_typed_of_a_contact_outlives_escape_until_it_is_recorded_or_for
     hands.click(dialog.form.fields["last_name"].control)
     hands.type("Nasri")
     hands.press("Escape")
-    assert not [each for each in QApplication.topLevelWidgets() if isinstance(each, FormDialog) and each.isVisible()]
+    assert not [
+        widget for widget in QApplication.topLevelWidgets() if isinstance(widget, FormDialog) and widget.isVisible()
+    ]
     dialog = opened()
     assert dialog.form.values()["last_name"] == "Nasri"
-    (forget,) = [each for each in dialog.findChildren(QPushButton) if each.text() == "Effacer"]
+    (forget,) = [button for button in dialog.findChildren(QPushButton) if button.text() == "Effacer"]
     hands.click(forget)
     assert opened().form.values()["last_name"] == ""
     hands.press("Escape")
 
 
 def test_striking_off_asks_who_decided_and_why(page: MembersPage, app: Application, qtbot: Any) -> None:
-    row = next(each for each in page.view.shown_rows() if each.state is State.ACTIVE)
+    row = next(member for member in page.view.shown_rows() if member.state is State.ACTIVE)
     page.view.select_id(row.id)
-    dialog = open_state(page, row)
+    dialog = open_state_change_dialog(page, row)
     dialog.form.set_values({"state": State.STRUCK_OFF})
     dialog.submit()
-    assert set(dialog.form.wrong_keys()) == {"decided_by", "reason"}
+    assert set(dialog.form.invalid_keys()) == {"decided_by", "reason"}
     dialog.form.set_values({"decided_by": "Conseil d’administration", "reason": "Cotisation impayée"})
     dialog.submit()
     settle(page, qtbot)
     after = app.members.member(row.id).membership
     assert after is not None
     assert after.state is State.STRUCK_OFF
-    back = open_readmission(page, row)
+    back = open_readmission_dialog(page, row)
     back.submit()
     settle(page, qtbot)
     again = app.members.member(row.id)
@@ -340,7 +350,7 @@ def test_striking_off_asks_who_decided_and_why(page: MembersPage, app: Applicati
 
 def test_a_headcount_is_recorded_with_its_day(page: MembersPage, app: Application, qtbot: Any) -> None:
     row = page.view.current_row()
-    dialog = open_headcount(page, row)
+    dialog = open_headcount_dialog(page, row)
     dialog.form.set_values({"count": 77})
     dialog.submit()
     settle(page, qtbot)

@@ -10,15 +10,15 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QWidget
 
-from secretariat.ui.members.bulk import BulkDialog
-from secretariat.ui.members.cards import CardsDialog
-from secretariat.ui.members.contact import open_contact
-from secretariat.ui.members.labels import LabelsDialog
-from secretariat.ui.members.moves import open_state
+from secretariat.ui.members.address_labels_dialog import LabelsDialog
+from secretariat.ui.members.bulk_edit_dialog import BulkEditDialog
+from secretariat.ui.members.contact_dialog import open_contact_dialog
+from secretariat.ui.members.membership_cards_dialog import MembershipCardsDialog
+from secretariat.ui.members.membership_dialogs import open_state_change_dialog
 from secretariat.ui.members.page import MembersPage
 from secretariat.ui.theme import Theme
-from tests.ui.looking import assert_accessible, assert_no_cut_text
-from tests.ui.members_sample import app, page, settle  # noqa: F401
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.members_sample import app, page, settle  # noqa: F401
 
 # The page is what the window leaves below its header.
 SIZES = [(1366, 719), (1366, 639), (900, 451)]
@@ -32,11 +32,11 @@ def assert_good(widget: QWidget) -> None:
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("size", SIZES)
 def test_the_list_and_the_inspector_are_whole(
-    page: MembersPage, look: Theme, qtbot: Any, size: tuple[int, int], scheme: str
+    page: MembersPage, app_theme: Theme, qtbot: Any, size: tuple[int, int], scheme: str
 ) -> None:
-    look.choose(scheme=scheme)
+    app_theme.choose(scheme=scheme)
     page.resize(*size)
-    page.arrangement.open_panel()
+    page.page_layout.open_panel()
     settle(page, qtbot)
     assert_good(page)
     page.view.selectAll()
@@ -48,9 +48,9 @@ def test_the_list_and_the_inspector_are_whole(
 @pytest.mark.parametrize("size", SIZES)
 @pytest.mark.parametrize("is_new", [True, False])
 def test_the_editor_is_whole(
-    page: MembersPage, look: Theme, qtbot: Any, size: tuple[int, int], scheme: str, is_new: bool
+    page: MembersPage, app_theme: Theme, qtbot: Any, size: tuple[int, int], scheme: str, is_new: bool
 ) -> None:
-    look.choose(scheme=scheme)
+    app_theme.choose(scheme=scheme)
     page.resize(*size)
     if is_new:
         page.new_record()
@@ -66,8 +66,8 @@ def test_the_editor_is_whole(
         assert_good(page)
 
 
-def test_larger_text_cuts_nothing(page: MembersPage, look: Theme, qtbot: Any) -> None:
-    look.choose(text_size=125)
+def test_larger_text_cuts_nothing(page: MembersPage, app_theme: Theme, qtbot: Any) -> None:
+    app_theme.choose(text_size=125)
     page.new_record()
     settle(page, qtbot)
     assert_good(page)
@@ -77,11 +77,11 @@ def test_the_dialogs_are_whole(page: MembersPage, qtbot: Any) -> None:
     rows = page.view.shown_rows()[:3]
     row = rows[0]
     for make in (
-        lambda: BulkDialog(page, rows, "category_id").begin(),
-        lambda: open_contact(page, row.id, row.name, None),
-        lambda: open_state(page, row),
+        lambda: BulkEditDialog(page, rows, "category_id").begin(),
+        lambda: open_contact_dialog(page, row.id, row.name, None),
+        lambda: open_state_change_dialog(page, row),
         lambda: LabelsDialog(page, rows).begin(),
-        lambda: CardsDialog(page, page.context, [each.id for each in rows]).begin(),
+        lambda: MembershipCardsDialog(page, page.context, [row.id for row in rows]).begin(),
     ):
         dialog = make()
         assert dialog is not None
@@ -93,10 +93,10 @@ def test_the_dialogs_are_whole(page: MembersPage, qtbot: Any) -> None:
 
 def test_the_status_is_said_in_words(page: MembersPage) -> None:
     """A state is colour, sign and word, and the screen reader hears the word."""
-    column = next(at for at, each in enumerate(page.model.columns) if each.key == "status")
-    said = page.model.index(0, column).data(Qt.ItemDataRole.AccessibleTextRole)
-    assert said.split(" ", 1)[1]
+    column = next(at for at, column in enumerate(page.model.columns) if column.key == "status")
+    accessible_text = page.model.index(0, column).data(Qt.ItemDataRole.AccessibleTextRole)
+    assert accessible_text.split(" ", 1)[1]
 
 
 def test_f6_goes_from_toolbar_to_list_to_panel(page: MembersPage) -> None:
-    assert page.areas() == [page.toolbar, page.view, page.right]
+    assert page.focus_areas() == [page.toolbar, page.view, page.right]

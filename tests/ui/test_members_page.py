@@ -20,27 +20,27 @@ from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation
 from secretariat.association.rules import MeetingKind, Territory
-from secretariat.base.i18n import _
-from secretariat.base.settings import Settings
-from secretariat.base.text import fold
-from secretariat.directory.criteria import FORMER, LATE, UP_TO_DATE
-from secretariat.directory.places import Members
-from secretariat.directory.rules import STATUS_LABELS, Status
+from secretariat.core.i18n import _
+from secretariat.core.settings import Settings
+from secretariat.core.text_normalization import normalize
 from secretariat.meetings.commands import SaveMeeting
-from secretariat.meetings.records import Meeting
+from secretariat.meetings.models import Meeting
 from secretariat.meetings.rules import MeetingState
 from secretariat.members.commands import EditMember
 from secretariat.members.rules import ENDED, Channel, State
-from secretariat.ui.members.admission import AdmissionDialog
-from secretariat.ui.members.bulk import BulkDialog
-from secretariat.ui.members.filters import count_states, state_word
+from secretariat.overview.criteria import FORMER, LATE, UP_TO_DATE
+from secretariat.overview.routes import MembersRoute
+from secretariat.overview.rules import STATUS_LABELS, MemberStatus
+from secretariat.ui.members.admission_dialog import AdmissionDialog
+from secretariat.ui.members.bulk_edit_dialog import BulkEditDialog
+from secretariat.ui.members.filters import count_states, format_state_chip
 from secretariat.ui.members.page import MembersPage
 from secretariat.ui.members.toolbar import MembersToolbar
 from secretariat.ui.theme import Theme
-from tests.helpers.effort import times_as_long
-from tests.ui.looking import assert_accessible, assert_no_cut_text
-from tests.ui.members_sample import app, open_page, page, settle  # noqa: F401
-from tests.ui.windows import preview_shown
+from tests.helpers.relative_timing import measure_time_ratio
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.members_sample import app, open_page, page, settle  # noqa: F401
+from tests.helpers.ui.windows import preview_shown
 
 
 def shown(page: MembersPage) -> list[str]:
@@ -63,8 +63,8 @@ def test_the_first_member_is_shown_beside_the_list(page: MembersPage) -> None:
 
 def test_typing_filters_on_words_in_any_order_without_accents(page: MembersPage) -> None:
     wanted = next(row for row in page.view.shown_rows() if "é" in row.name.lower())
-    words = f"{wanted.city} {wanted.name}".upper().replace("É", "e")
-    page.toolbar.search.setText(words)
+    query = f"{wanted.city} {wanted.name}".upper().replace("É", "e")
+    page.toolbar.search.setText(query)
     assert wanted.name in shown(page)
     assert len(shown(page)) < len(page.model.rows)
 
@@ -72,14 +72,14 @@ def test_typing_filters_on_words_in_any_order_without_accents(page: MembersPage)
 def test_whoever_is_led_to_the_list_sees_everybody(page: MembersPage, qtbot: Any) -> None:
     """After an import, the search of before would hide what came in."""
     page.toolbar.search.setText("lulu")
-    page.go_to(Members())
+    page.go_to(MembersRoute())
     settle(page, qtbot)
     assert len(shown(page)) == sum(row.state not in ENDED for row in page.model.rows)
     assert page.toolbar.search.text() == ""
 
 
 def test_the_printed_list_adds_up_as_the_one_on_screen(page: MembersPage, qtbot: Any) -> None:
-    candidate = next(row for row in page.model.rows if row.status is Status.CANDIDATE)
+    candidate = next(row for row in page.model.rows if row.status is MemberStatus.CANDIDATE)
     page.toolbar.search.setText(candidate.city)
     settle(page, qtbot)
     rows = page.view.shown_rows()
@@ -93,7 +93,7 @@ def test_the_printed_list_adds_up_as_the_one_on_screen(page: MembersPage, qtbot:
 
 @pytest.mark.parametrize("key", ["number", "representative", "city", "headcount", "status", "category", "email"])
 def test_the_search_looks_in_every_column(page: MembersPage, key: str) -> None:
-    column = next(each for each in page.model.columns if each.key == key)
+    column = next(column for column in page.model.columns if column.key == key)
     row = next(row for row in page.view.shown_rows() if column.text(row))
     page.toolbar.search.setText(column.text(row).split("(")[0])
     assert row.name in shown(page)
@@ -102,34 +102,34 @@ def test_the_search_looks_in_every_column(page: MembersPage, key: str) -> None:
 def test_state_chips_count_what_the_other_filters_leave(page: MembersPage, qtbot: Any) -> None:
     rows = [row for row in page.model.rows if row.state not in ENDED]
     code, count = Counter(row.departement for row in rows).most_common(1)[0]
-    page.filtering.set_field("departement", code)
+    page.filtering.set_field_filter("departement", code)
     settle(page, qtbot)
     assert page.toolbar.chips.chip("all").accessibleName().endswith(str(count))
-    late = sum(1 for row in rows if row.departement == code and row.status is Status.LATE)
+    late = sum(1 for row in rows if row.departement == code and row.status is MemberStatus.LATE)
     assert page.toolbar.chips.chip(LATE).accessibleName().endswith(str(late))
     page.toolbar.chips.choose(LATE)
     settle(page, qtbot)
     assert page.toolbar.chips.chip("all").accessibleName().endswith(str(count)), "the chosen state changes no count"
-    assert all(row.status is Status.LATE for row in page.view.shown_rows())
+    assert all(row.status is MemberStatus.LATE for row in page.view.shown_rows())
 
 
 def test_every_active_member_has_nothing_overdue_or_is_late(page: MembersPage) -> None:
     counts = count_states(page.model.rows)
     active = [row for row in page.model.rows if row.state is State.ACTIVE]
     assert counts[UP_TO_DATE] + counts[LATE] == len(active)
-    assert counts[UP_TO_DATE] == page.app.directory.counts().up_to_date
+    assert counts[UP_TO_DATE] == page.app.overview.counts().up_to_date
 
 
 def test_a_chip_that_bears_the_word_of_lines_counts_these_lines(page: MembersPage) -> None:
     """MEMBERS-10: « À jour » never stands for lines that say « Non appelé »; each word is among the filters."""
-    word = next(each for each in page.model.columns if each.key == "status").text
-    said = Counter(word(row) for row in page.model.rows)
-    words = {_(label) for label in STATUS_LABELS.values()}
+    status_text = next(column for column in page.model.columns if column.key == "status").text
+    status_counts = Counter(status_text(row) for row in page.model.rows)
+    labels = {_(label) for label in STATUS_LABELS.values()}
     for key, count in count_states(page.model.rows).items():
-        assert state_word(key) not in words or said[state_word(key)] == count, key
+        assert format_state_chip(key) not in labels or status_counts[format_state_chip(key)] == count, key
     for choice in page.toolbar.filters["status"].choices:
-        page.filtering.set_field("status", choice.value)
-        assert {word(row) for row in page.view.shown_rows()} == {choice.text}
+        page.filtering.set_field_filter("status", choice.value)
+        assert {status_text(row) for row in page.view.shown_rows()} == {choice.text}
 
 
 def test_all_leaves_out_only_who_left(page: MembersPage) -> None:
@@ -139,7 +139,7 @@ def test_all_leaves_out_only_who_left(page: MembersPage) -> None:
 
 
 def test_a_filter_in_force_stands_on_its_chip_and_its_cross_takes_it_away(page: MembersPage) -> None:
-    page.filtering.set_field("channel", Channel.PAPER.value)
+    page.filtering.set_field_filter("channel", Channel.PAPER.value)
     assert page.toolbar.fields[""].text().startswith(_("Paper"))
     assert all(row.channel is Channel.PAPER for row in page.view.shown_rows())
     page.toolbar.fields[""].removed.emit()
@@ -156,7 +156,7 @@ def test_nothing_found_offers_to_remove_the_filters_or_to_create(page: MembersPa
     settle(page, qtbot)
     assert page.editing.editor is not None
     assert page.editing.editor.form.value("name") == "Zéphyr Quantique"
-    page.editing.editor.give_up()
+    page.editing.editor.discard_and_close()
     page.filtering.clear()
     assert page.lists.currentIndex() == 0
 
@@ -183,7 +183,7 @@ def test_two_ticked_rows_bring_the_bulk_bar_and_escape_takes_it_away(page: Membe
     select(page, 1, 2, 4)
     assert page.foot.currentIndex() == 1
     assert page.bulk.count.text().startswith("3")
-    page.step_back()
+    page.on_escape()
     assert page.foot.currentIndex() == 0
     assert len(page.view.selected_rows()) == 1
 
@@ -193,10 +193,10 @@ def test_a_bulk_change_says_what_it_will_do_then_does_it_in_one_step(
 ) -> None:
     select(page, 0, 1, 2)
     rows = page.view.selected_rows()
-    dialog = BulkDialog(page, rows, "channel").begin()
-    assert not dialog.record.isEnabled(), "nothing is chosen yet"
+    dialog = BulkEditDialog(page, rows, "channel").begin()
+    assert not dialog.submit_button.isEnabled(), "nothing is chosen yet"
     dialog.form.fields["channel"].control.set_value(Channel.PAPER)
-    dialog.describe()
+    dialog.refresh_preview()
     settle(page, qtbot)
     changed = sum(1 for row in rows if row.channel is Channel.EMAIL)
     assert dialog.summary.text.text().startswith(str(changed))
@@ -211,16 +211,16 @@ def test_a_bulk_change_says_what_it_will_do_then_does_it_in_one_step(
 
 def test_a_bulk_state_asks_for_its_reason_and_names_who_cannot_take_it(page: MembersPage, qtbot: Any) -> None:
     candidate = next(row for row in page.model.rows if row.state is State.CANDIDATE)
-    dialog = BulkDialog(page, [candidate], "state").begin()
+    dialog = BulkEditDialog(page, [candidate], "state").begin()
     dialog.form.fields["state"].control.set_value(State.STRUCK_OFF)
-    dialog.describe()
+    dialog.refresh_preview()
     assert dialog.form.fields["reason"].state == "error"
-    assert not dialog.record.isEnabled()
+    assert not dialog.submit_button.isEnabled()
     dialog.form.set_values({"decided_by": "CA", "reason": "Cotisation impayée"})
-    dialog.describe()
+    dialog.refresh_preview()
     settle(page, qtbot)
     assert candidate.name in dialog.summary.text.text()
-    assert not dialog.record.isEnabled()
+    assert not dialog.submit_button.isEnabled()
     dialog.reject()
 
 
@@ -234,10 +234,10 @@ def test_the_selected_candidates_are_admitted_by_a_meeting_in_one_step(
     waiting = [row for row in page.model.rows if row.state is State.CANDIDATE]
     others = [row for row in page.model.rows if row.state is State.ACTIVE][:1]
     assert waiting
-    assert any(text == _("Admit…") for text, _icon, _call in page.actions_.bulk_others())
+    assert any(text == _("Admit…") for text, _icon, _call in page.actions_.build_bulk_menu_actions())
     dialog = AdmissionDialog(page, [*waiting, *others]).begin()
     settle(page, qtbot)
-    assert not dialog.record.isEnabled(), "nobody decided yet"
+    assert not dialog.submit_button.isEnabled(), "nobody decided yet"
     assert dialog.meeting.hasFocus()
     dialog.meeting.setCurrentIndex(1)
     dialog.meeting.activated.emit(1)
@@ -266,15 +266,15 @@ def undo(page: MembersPage, qtbot: Any) -> None:
 def test_delete_acts_on_the_member_whom_the_search_found(page: MembersPage, qtbot: Any) -> None:
     """The cursor stood on the line and its record beside it, and the key did nothing."""
     page.view.selectRow(0)
-    found = page.view.shown_rows()[2]
+    target_row = page.view.shown_rows()[2]
     page.toolbar.search.take_focus()
-    page.toolbar.search.setText(found.name)
+    page.toolbar.search.setText(target_row.name)
     qtbot.keyClick(page.toolbar.search, Qt.Key.Key_Down)
     settle(page, qtbot)
-    assert (page.view.current_row(), page.view.selected_rows()) == (found, ())
+    assert (page.view.current_row(), page.view.selected_rows()) == (target_row, ())
     qtbot.keyClick(page.view, Qt.Key.Key_Delete)
     settle(page, qtbot)
-    assert found.name not in shown(page)
+    assert target_row.name not in shown(page)
 
 
 def test_delete_archives_at_once_and_undo_brings_back(page: MembersPage, qtbot: Any) -> None:
@@ -329,14 +329,14 @@ def test_whole_records_leave_for_a_mail_merge(page: MembersPage, tmp_path: Path,
 
 
 def test_what_a_workbook_cannot_hold_of_a_record_is_said(page: MembersPage, tmp_path: Path, qtbot: Any) -> None:
-    row, said = page.view.shown_rows()[0], list[str]()
+    row, messages = page.view.shown_rows()[0], list[str]()
     page.app.members.edit_member(EditMember(party_id=row.id, version=row.version, notes="x" * 40_000))
     settle(page, qtbot)
     page.context.ask_save = lambda *_args, **_kwargs: tmp_path / "fiches.xlsx"
-    page.context.notify = lambda text, **_more: said.append(text)
+    page.context.notify = lambda text, **_more: messages.append(text)
     page.export_records()
     settle(page, qtbot)
-    assert row.name in said[-1]
+    assert row.name in messages[-1]
 
 
 def test_the_list_is_printed_as_it_is_shown(page: MembersPage, tmp_path: Path, qtbot: Any) -> None:
@@ -352,13 +352,13 @@ def test_the_list_is_printed_as_it_is_shown(page: MembersPage, tmp_path: Path, q
     preview.reject()
 
 
-def test_chosen_columns_come_back(page: MembersPage, app: Application, look: Theme, qtbot: Any) -> None:
+def test_chosen_columns_come_back(page: MembersPage, app: Application, app_theme: Theme, qtbot: Any) -> None:
     settings = page.context.settings
-    page.view.layout_of_columns.set_shown("phone", True)
-    page.view.layout_of_columns.set_shown("city", False)
+    page.view.column_layout.set_shown("phone", True)
+    page.view.column_layout.set_shown("city", False)
     page.view.columns_changed.emit()
     page.save_state()
-    again = open_page(app, look, qtbot, settings)
+    again = open_page(app, app_theme, qtbot, settings)
     keys = [column.key for column in again.view.shown_columns()]
     assert "phone" in keys
     assert "city" not in keys
@@ -378,8 +378,8 @@ def test_on_a_narrow_window_the_panel_stands_beside_a_brief_list_until_escape(pa
     qtbot.keyClick(page.view, Qt.Key.Key_Return)
     assert page.split.is_panel_shown
     qtbot.waitUntil(lambda: page.left.width() == page.right.x() - 1)
-    assert [each.key for each in page.view.shown_columns()] == ["number", "name", "status"]
-    page.step_back()
+    assert [column.key for column in page.view.shown_columns()] == ["number", "name", "status"]
+    page.on_escape()
     assert (page.split.is_panel_shown, page.view.shown_columns()) == (False, columns)
     qtbot.waitUntil(lambda: page.left.width() == 900)
 
@@ -390,7 +390,7 @@ def test_the_foot_counts_what_is_shown_while_a_member_is_edited(page: MembersPag
     before = page.footer.left.text().split(" · ")[0]
     page.edit_record()
     qtbot.waitUntil(lambda: page.editing.is_open)
-    page.footing.say_counts()
+    page.footer_controller.update_counts()
     assert page.footer.left.text().split(" · ")[0] == before
     page.editing.close_keeping()
 
@@ -404,13 +404,13 @@ def test_a_record_is_shown_over_the_filters(page: MembersPage, qtbot: Any) -> No
     assert page.inspector.name.text() == former.name
 
 
-def test_an_empty_association_offers_to_import_or_to_add(tmp_path: Path, look: Theme, qtbot: Any) -> None:
+def test_an_empty_association_offers_to_import_or_to_add(tmp_path: Path, app_theme: Theme, qtbot: Any) -> None:
     new = bootstrap.new_association(tmp_path / "new.secretariat", Settings(actor="Camille Morel"))
     new.association.create_association(CreateAssociation(name="Arvenne"))
-    made = open_page(new, look, qtbot)
-    texts = [made.empty.buttons.itemAt(at).widget().text() for at in (1, 2)]
+    new_page = open_page(new, app_theme, qtbot)
+    texts = [new_page.empty.buttons.itemAt(at).widget().text() for at in (1, 2)]
     assert texts == [_("Import a file…"), _("Add a member")]
-    made.context.runner.close()
+    new_page.context.runner.close()
     new.store.close()
 
 
@@ -419,10 +419,10 @@ def test_typing_stays_quick(page: MembersPage) -> None:
     page.model.replace([replace(base[at % len(base)], id=at + 1) for at in range(20_000)])
     typed = iter(("a", "ar", "arg", "argi", "argil"))
 
-    def fold_again() -> list[str]:
-        return [fold(f"{row.name} {row.city} {row.email}") for row in page.model.rows]
+    def normalize_all() -> list[str]:
+        return [normalize(f"{row.name} {row.city} {row.email}") for row in page.model.rows]
 
-    assert times_as_long(lambda: page.toolbar.search.setText(next(typed)), fold_again) < 1.5
+    assert measure_time_ratio(lambda: page.toolbar.search.setText(next(typed)), normalize_all) < 1.5
 
 
 def test_the_search_names_the_register_of_the_place(qapp: QApplication) -> None:

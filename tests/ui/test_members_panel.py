@@ -10,16 +10,16 @@ from typing import Any
 
 from PySide6.QtWidgets import QApplication, QPushButton
 
-from secretariat.base.formats import money, short_date
-from secretariat.base.i18n import _
+from secretariat.core.formatting import format_money, format_short_date
+from secretariat.core.i18n import _
 from secretariat.members.commands import EditMember
 from secretariat.members.rules import PartyKind, State
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.members.moves import open_state
+from secretariat.ui.members.membership_dialogs import open_state_change_dialog
 from secretariat.ui.members.page import MembersPage
-from secretariat.ui.widgets.elided import ElidedLabel
-from tests.ui.hands import Hands
-from tests.ui.members_sample import app, page, settle  # noqa: F401
+from secretariat.ui.widgets.elided_label import ElidedLabel
+from tests.helpers.ui.members_sample import app, page, settle  # noqa: F401
+from tests.helpers.ui.simulated_user import SimulatedUser
 
 
 def edit(page: MembersPage, qtbot: Any, **changes: Any) -> None:
@@ -33,15 +33,15 @@ def edit(page: MembersPage, qtbot: Any, **changes: Any) -> None:
 def test_notes_stand_beside_the_list(page: MembersPage, qtbot: Any) -> None:
     """MEMBERS-05: what was noted, and what a list brought that has no field."""
     page.view.selectRow(1)  # no note of it is pinned
-    box, fields = page.inspector.box, page.inspector.fields
+    box, fields = page.inspector.pinned_box, page.inspector.fields
     edit(page, qtbot, notes="Ne veut plus de courrier papier", extra={"Remarque du trésorier": "liquidation ?"})
     assert (box.note.isVisible(), box.note.first.text()) == (True, "Ne veut plus de courrier papier")
-    shown = [each.whole_text() for each in fields.findChildren(ElidedLabel) if each.isVisible()]
+    shown = [label.whole_text() for label in fields.findChildren(ElidedLabel) if label.isVisible()]
     assert shown == ["Remarque du trésorier", "liquidation ?"]
-    assert not box.whole.isVisible()
+    assert not box.expand_button.isVisible()
     edit(page, qtbot, notes="\n".join(f"Appel du {day} mars" for day in range(1, 20)))
     assert "19 mars" not in box.note.first.text()
-    box.whole.click()
+    box.expand_button.click()
     assert "19 mars" in box.note.first.text()
     edit(page, qtbot, notes="", extra={})
     assert not box.isVisible()
@@ -51,16 +51,16 @@ def test_notes_stand_beside_the_list(page: MembersPage, qtbot: Any) -> None:
 def test_the_category_that_decides_the_dues_is_shown(page: MembersPage, qtbot: Any) -> None:
     """MEMBERS-13"""
     row = page.view.current_row()
-    other = next(each for each in page.app.members.categories() if each.id != row.category_id)
+    other = next(category for category in page.app.members.categories() if category.id != row.category_id)
     edit(page, qtbot, category_id=other.id)
     assert other.name in page.inspector.identity.pills.accessibleName()
 
 
-def test_a_click_shows_the_member_again_after_escape(page: MembersPage, qtbot: Any, hands: Hands) -> None:
+def test_a_click_shows_the_member_again_after_escape(page: MembersPage, qtbot: Any, hands: SimulatedUser) -> None:
     """MEMBERS-12"""
-    page.step_back()
+    page.on_escape()
     assert not page.split.is_panel_shown
-    page.read()
+    page.load_members()
     settle(page, qtbot)
     assert not page.split.is_panel_shown, "another answer of the file does not bring it back"
     line = page.view.visualRect(page.model.index(3, 2)).center()
@@ -77,7 +77,7 @@ def test_a_death_is_said_and_what_is_owed_is_asked(page: MembersPage, qtbot: Any
     owing = next(row for row in page.view.shown_rows() if row.balance > 0)
     page.view.select_id(owing.id)
     settle(page, qtbot)
-    dialog = open_state(page, replace(owing, kind=PartyKind.PERSON))
+    dialog = open_state_change_dialog(page, replace(owing, kind=PartyKind.PERSON))
     offered = [dialog.form.fields["state"].control.itemText(at) for at in range(6)]
     assert _("Deceased") in offered
     assert _("Dissolved") not in offered
@@ -85,33 +85,33 @@ def test_a_death_is_said_and_what_is_owed_is_asked(page: MembersPage, qtbot: Any
     assert question.isHidden()
     dialog.form.fields["state"].control.set_value(State.DECEASED)
     assert not question.isHidden()
-    assert money(owing.balance, "EUR") in question.control.text()
+    assert format_money(owing.balance, "EUR") in question.control.text()
     question.control.setChecked(True)
     dialog.submit()
     settle(page, qtbot)
-    assert next(row for row in page.app.directory.rows() if row.id == owing.id).balance == 0
+    assert next(row for row in page.app.overview.rows() if row.id == owing.id).balance == 0
 
 
 def test_a_departure_to_come_is_shown_and_can_be_taken_back(page: MembersPage, qtbot: Any) -> None:
     """MEMBERS-03"""
     row = page.view.current_row()
     last_day = page.setting.today + timedelta(days=20)
-    for state, says in ((State.RESIGNED, True), (State.ACTIVE, False)):
-        dialog = open_state(page, row)
+    for state, is_shown in ((State.RESIGNED, True), (State.ACTIVE, False)):
+        dialog = open_state_change_dialog(page, row)
         dialog.form.set_values({"state": state, "since": last_day})
         dialog.submit()
         settle(page, qtbot)
-        assert (short_date(last_day) in page.inspector.identity.pills.accessibleName()) is says
+        assert (format_short_date(last_day) in page.inspector.identity.pills.accessibleName()) is is_shown
         assert page.app.members.member(row.id).membership.state is State.ACTIVE
 
 
-def test_the_card_leads_back_to_a_headcount_that_was_typed(page: MembersPage, qtbot: Any, hands: Hands) -> None:
+def test_the_card_leads_back_to_a_headcount_that_was_typed(page: MembersPage, qtbot: Any, hands: SimulatedUser) -> None:
     page.actions_.record_headcount()
     hands.wait()
     hands.type("37")
     hands.press("Esc")
-    ((said, line),) = drafts_offered(page).items()
-    assert "effectif" in said
+    ((text, line),) = drafts_offered(page).items()
+    assert "effectif" in text
     line.click()
     hands.wait()
     dialog = QApplication.activeModalWidget()
@@ -123,13 +123,13 @@ def test_the_card_leads_back_to_a_headcount_that_was_typed(page: MembersPage, qt
 
 
 def drafts_offered(page: MembersPage) -> dict[str, Any]:
-    """The drafts that the card tells of, each with its button."""
+    """Return the panel's visible draft buttons by accessible description."""
     lines = page.inspector.unfinished.findChildren(QPushButton)
     return {line.accessibleDescription(): line for line in lines if line.isVisible()}
 
 
 def test_the_card_offers_what_was_typed_for_the_member_and_not_recorded(
-    page: MembersPage, qtbot: Any, hands: Hands
+    page: MembersPage, qtbot: Any, hands: SimulatedUser
 ) -> None:
     """A draft that nobody sees is lost: after Échap, and after a crash, the card leads back to it."""
     assert not drafts_offered(page)
@@ -152,14 +152,14 @@ def test_the_card_offers_what_was_typed_for_the_member_and_not_recorded(
     editor = page.editing.editor
     assert editor is not None
     assert "Cour du Moulin" in editor.form.value("street")
-    editor.give_up()
+    editor.discard_and_close()
     assert not drafts_offered(page)
 
 
 def test_the_card_offers_the_payment_and_the_contact_that_were_begun(page: MembersPage, qtbot: Any) -> None:
     row = page.view.current_row()
-    page.context.drafts.keep(f"payment:{row.id}", {"amount": "100"})
-    page.context.drafts.keep(f"contact:new:{row.id}", {"last_name": "Gaillard"})
-    page.read()
+    page.context.drafts.save(f"payment:{row.id}", {"amount": "100"})
+    page.context.drafts.save(f"contact:new:{row.id}", {"last_name": "Gaillard"})
+    page.load_members()
     settle(page, qtbot)
     assert list(drafts_offered(page)) == ["Brouillon\u00a0: nouveau contact", "Brouillon\u00a0: paiement"]

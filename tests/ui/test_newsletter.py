@@ -13,23 +13,24 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QApplication
 
 from secretariat.application import Application
-from secretariat.base.clock import FixedClock
-from secretariat.base.settings import Settings
+from secretariat.core.clock import FixedClock
+from secretariat.core.settings import Settings
 from secretariat.newsletter.commands import AddBlock, SetBlock
 from secretariat.newsletter.rows import TenderRow
 from secretariat.newsletter.rules import BlockKind, IssueState
+from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.context import Notice, UiContext
-from secretariat.ui.jobs import JobRunner
-from secretariat.ui.mailing import desk_sending
-from secretariat.ui.newsletter.blocks import BlockFrame
+from secretariat.ui.mailing import composer_sending
+from secretariat.ui.newsletter.block_list import BlockFrame
 from secretariat.ui.newsletter.page import NewsletterPage
-from secretariat.ui.newsletter.people import PeopleDialog
+from secretariat.ui.newsletter.readers_dialog import NewsletterReadersDialog
 from secretariat.ui.printing import PrintPreview
 from secretariat.ui.theme import Theme
-from tests.services.test_newsletter import MAN, SAFETY, WEB, WOMAN, event, members, tender
-from tests.ui.hands import Hands
-from tests.ui.looking import assert_accessible, assert_no_cut_text, assert_within_reach
-from tests.ui.page_parts import hearing, new_file
+from tests.helpers.services.newsletter import event, tender
+from tests.helpers.services.newsletter_sample import MAN, SAFETY, WEB, WOMAN, add_newsletter_readers
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach
+from tests.helpers.ui.page_setup import new_file, recording_context
+from tests.helpers.ui.simulated_user import SimulatedUser
 
 MONDAY = datetime(2027, 5, 31, 9, 0, tzinfo=ZoneInfo("Europe/Paris"))
 LINK = "https://marches.example/annonce/12"
@@ -37,52 +38,52 @@ LINK = "https://marches.example/annonce/12"
 
 @pytest.fixture
 def app(tmp_path: Path) -> Iterator[Application]:
-    """A company of a woman and one of a man, and one on paper; two dates to come, and a call for tenders."""
-    for made in new_file(tmp_path, FixedClock(MONDAY)):
-        members(made)
-        event(made, "Les mots de passe", date(2027, 6, 17))
-        event(made, "La facture électronique", date(2027, 6, 24))
-        tender(made)
-        yield made
+    """Create an association with three readers, two upcoming events and a call for tenders."""
+    for application in new_file(tmp_path, FixedClock(MONDAY)):
+        add_newsletter_readers(application)
+        event(application, "Les mots de passe", date(2027, 6, 17))
+        event(application, "La facture électronique", date(2027, 6, 24))
+        tender(application)
+        yield application
 
 
 @pytest.fixture
-def context(app: Application, runner: JobRunner, look: Theme) -> Iterator[UiContext]:
-    for made in hearing(app, runner, look, []):
-        made.settings, made.zone = Settings(), app.zone
-        made.settings.ui["sender"] = "drafts"
-        yield made
+def context(app: Application, runner: JobRunner, app_theme: Theme) -> Iterator[UiContext]:
+    for ui_context in recording_context(app, runner, app_theme, []):
+        ui_context.settings, ui_context.zone = Settings(), app.zone
+        ui_context.settings.ui["sender"] = "drafts"
+        yield ui_context
 
 
 @pytest.fixture
-def page(context: UiContext, hands: Hands) -> Iterator[NewsletterPage]:
-    made = NewsletterPage(context)
-    made.resize(1366, 680)
-    made.show()
-    made.activateWindow()
-    made.activate()
+def page(context: UiContext, hands: SimulatedUser) -> Iterator[NewsletterPage]:
+    widget = NewsletterPage(context)
+    widget.resize(1366, 680)
+    widget.show()
+    widget.activateWindow()
+    widget.activate()
     hands.wait(300)
-    yield made
-    made.close()
+    yield widget
+    widget.close()
     hands.wait()
-    made.deleteLater()
+    widget.deleteLater()
 
 
 def part(page: NewsletterPage, kind: BlockKind) -> BlockFrame:
-    return next(each for each in page.parts.view.frames if each.block.kind is kind)
+    return next(frame for frame in page.parts.view.frames if frame.block.kind is kind)
 
 
 def order(page: NewsletterPage) -> list[str]:
-    return [each.kind.value for each in page.issue.blocks]
+    return [block.kind.value for block in page.issue.blocks]
 
 
 def read(page: NewsletterPage) -> str:
-    """The letter at the right."""
+    """Return the text of the newsletter preview."""
     return page.message.mail.text.toPlainText()
 
 
 def test_who_opens_the_letter_types_over_the_last_sentence_and_sees_it_in_the_letter(
-    page: NewsletterPage, app: Application, hands: Hands
+    page: NewsletterPage, app: Application, hands: SimulatedUser
 ) -> None:
     before = len(app.history())
     hands.type("Bel été à tous")
@@ -96,7 +97,7 @@ def test_who_opens_the_letter_types_over_the_last_sentence_and_sees_it_in_the_le
 
 
 def test_what_was_typed_is_still_there_after_the_program_was_closed(
-    page: NewsletterPage, context: UiContext, hands: Hands
+    page: NewsletterPage, context: UiContext, hands: SimulatedUser
 ) -> None:
     hands.type("Bel été")
     page.keep_draft()
@@ -110,25 +111,29 @@ def test_what_was_typed_is_still_there_after_the_program_was_closed(
 
 
 def test_a_copied_address_begins_a_call_for_tenders_wherever_the_cursor_is(
-    page: NewsletterPage, app: Application, hands: Hands, monkeypatch: pytest.MonkeyPatch
+    page: NewsletterPage, app: Application, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    found = TenderRow(id=0, title="Audit de la mairie", link=LINK, answer_by=date(2027, 6, 20), domains=(SAFETY,))
-    monkeypatch.setattr(type(app.newsletter._service), "read_link", lambda _self, _link: found, raising=False)
+    tender_row = TenderRow(id=0, title="Audit de la mairie", link=LINK, answer_by=date(2027, 6, 20), domains=(SAFETY,))
+    monkeypatch.setattr(
+        type(app.newsletter._service), "suggest_tender_from_link", lambda _self, _link: tender_row, raising=False
+    )
     QApplication.clipboard().setText(LINK)
     hands.press("Ctrl+V")
     assert LINK not in page.parts.texts[page.issue.blocks[0].id].text()
     hands.press("Return")  # all of it was found: one key keeps it
     hands.wait(300)
-    assert [each.title for each in page.issue.tenders] == ["Audit du CHU", "Audit de la mairie"]
+    assert [tender.title for tender in page.issue.tenders] == ["Audit du CHU", "Audit de la mairie"]
     assert "Deux appels d’offres pour vous" in read(page)
 
 
 def test_what_somebody_types_wins_over_what_the_page_of_a_call_says(
-    page: NewsletterPage, app: Application, hands: Hands, monkeypatch: pytest.MonkeyPatch
+    page: NewsletterPage, app: Application, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    found = TenderRow(id=0, title="Accueil - marches.example", domains=(SAFETY,))
-    monkeypatch.setattr(type(app.newsletter._service), "read_link", lambda _self, _link: found, raising=False)
-    page.parts.propose(LINK)
+    tender_row = TenderRow(id=0, title="Accueil - marches.example", domains=(SAFETY,))
+    monkeypatch.setattr(
+        type(app.newsletter._service), "suggest_tender_from_link", lambda _self, _link: tender_row, raising=False
+    )
+    page.parts.start_tender_from_link(LINK)
     form = page.parts.tenders.form
     assert form is not None
     form.form.fields["title"].control.setText("Audit")  # type: ignore[attr-defined]
@@ -142,7 +147,7 @@ def test_what_somebody_types_wins_over_what_the_page_of_a_call_says(
 
 
 def test_a_part_is_moved_by_its_keys_or_its_grip_and_that_is_one_action(
-    page: NewsletterPage, app: Application, hands: Hands
+    page: NewsletterPage, app: Application, hands: SimulatedUser
 ) -> None:
     before = len(app.history())
     hands.press("Alt+Down", "Alt+Down")
@@ -157,17 +162,17 @@ def test_a_part_is_moved_by_its_keys_or_its_grip_and_that_is_one_action(
     assert order(page) == ["greeting", "programme", "tenders", "newcomers"]
 
 
-def test_a_date_that_is_unticked_leaves_every_letter(page: NewsletterPage, hands: Hands) -> None:
+def test_a_date_that_is_unticked_leaves_every_letter(page: NewsletterPage, hands: SimulatedUser) -> None:
     hands.click(part(page, BlockKind.PROGRAMME).link)
     hands.press("Space")
     hands.wait(300)
     assert "Les mots de passe" not in read(page)
     assert "La facture électronique" in read(page)
-    page.step_back()  # Échap
+    page.on_escape()  # Échap
     assert not page.parts.programme.boxes
 
 
-def test_a_part_that_is_unticked_is_left_out_at_once(page: NewsletterPage, hands: Hands) -> None:
+def test_a_part_that_is_unticked_is_left_out_at_once(page: NewsletterPage, hands: SimulatedUser) -> None:
     hands.click(part(page, BlockKind.TENDERS).box)
     hands.click(part(page, BlockKind.PROGRAMME).box)
     hands.wait(300)
@@ -176,20 +181,20 @@ def test_a_part_that_is_unticked_is_left_out_at_once(page: NewsletterPage, hands
     assert "Bonjour Claire" in read(page)
 
 
-def test_the_readers_of_a_call_are_listed_and_one_of_them_is_read(page: NewsletterPage, hands: Hands) -> None:
+def test_the_readers_of_a_call_are_listed_and_one_of_them_is_read(page: NewsletterPage, hands: SimulatedUser) -> None:
     hands.press("Alt+Right")
     assert page.message.name.whole_text() == MAN
-    page.parts.tenders.readers_asked.emit(page.issue.tenders[0])
+    page.parts.tenders.readers_requested.emit(page.issue.tenders[0])
     hands.wait(200)
-    dialog = next(each for each in page.findChildren(PeopleDialog))
-    assert [each.addressee.name for each in dialog.table.shown_rows()] == [WOMAN]
+    dialog = next(child for child in page.findChildren(NewsletterReadersDialog))
+    assert [recipient.addressee.name for recipient in dialog.table.shown_rows()] == [WOMAN]
     hands.press("Down", "Return")
     hands.wait(200)
     assert page.message.name.whole_text() == WOMAN
 
 
-def test_a_text_is_added_and_taken_out(page: NewsletterPage, hands: Hands) -> None:
-    page.parts._add(BlockKind.TEXT)
+def test_a_text_is_added_and_taken_out(page: NewsletterPage, hands: SimulatedUser) -> None:
+    page.parts._add_block(BlockKind.TEXT)
     hands.wait(300)
     hands.type("Nos bureaux ferment le 14 juillet.")
     hands.wait(600)
@@ -200,14 +205,14 @@ def test_a_text_is_added_and_taken_out(page: NewsletterPage, hands: Hands) -> No
 
 
 def test_a_document_goes_with_every_letter(
-    page: NewsletterPage, context: UiContext, hands: Hands, tmp_path: Path
+    page: NewsletterPage, context: UiContext, hands: SimulatedUser, tmp_path: Path
 ) -> None:
     file = tmp_path / "Plan d’accès.txt"
     file.write_text("Tout droit.", encoding="utf-8")
-    context.ask_open = lambda *_asked: file
-    page.parts._add(BlockKind.DOCUMENT)
+    context.ask_open = lambda *_args: file
+    page.parts._add_block(BlockKind.DOCUMENT)
     hands.wait(300)
-    (tile,) = page.message.mail.files()
+    (tile,) = page.message.mail.attachment_tiles()
     assert "Plan d’accès" in tile.accessibleName()
 
 
@@ -215,31 +220,31 @@ def test_the_letter_leaves_with_what_was_typed_last_and_can_be_held_back(
     page: NewsletterPage,
     context: UiContext,
     app: Application,
-    hands: Hands,
+    hands: SimulatedUser,
     tmp_path: Path,
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     notices: list[Notice] = []
     context.notices.posted.connect(notices.append)
-    monkeypatch.setattr(desk_sending, "ask_folder", lambda *_asked: tmp_path)
+    monkeypatch.setattr(composer_sending, "ask_folder", lambda *_args: tmp_path)
     assert page.foot.send.text() == "Préparer 2\u00a0brouillons et imprimer 1\u00a0lettre"
     hands.type("Bel été")
     with hands.slow_computer():
         hands.click(part(page, BlockKind.PROGRAMME).box)
         hands.press("Ctrl+Return")
     hands.wait(600)
-    for each in page.findChildren(PrintPreview):
-        each.reject()
+    for preview in page.findChildren(PrintPreview):
+        preview.reject()
     hands.wait(300)
     assert page.issue.state is IssueState.SENT
     (mailing,) = app.outbox.mailings()
-    sent = app.outbox.content(app.outbox.messages(mailing.id)[0].id).text
+    sent = app.outbox.message_content(app.outbox.messages(mailing.id)[0].id).text
     assert "Bel été" in sent
     assert "Programme" not in sent
-    assert page.after.isVisible()
+    assert page.sent_footer.isVisible()
     assert not page.foot.isVisible()
     assert not page.parts.texts[page.issue.blocks[0].id].isEnabled()
-    held = next(each for each in notices if each.text_at is not None)
+    held = next(notice for notice in notices if notice.text_at is not None)
     assert held.on_action is not None
     held.on_action()
     hands.wait(300)
@@ -247,7 +252,9 @@ def test_the_letter_leaves_with_what_was_typed_last_and_can_be_held_back(
     assert page.foot.isVisible()
 
 
-def test_without_anything_to_say_the_page_says_until_when(page: NewsletterPage, app: Application, hands: Hands) -> None:
+def test_without_anything_to_say_the_page_says_until_when(
+    page: NewsletterPage, app: Application, hands: SimulatedUser
+) -> None:
     app.newsletter.remove_tender(page.issue.tenders[0].id)
     app.store.clock.instant = datetime(2027, 7, 12, 9, 0, tzinfo=ZoneInfo("Europe/Paris"))  # type: ignore[attr-defined]
     event(app, "La rentrée", date(2027, 9, 7))
@@ -264,7 +271,9 @@ def test_without_anything_to_say_the_page_says_until_when(page: NewsletterPage, 
 
 
 @pytest.mark.parametrize("size", [(1366, 600), (911, 424)])
-def test_everything_is_named_whole_and_within_reach(page: NewsletterPage, hands: Hands, size: tuple[int, int]) -> None:
+def test_everything_is_named_whole_and_within_reach(
+    page: NewsletterPage, hands: SimulatedUser, size: tuple[int, int]
+) -> None:
     page.resize(*size)
     hands.wait(300)
     for _shown in range(2):
@@ -277,7 +286,7 @@ def test_everything_is_named_whole_and_within_reach(page: NewsletterPage, hands:
 
 
 def test_what_a_colleague_wrote_meanwhile_stays_beside_what_is_typed(
-    page: NewsletterPage, app: Application, hands: Hands
+    page: NewsletterPage, app: Application, hands: SimulatedUser
 ) -> None:
     hands.type("Bel été")
     hands.wait(600)
@@ -290,7 +299,7 @@ def test_what_a_colleague_wrote_meanwhile_stays_beside_what_is_typed(
         assert ("Bonnes vacances" in text, "Bel été" in text) == (True, True)
 
 
-def test_an_address_that_is_pasted_in_a_sentence_belongs_to_it(page: NewsletterPage, hands: Hands) -> None:
+def test_an_address_that_is_pasted_in_a_sentence_belongs_to_it(page: NewsletterPage, hands: SimulatedUser) -> None:
     QApplication.clipboard().setText(LINK)
     hands.type("Ici ")
     hands.press("Ctrl+V")
@@ -298,11 +307,11 @@ def test_an_address_that_is_pasted_in_a_sentence_belongs_to_it(page: NewsletterP
 
 
 def test_a_part_that_is_removed_while_it_is_typed_in_holds_nothing_up(
-    page: NewsletterPage, app: Application, hands: Hands
+    page: NewsletterPage, app: Application, hands: SimulatedUser
 ) -> None:
     block_id = app.newsletter.add_block(AddBlock(week=page.issue.week, kind=BlockKind.TEXT))
     hands.wait(300)
-    page.typed.keep(block_id, "Perdu")
+    page.typed.update_text(block_id, "Perdu")
     app.undo()
     hands.wait(300)
     assert not page.typed.texts

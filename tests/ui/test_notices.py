@@ -14,53 +14,55 @@ from PySide6.QtWidgets import QAbstractButton, QLabel, QPushButton
 from pytestqt.qtbot import QtBot
 
 from secretariat.association.rules import MeetingKind
-from secretariat.base.clock import FixedClock
-from secretariat.base.progress import Progress
+from secretariat.core.clock import FixedClock
+from secretariat.core.progress import Progress
 from secretariat.meetings.commands import SaveAgendaItem, SaveMeeting
 from secretariat.meetings.rules import Ballot
 from secretariat.members.commands import SaveCollege
+from secretariat.ui.evoting.dialog_launcher import open_evoting_dialog
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.online.opening import open_desk
-from secretariat.ui.overlay import MARGIN, free_place
+from secretariat.ui.notice_overlay import MARGIN, find_free_rect
 from secretariat.ui.settings.dialog import open_settings
-from secretariat.ui.widgets.basics import KeyCap
-from tests.ui import test_screens
-from tests.ui.hands import Hands
-from tests.ui.screens import show
-from tests.ui.windows import settle
+from secretariat.ui.widgets.basic_controls import KeyCap
+from tests.helpers.ui import screens_steps as test_screens
+from tests.helpers.ui.screens import show
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import settle
 
 
 def covered(window: MainWindow) -> list[str]:
-    """The buttons of the page on which a notice lies."""
+    """List the buttons that the notice overlaps."""
     notice = window.overlay.notice
     assert notice.isVisible()
     page = window.current_page()
     assert page is not None
-    found = []
+    overlaps = []
     for button in page.findChildren(QAbstractButton):
         seen = button.visibleRegion().boundingRect()
         if button.isVisible() and not seen.isEmpty():
-            place = seen.translated(button.mapTo(window.stack, seen.topLeft() - seen.topLeft()))
-            if place.intersects(notice.geometry()):
-                found.append(f"{type(page).__name__}: {button.text() or button.accessibleName()}")
-    return found
+            rect = seen.translated(button.mapTo(window.stack, seen.topLeft() - seen.topLeft()))
+            if rect.intersects(notice.geometry()):
+                overlaps.append(f"{type(page).__name__}: {button.text() or button.accessibleName()}")
+    return overlaps
 
 
 @pytest.mark.parametrize("part", [test_screens.tabs, test_screens.meeting, test_screens.editors])
 @pytest.mark.parametrize("size", [(1366, 688), (1280, 640)], ids=str)
-def test_a_notice_covers_no_button_of_any_page(opened: MainWindow, hands: Hands, part: object, size: object) -> None:
+def test_a_notice_covers_no_button_of_any_page(
+    opened: MainWindow, hands: SimulatedUser, part: object, size: object
+) -> None:
     """WINDOW-04: it lay on the actions that one takes next."""
     opened.resize(*size)  # type: ignore[misc]
-    found: list[str] = []
+    overlaps: list[str] = []
     for _shown in part(opened):  # type: ignore[operator]
         settle(opened)
         opened.context.notify("Fiche de « Caillou & Fils » enregistrée", undo=True)
         hands.wait(300)
-        found += covered(opened)
-    assert not found
+        overlaps += covered(opened)
+    assert not overlaps
 
 
-def test_what_two_ticked_members_bring_is_free_at_once(opened: MainWindow, hands: Hands) -> None:
+def test_what_two_ticked_members_bring_is_free_at_once(opened: MainWindow, hands: SimulatedUser) -> None:
     """WINDOW-04: change a member, then select two."""
     opened.show_tab("members")
     settle(opened)
@@ -73,7 +75,7 @@ def test_what_two_ticked_members_bring_is_free_at_once(opened: MainWindow, hands
     assert covered(opened) == []
 
 
-def test_what_is_done_in_a_dialog_is_said_over_it(opened: MainWindow, hands: Hands) -> None:
+def test_what_is_done_in_a_dialog_is_said_over_it(opened: MainWindow, hands: SimulatedUser) -> None:
     """The sentence stood behind the settings, with its « Annuler »."""
     app, notice = opened.context.app, opened.overlay.notice
     assert app is not None
@@ -84,12 +86,12 @@ def test_what_is_done_in_a_dialog_is_said_over_it(opened: MainWindow, hands: Han
     assert notice.isVisible()
     assert notice.window() is dialog
     lies_on = [
-        each
-        for each in dialog.findChildren(QAbstractButton)
-        if each.isVisible()
-        and not notice.isAncestorOf(each)
-        and not each.visibleRegion().isEmpty()
-        and each.rect().translated(each.mapTo(dialog, QPoint())).intersects(notice.geometry())
+        widget
+        for widget in dialog.findChildren(QAbstractButton)
+        if widget.isVisible()
+        and not notice.isAncestorOf(widget)
+        and not widget.visibleRegion().isEmpty()
+        and widget.rect().translated(widget.mapTo(dialog, QPoint())).intersects(notice.geometry())
     ]
     assert not lies_on
     hands.press("Esc")
@@ -97,7 +99,7 @@ def test_what_is_done_in_a_dialog_is_said_over_it(opened: MainWindow, hands: Han
     assert notice.isVisible()
     assert notice.window() is opened
     hands.click(notice.action)
-    assert "Usagers" not in [each.name for each in app.members.colleges()]
+    assert "Usagers" not in [college.name for college in app.members.colleges()]
 
 
 def test_a_notice_takes_back_what_it_names_whatever_was_done_since(opened: MainWindow) -> None:
@@ -108,13 +110,13 @@ def test_a_notice_takes_back_what_it_names_whatever_was_done_since(opened: MainW
     app.members.save_college(SaveCollege(name="Voisins"))
     opened.overlay.notice.action.click()
     settle(opened)
-    names = [each.name for each in app.members.colleges()]
+    names = [college.name for college in app.members.colleges()]
     assert "Voisins" in names
     assert "Usagers" not in names
 
 
 def test_what_lasts_is_seen_and_stopped_in_the_dialog_that_asked_for_it(
-    opened: MainWindow, hands: Hands, qtbot: QtBot
+    opened: MainWindow, hands: SimulatedUser, qtbot: QtBot
 ) -> None:
     """The progress of a backup, with its « Arrêter », stood behind the settings."""
     dialog, jobs = open_settings(opened, opened.context, "backups"), opened.overlay.jobs
@@ -131,7 +133,7 @@ def test_what_lasts_is_seen_and_stopped_in_the_dialog_that_asked_for_it(
     qtbot.waitUntil(jobs.isVisible)
     assert jobs.window() is dialog
     assert not any(key.isVisible() for key in jobs.findChildren(KeyCap))  # here it leaves the dialog
-    stop = next(each for each in jobs.findChildren(QPushButton) if each.isVisible())
+    stop = next(widget for widget in jobs.findChildren(QPushButton) if widget.isVisible())
     QTest.mouseClick(stop, Qt.MouseButton.LeftButton)
     settle(opened)
     assert not ended.is_set()
@@ -140,7 +142,7 @@ def test_what_lasts_is_seen_and_stopped_in_the_dialog_that_asked_for_it(
     assert jobs.window() is opened
 
 
-def test_after_midnight_the_window_is_that_of_the_new_day(opened: MainWindow, hands: Hands) -> None:
+def test_after_midnight_the_window_is_that_of_the_new_day(opened: MainWindow, hands: SimulatedUser) -> None:
     """WINDOW-12: left open over New Year, it stayed on the 31st and in the year that had ended."""
     app = opened.context.app
     assert app is not None
@@ -149,7 +151,7 @@ def test_after_midnight_the_window_is_that_of_the_new_day(opened: MainWindow, ha
     hands.wait(4_000)
 
     def shown() -> str:
-        return "\n".join(each.text() for each in opened.findChildren(QLabel) if each.isVisible())
+        return "\n".join(widget.text() for widget in opened.findChildren(QLabel) if widget.isVisible())
 
     assert "jeudi 31 décembre 2026" in shown()
     clock.instant = datetime(2026, 12, 31, 23, 1, tzinfo=UTC)
@@ -161,26 +163,26 @@ def test_after_midnight_the_window_is_that_of_the_new_day(opened: MainWindow, ha
 
 @given(st.lists(st.builds(QRect, *[st.integers(-20, 280)] * 2, *[st.integers(1, 200)] * 2), max_size=12))
 def test_a_notice_takes_the_lowest_place_that_covers_least(taken: list[QRect]) -> None:
-    def hidden(place: QRect) -> int:
-        return sum(part.width() * part.height() for part in map(place.intersected, taken) if not part.isEmpty())
+    def hidden(rect: QRect) -> int:
+        return sum(part.width() * part.height() for part in map(rect.intersected, taken) if not part.isEmpty())
 
     size, lefts = QSize(100, 40), (MARGIN, 200 - MARGIN, 100)
-    places = [QRect(QPoint(left, top), size) for top in range(160 - MARGIN, MARGIN, -4) for left in lefts]
-    assert free_place(QRect(0, 0, 300, 200), size, taken) == min(places, key=hidden)
+    rects = [QRect(QPoint(left, top), size) for top in range(160 - MARGIN, MARGIN, -4) for left in lefts]
+    assert find_free_rect(QRect(0, 0, 300, 200), size, taken) == min(rects, key=hidden)
 
 
-def test_on_a_small_desk_a_notice_stands_just_above_the_foot(opened: MainWindow, hands: Hands) -> None:
+def test_on_a_small_desk_a_notice_stands_just_above_the_foot(opened: MainWindow, hands: SimulatedUser) -> None:
     """It lay across the readers and the message, in the middle of the window."""
     opened.resize(911, 500)
-    desk = show(opened, "desk")
+    composer = show(opened, "desk")
     hands.wait(300)
     opened.context.notify("Ce que vous avez tapé est mis de côté : cela ne part qu’après « Garder ce texte ».")
     hands.wait(300)
-    assert opened.overlay.notice.geometry().bottom() > desk.foot.y() - 16  # type: ignore[attr-defined]
+    assert opened.overlay.notice.geometry().bottom() > composer.foot.y() - 16  # type: ignore[attr-defined]
     assert covered(opened) == []
 
 
-def test_what_a_form_over_a_dialog_did_is_said_over_that_dialog(opened: MainWindow, hands: Hands) -> None:
+def test_what_a_form_over_a_dialog_did_is_said_over_that_dialog(opened: MainWindow, hands: SimulatedUser) -> None:
     section = show(opened, "privacy requests")
     section.new_request()  # type: ignore[attr-defined]
     hands.wait(300)
@@ -192,14 +194,14 @@ def test_what_a_form_over_a_dialog_did_is_said_over_that_dialog(opened: MainWind
     dialog.close()
 
 
-def test_what_the_desk_of_online_votes_prepares_by_itself_is_no_news(opened: MainWindow, hands: Hands) -> None:
+def test_what_the_desk_of_online_votes_prepares_by_itself_is_no_news(opened: MainWindow, hands: SimulatedUser) -> None:
     app, today = opened.context.opened, opened.context.today()
     meeting = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.ORDINARY, held_on=today, starts=time(18)))
     app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title="Budget", ballot=Ballot.OPEN))
     hands.wait()
     opened.overlay.notice.dismiss()
-    desk = open_desk(opened, opened.context, meeting)
+    evoting_dialog = open_evoting_dialog(opened, opened.context, meeting)
     hands.wait()
-    desk.accept()
+    evoting_dialog.accept()
     assert app.voting.resolutions(meeting)
     assert not opened.overlay.notice.isVisible()

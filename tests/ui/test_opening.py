@@ -14,21 +14,21 @@ from PySide6.QtWidgets import QPushButton
 from pytestqt.qtbot import QtBot
 
 import secretariat.ui
-import secretariat.ui.window_pages
+import secretariat.ui.window_navigation
 from secretariat import bootstrap
 from secretariat.application import Application
-from secretariat.application.founding import Founding
-from secretariat.association.commands import CreateAssociation, SetWording
-from secretariat.base.errors import EnvironmentFault
-from secretariat.base.settings import Settings, load_settings
+from secretariat.application.initial_setup import InitialSetup
+from secretariat.association.commands import CreateAssociation, SetTemplate
+from secretariat.core.errors import InfrastructureError
+from secretariat.core.settings import Settings, load_settings
+from secretariat.db.backup_restore import restore_backup
+from secretariat.db.errors import WrongPasswordError
 from secretariat.members.commands import SaveCollege
-from secretariat.store.faults import WrongPassword
-from secretariat.store.restoring import restore_backup
-from secretariat.ui.act import act
+from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.home.assistant import NewAssociation
-from secretariat.ui.home.rescue import say_gone
-from secretariat.ui.home.safer_place import SaferPlace
+from secretariat.ui.home.missing_file_recovery import report_missing_file
+from secretariat.ui.home.new_association_wizard import NewAssociationWizard
+from secretariat.ui.home.unsafe_location import UnsafeLocationBanner
 from secretariat.ui.home.welcome import WelcomePage
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.settings.association import IdentitySection
@@ -37,12 +37,12 @@ from tests.helpers.discovery import (
     attribute_name,
     find_modules,
 )
-from tests.ui.interview import open_statutes
-from tests.ui.windows import another_association, settle
+from tests.helpers.ui.statutes_interview import open_statutes
+from tests.helpers.ui.windows import another_association, settle
 
 
-def found(app: Application) -> None:
-    Founding.usual(CreateAssociation(name="Amis du marais")).perform(app)
+def create_association(app: Application) -> None:
+    InitialSetup.with_defaults(CreateAssociation(name="Amis du marais")).perform(app)
 
 
 @pytest.fixture
@@ -58,7 +58,8 @@ def test_a_list_opened_on_the_welcome_page_founds_an_association_then_asks_to_im
     imported: list[Path | None] = []
     monkeypatch.setattr(window.context, "ask_open", lambda *_args: members_file)
     monkeypatch.setattr(
-        "secretariat.ui.home.assistant.ask_new_association", lambda *_args: (home / "amis.secretariat", found)
+        "secretariat.ui.home.new_association_wizard.ask_new_association",
+        lambda *_args: (home / "amis.secretariat", create_association),
     )
     monkeypatch.setattr(window, "import_members", imported.append)
     window.choose_file()
@@ -73,7 +74,7 @@ def test_a_list_opened_beside_an_association_is_imported_into_it(
 ) -> None:
     imported: list[Path | None] = []
     monkeypatch.setattr(opened, "import_members", imported.append)
-    opened.opening.take(members_file)
+    opened.opening.open_or_import(members_file)
     settle(opened)
     assert imported == [members_file]
 
@@ -81,8 +82,8 @@ def test_a_list_opened_beside_an_association_is_imported_into_it(
 def test_giving_up_the_assistant_leaves_the_welcome_page(
     window: MainWindow, members_file: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("secretariat.ui.home.assistant.ask_new_association", lambda *_args: None)
-    window.opening.take(members_file)
+    monkeypatch.setattr("secretariat.ui.home.new_association_wizard.ask_new_association", lambda *_args: None)
+    window.opening.open_or_import(members_file)
     settle(window)
     assert window.context.app is None
 
@@ -91,11 +92,13 @@ def test_a_picture_dropped_on_the_welcome_page_begins_no_association(
     window: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asked: list[object] = []
-    monkeypatch.setattr("secretariat.ui.home.assistant.ask_new_association", lambda *given: asked.append(given))
+    monkeypatch.setattr(
+        "secretariat.ui.home.new_association_wizard.ask_new_association", lambda *given: asked.append(given)
+    )
     picture = home / "logo.png"
     picture.write_bytes(b"\x89PNG")
-    window.opening.take(picture)
-    window.opening.take(home)
+    window.opening.open_or_import(picture)
+    window.opening.open_or_import(home)
     settle(window)
     assert asked == []
     assert window.overlay.notice.isVisible()
@@ -103,7 +106,7 @@ def test_a_picture_dropped_on_the_welcome_page_begins_no_association(
 
 
 def test_the_assistant_says_that_the_dropped_list_comes_next(window: MainWindow, members_file: Path) -> None:
-    dialog = NewAssociation(window, window.context, members_file)
+    dialog = NewAssociationWizard(window, window.context, members_file)
     assert members_file.name in dialog.subtitle.text()
     dialog.deleteLater()
 
@@ -122,7 +125,7 @@ def test_a_long_notice_is_read_whole(window: MainWindow) -> None:
 
 @pytest.fixture
 def in_dropbox(window: MainWindow, demonstration: Path, home: Path) -> Path:
-    """An association in a synchronised folder, just opened."""
+    """Open a copy of the demo association in a Dropbox folder."""
     file = home / "Dropbox" / "Été des amis.secretariat"
     file.parent.mkdir()
     shutil.copy(demonstration, file)
@@ -131,9 +134,9 @@ def in_dropbox(window: MainWindow, demonstration: Path, home: Path) -> Path:
     return file
 
 
-def warned(window: MainWindow) -> SaferPlace | None:
-    found = window.opening._safer
-    return found if found is not None and found.strip.isVisible() else None
+def warned(window: MainWindow) -> UnsafeLocationBanner | None:
+    safer = window.opening._file_warning
+    return safer if safer is not None and safer.strip.isVisible() else None
 
 
 def test_a_file_in_a_synchronised_folder_is_opened_and_warned_of_once(window: MainWindow, in_dropbox: Path) -> None:
@@ -159,7 +162,7 @@ def test_the_warning_goes_with_its_association(window: MainWindow, in_dropbox: P
 
 def test_a_file_can_be_put_on_the_disk_with_its_drafts(window: MainWindow, in_dropbox: Path, home: Path) -> None:
     before = in_dropbox.read_bytes()
-    window.context.drafts.keep("member:new", {"name": "Brouillon et Fils"})
+    window.context.drafts.save("member:new", {"name": "Brouillon et Fils"})
     typed = _tagline(window, " du marais")
     window.context.ask_save = lambda *_args: home / "amis.secretariat"
     safer = warned(window)
@@ -177,7 +180,7 @@ def test_a_file_can_be_put_on_the_disk_with_its_drafts(window: MainWindow, in_dr
 
 
 def _tagline(window: MainWindow, typed: str = "") -> str:
-    """What the settings show as the tagline once something was typed there, not recorded."""
+    """Type in the tagline setting, close without saving, and return the value that was shown."""
     dialog = open_settings(window, window.context, "association")
     settle(window)
     section = dialog.section("association")
@@ -207,13 +210,14 @@ def test_what_the_assistant_has_warned_of_is_not_said_again(
     folder = home / "OneDrive - Amis"
     folder.mkdir()
     monkeypatch.setattr(
-        "secretariat.ui.home.assistant.ask_new_association", lambda *_args: (folder / "amis.secretariat", found)
+        "secretariat.ui.home.new_association_wizard.ask_new_association",
+        lambda *_args: (folder / "amis.secretariat", create_association),
     )
     window.create_association()
     settle(window)
     assert window.context.app is not None
     assert warned(window) is None
-    open_statutes(window).leave()
+    open_statutes(window).request_close()
 
 
 def test_an_association_that_was_being_opened_is_closed_with_the_window(
@@ -234,14 +238,16 @@ def test_a_backup_that_cannot_be_made_is_said_before_closing(
     asked: list[str] = []
     app = opened.context.app
     assert app is not None
-    app.association.set_wording(SetWording(name="convocation", body=app.association.wording("convocation") + "\n"))
-    monkeypatch.setattr(app.copies, "make", lambda: (_ for _ in ()).throw(EnvironmentFault("The disk is full.")))
+    app.association.set_template(SetTemplate(name="convocation", body=app.association.template("convocation") + "\n"))
+    monkeypatch.setattr(
+        app.backup_manager, "create_backup", lambda: (_ for _ in ()).throw(InfrastructureError("The disk is full."))
+    )
 
-    def refuse(_parent: object, title: str, text: str, **_options: object) -> bool:
+    def decline(_parent: object, title: str, text: str, **_options: object) -> bool:
         asked.append(f"{title}: {text}")
         return False
 
-    monkeypatch.setattr(opened.context, "ask", refuse)
+    monkeypatch.setattr(opened.context, "ask", decline)
     opened.close()
     settle(opened)
     assert len(asked) == 1
@@ -262,7 +268,7 @@ def test_a_server_that_wants_another_password_has_it_typed_here(
 
     def open_with(target: str, settings: Settings) -> Application:
         if not kept:
-            raise WrongPassword("The server refuses this password.")
+            raise WrongPasswordError("The server refuses this password.")
         return opener(str(file), settings)
 
     def answer(_parent: object, asked: str, reason: str) -> str:
@@ -270,8 +276,8 @@ def test_a_server_that_wants_another_password_has_it_typed_here(
         return "secret"
 
     monkeypatch.setattr(window.opening, "open_with", open_with)
-    monkeypatch.setattr("secretariat.ui.dialogs.question.ask_password", answer)
-    monkeypatch.setattr("secretariat.ui.opening.keep_password", lambda *given: kept.append(given))
+    monkeypatch.setattr("secretariat.ui.dialogs.prompts.ask_password", answer)
+    monkeypatch.setattr("secretariat.ui.association_opener.save_password", lambda *given: kept.append(given))
     window.open_target(address)
     settle(window)
     assert kept == [(address, "secret")]
@@ -281,7 +287,7 @@ def test_a_server_that_wants_another_password_has_it_typed_here(
 
 @pytest.fixture
 def another(demonstration: Path, home: Path) -> Path:
-    """The file of another association."""
+    """Create the file of another association."""
     return another_association(demonstration, home / "autre.secretariat")
 
 
@@ -299,8 +305,8 @@ def test_a_copy_of_the_file_one_works_in_is_only_looked_at(opened: MainWindow, h
     assert look.context.app.store.is_read_only  # type: ignore[union-attr]
     assert opened.context.app is app
     assert load_settings().last_file == opened.settings.last_file == str(original)
-    words = "Travailler désormais dans cette copie"
-    (take,) = (each for each in look.findChildren(QPushButton) if each.text() == words)
+    button_text = "Travailler désormais dans cette copie"
+    (take,) = (button for button in look.findChildren(QPushButton) if button.text() == button_text)
     take.click()
     qtbot.waitUntil(lambda: not opened.looks)
     settle(opened)
@@ -313,8 +319,8 @@ def test_the_file_that_a_restoring_put_aside_is_only_looked_at(
     """It holds what the restored one lacks, and so was no copy: work went on in both."""
     file = another_association(demonstration, home / "amis.secretariat")
     aside = restore_backup(demonstration, file, now=datetime(2027, 6, 1))
-    for each in (file, aside):
-        window.open_target(str(each))
+    for path in (file, aside):
+        window.open_target(str(path))
         settle(window)
     assert (window.settings.last_file, len(window.looks)) == (str(file), 1)
     window.looks[0].close()
@@ -325,7 +331,7 @@ def test_a_copy_opened_first_leaves_the_association_in_its_window(opened: MainWi
     opened.context.app.copy_to(copy)  # type: ignore[union-attr]
     opened.close_association()
     settle(opened)
-    opened.opening.open_first(str(copy))
+    opened.opening.open_at_startup(str(copy))
     settle(opened)
     assert opened.context.app.store.target == str(home / "demo.secretariat")  # type: ignore[union-attr]
     assert len(opened.looks) == 1
@@ -346,7 +352,7 @@ def test_a_notice_goes_with_the_association_it_speaks_of(opened: MainWindow, ano
 
 def test_what_fails_in_an_association_that_was_left_is_not_tried_again_in_it(opened: MainWindow, another: Path) -> None:
     def fail(_progress: object) -> None:
-        raise EnvironmentFault("Le disque est plein.")
+        raise InfrastructureError("Le disque est plein.")
 
     opened.open_target(str(another))
     act(opened.context, fail)
@@ -360,10 +366,10 @@ def test_a_file_that_was_replaced_is_said_once_and_opened_again(opened: MainWind
     notice = opened.overlay.notice
     with QSignalBlocker(opened._watch):  # it would look between two of these gestures
         settle(opened)
-        for each in home.glob("demo.secretariat*"):
-            each.rename(home / each.name.replace("demo", "ailleurs"))
+        for path in home.glob("demo.secretariat*"):
+            path.rename(home / path.name.replace("demo", "ailleurs"))
         another.rename(home / "demo.secretariat")
-    opened._look_around()
+    opened._poll_changes()
     settle(opened)
     assert "a pris la place" in notice.text.text()
     assert not opened._watch.isActive()
@@ -379,24 +385,24 @@ def test_a_file_that_was_replaced_is_said_once_and_opened_again(opened: MainWind
 def test_an_association_is_left_in_one_way() -> None:
     """Whoever lets go of it by himself forgets the e-mails that leave, or what is typed."""
     closing = rf"\.{attribute_name(lambda: UiContext.app)} = None"
-    assert find_modules(closing, secretariat.ui) == {secretariat.ui.window_pages}
+    assert find_modules(closing, secretariat.ui) == {secretariat.ui.window_navigation}
 
 
 def test_no_e_mail_leaves_from_an_association_that_was_left(
     opened: MainWindow, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     ended: list[bool] = []
-    monkeypatch.setattr(opened.context.postman, "end", lambda: ended.append(opened.context.app is not None))
+    monkeypatch.setattr(opened.context.postman, "stop", lambda: ended.append(opened.context.app is not None))
     app = opened.context.opened
     opened.leave_association()
-    app.let_go()
+    app.close_without_backup()
     assert ended == [True]
 
 
 def test_nothing_is_opened_under_the_banner_of_a_copy(opened: MainWindow, home: Path, qtbot: QtBot) -> None:
     """The real file took payments under « Rien ne peut être modifié ici »."""
     original, before = home / "demo.secretariat", opened.context.app
-    opened.opening.look_at(original, "Copie")
+    opened.opening.open_read_only_copy(original, "Copie")
     settle(opened)
     (look,) = opened.looks
     settle(look)
@@ -409,20 +415,20 @@ def test_a_file_that_is_gone_comes_back_from_its_last_backup_which_is_never_work
     opened: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """She opened the backup itself, recorded a payment, and closing thinned out the file that she worked in."""
-    monkeypatch.setattr("secretariat.ui.home.safer_place.home_folder", lambda: home)
-    file, backup, notices = home / "demo.secretariat", opened.context.opened.copies.make(), []
+    monkeypatch.setattr("secretariat.ui.home.unsafe_location.get_default_database_folder", lambda: home)
+    file, backup, notices = home / "demo.secretariat", opened.context.opened.backup_manager.create_backup(), []
     before = backup.path.read_bytes()
     opened.close_association()
     settle(opened)
     file.unlink()
     opened.context.notices.posted.connect(notices.append)
-    say_gone(opened, file)
+    report_missing_file(opened, file)
     settle(opened)
     notices[-1].on_action()
     settle(opened)
     (look,) = opened.looks
     settle(look)
-    next(each for each in look.findChildren(QPushButton) if "Travailler" in each.text()).click()
+    next(button for button in look.findChildren(QPushButton) if "Travailler" in button.text()).click()
     qtbot.waitUntil(lambda: not opened.looks and opened.context.app is not None)
     settle(opened)
     assert (opened.context.opened.store.file, str(file) in notices[-1].text) == (file, True)
@@ -433,23 +439,23 @@ def test_a_file_that_is_gone_comes_back_from_its_last_backup_which_is_never_work
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Windows lets nobody delete a file that is open")
 def test_who_goes_back_to_a_file_that_is_gone_is_led_to_its_backup(opened: MainWindow) -> None:
-    app, said = opened.context.opened, list[str]()
+    app, messages = opened.context.opened, list[str]()
     app.backup_now()
-    opened.context.notices.posted.connect(lambda notice: said.append(notice.action))
-    opened.context.ask = lambda *_question, **_words: False
+    opened.context.notices.posted.connect(lambda notice: messages.append(notice.action))
+    opened.context.ask = lambda *_question, **_options: False
     Path(app.store.target).unlink()
     opened.close()
     settle(opened)
     assert isinstance(opened.current_page(), WelcomePage)
-    assert said[-1] == "Voir la dernière sauvegarde"
+    assert messages[-1] == "Voir la dernière sauvegarde"
 
 
 def test_the_window_of_a_copy_is_no_higher_than_a_small_screen(
     opened: MainWindow, home: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     area = QRect(0, 0, 911, 472)
-    monkeypatch.setattr("secretariat.ui.window_place.work_areas", lambda: [area])
-    opened.opening.look_at(home / "demo.secretariat", "Copie")
+    monkeypatch.setattr("secretariat.ui.window_geometry.work_areas", lambda: [area])
+    opened.opening.open_read_only_copy(home / "demo.secretariat", "Copie")
     settle(opened)
     (look,) = opened.looks
     settle(look)

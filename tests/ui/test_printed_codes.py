@@ -14,26 +14,26 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
 from secretariat.association.rules import MeetingKind
-from secretariat.association.rules.codes import card_code
-from secretariat.base.clock import FixedClock
-from secretariat.bodies.commands import SaveBody, SaveMandate
-from secretariat.bodies.rules import BodyKind, Function
-from secretariat.events.commands import CreateEvent, Register
+from secretariat.association.rules.signed_qr_codes import build_card_code
+from secretariat.committees.commands import SaveCommittee, SaveMandate
+from secretariat.committees.rules import CommitteeKind, MandateFunction
+from secretariat.core.clock import FixedClock
+from secretariat.events.commands import CreateEvent, RegisterParticipant
 from secretariat.events.rules import RegistrationState
 from secretariat.meetings.commands import SaveMeeting
-from secretariat.meetings.rules import Presence
-from secretariat.meetings.sitting.service.door import NotExpected
+from secretariat.meetings.live_meeting.service.check_in import NotOnRollError
+from secretariat.meetings.rules import AttendanceStatus
 from secretariat.members.commands import AddContact, NewContact
+from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.context import UiContext
 from secretariat.ui.events.page import EventsPage
-from secretariat.ui.jobs import JobRunner
+from secretariat.ui.live_meeting.page import LiveMeetingPage
 from secretariat.ui.meetings.page import MeetingsPage
-from secretariat.ui.sitting.page import SittingPage
 from secretariat.ui.theme import Theme
-from tests.documents.papers import image, texts
-from tests.services.meetings_sample import HELD_ON, Sample, assembly, prepare
-from tests.ui.hands import Hands
-from tests.ui.page_parts import hearing, new_file
+from tests.helpers.pdf.pdf_samples import render_grey_page, texts
+from tests.helpers.services.meetings_sample import HELD_ON, MeetingSample, build_assembly, prepare
+from tests.helpers.ui.page_setup import new_file, recording_context
+from tests.helpers.ui.simulated_user import SimulatedUser
 
 EXPIRED = "Cette carte a expiré le 31 décembre 2026"
 FORGED = "Ce code n’a pas été établi par l’association"
@@ -52,29 +52,29 @@ def app(tmp_path: Path, clock: FixedClock) -> Iterator[Application]:
 
 
 @pytest.fixture
-def sample(app: Application) -> Sample:
+def sample(app: Application) -> MeetingSample:
     """Members, and the assembly of the 17th."""
     return prepare(app)
 
 
 @pytest.fixture
 def heard() -> list[str]:
-    """What the notice bar said."""
+    """Provide a list for collecting notices."""
     return []
 
 
 @pytest.fixture
-def context(app: Application, runner: JobRunner, look: Theme, heard: list[str]) -> Iterator[UiContext]:
-    yield from hearing(app, runner, look, heard)
+def context(app: Application, runner: JobRunner, app_theme: Theme, heard: list[str]) -> Iterator[UiContext]:
+    yield from recording_context(app, runner, app_theme, heard)
 
 
-def scanned(paper: Path, page: int = 0) -> tuple[str, ...]:
-    """The codes of a page, as a camera sees them."""
-    return tuple(code.text for code in zxingcpp.read_barcodes(image(paper.read_bytes(), page)))
+def scanned(pdf_path: Path, page: int = 0) -> tuple[str, ...]:
+    """Decode the barcodes on a PDF page."""
+    return tuple(code.text for code in zxingcpp.read_barcodes(render_grey_page(pdf_path.read_bytes(), page)))
 
 
 def card(app: Application, folder: Path, party_id: int, *, year: int = 2027, key: str = "") -> str:
-    """The code on the printed card of a member."""
+    """Print a member's card and return its decoded barcode."""
     draft = app.cards.draft(year=year, party_ids=[party_id])
     if key:
         draft = replace(draft, association=replace(draft.association, card_key=key))
@@ -85,7 +85,7 @@ def card(app: Application, folder: Path, party_id: int, *, year: int = 2027, key
 
 
 def pouvoir(app: Application, folder: Path, reference: str, party_id: int) -> str:
-    """The code on the form that came with a member's convocation."""
+    """Print the convocations and return the decoded barcode of a member's proxy form."""
     target = folder / "convocations.pdf"
     app.print_convocations(reference, target)
     (row,) = app.cards.draft(party_ids=[party_id]).cards
@@ -95,7 +95,7 @@ def pouvoir(app: Application, folder: Path, reference: str, party_id: int) -> st
 
 
 @pytest.fixture
-def shown(context: UiContext, hands: Hands) -> Iterator[Callable[[type[QWidget]], QWidget]]:
+def shown(context: UiContext, hands: SimulatedUser) -> Iterator[Callable[[type[QWidget]], QWidget]]:
     pages = []
 
     def show(kind: type[QWidget]) -> QWidget:
@@ -115,20 +115,20 @@ def shown(context: UiContext, hands: Hands) -> Iterator[Callable[[type[QWidget]]
 
 def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
     shown: Callable[[type], QWidget],
-    hands: Hands,
+    hands: SimulatedUser,
     app: Application,
     clock: FixedClock,
-    sample: Sample,
+    sample: MeetingSample,
     tmp_path: Path,
     heard: list[str],
 ) -> None:
     """EVENTS-02, EVENTS-04: the card at an event and at an assembly, the pouvoir at its desk only."""
     abeille, tramontane = sample.members["Abeille"], sample.members["Tramontane"]
-    app.meetings.save_meeting(assembly(held_on=HELD_ON.replace(year=2026), proxies_due_on=None))
+    app.meetings.save_meeting(build_assembly(held_on=HELD_ON.replace(year=2026), proxies_due_on=None))
     event_id = app.events.create_event(
         CreateEvent(title="Accueil", starts_on=HELD_ON, starts=time(17), ends_on=HELD_ON, ends=time(19))
     )
-    app.events.register(Register(event_id=event_id, organisation_id=abeille, name="Claire Aubert"))
+    app.events.register(RegisterParticipant(event_id=event_id, organisation_id=abeille, name="Claire Aubert"))
     good = card(app, tmp_path, abeille)
     expired = card(app, tmp_path, abeille, year=2026)
     forged = card(app, tmp_path, abeille, key="une autre clé")
@@ -145,19 +145,19 @@ def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
     meetings.activate()
     hands.wait()
     meetings.show_record(sample.meeting_id)
-    meetings.go("proxies")
+    meetings.go_to_step("proxies")
     hands.wait()
-    desk = meetings.proxies
+    proxies_view = meetings.proxies
     for code, reason in ((expired, EXPIRED), (forged, FORGED), (old_form, ELSEWHERE)):
-        scan(code, desk.giver.field)
-        assert reason in desk.said.text.text().replace("\u00a0", " ")
-    scan(form, desk.giver.field)
-    scan(good, desk.holder.field)
+        scan(code, proxies_view.giver.field)
+        assert reason in proxies_view.status_strip.text.text().replace("\u00a0", " ")
+    scan(form, proxies_view.giver.field)
+    scan(good, proxies_view.holder.field)
     hands.press("Return")
-    ((giver, holder),) = ((row.giver, row.holder) for row in app.proxies.desk(sample.meeting_id).rows)
+    ((giver, holder),) = ((row.giver, row.holder) for row in app.proxies.detail(sample.meeting_id).rows)
     assert (giver, holder) == ("Tramontane", "Abeille Data")
 
-    meetings.go("attend")
+    meetings.go_to_step("attend")
     hands.wait()
     heard.clear()
     for code, reason in ((expired, EXPIRED), (forged, FORGED), (old_form, ELSEWHERE), (form, ABSENT)):
@@ -165,10 +165,10 @@ def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
         assert reason in heard[-1].replace("\u00a0", " ")
     assert not any(row.presence for row in app.meetings.attendance(sample.meeting_id))
     scan(good, meetings.attendance.search)
-    present = [row for row in app.meetings.attendance(sample.meeting_id) if row.presence is Presence.PRESENT]
+    present = [row for row in app.meetings.attendance(sample.meeting_id) if row.presence is AttendanceStatus.PRESENT]
     assert [row.party_id for row in present] == [abeille]
     assert meetings.attendance.search.text() == ""
-    app.meetings.forget_presence(present[0].attendance_id or 0)
+    app.meetings.remove_presence(present[0].attendance_id or 0)
 
     clock.instant += timedelta(days=3)
     events = shown(EventsPage)
@@ -176,7 +176,7 @@ def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
     events.activate()
     events.show_record(event_id)
     hands.wait()
-    door = events.panel.door
+    door = events.panel.check_in
     for code, reason in ((expired, EXPIRED), (forged, FORGED), (old_form, ELSEWHERE)):
         scan(code, door.field)
         assert reason in door.result.text.text().replace("\u00a0", " ")
@@ -184,50 +184,50 @@ def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
     scan(good, door.field)
     assert {row.state for row in app.events.registrations(event_id)} == {RegistrationState.PRESENT}
 
-    sitting = shown(SittingPage)
-    assert isinstance(sitting, SittingPage)
+    sitting = shown(LiveMeetingPage)
+    assert isinstance(sitting, LiveMeetingPage)
     sitting.show_record(sample.meeting_id)
     hands.wait()
-    arrivals = sitting.presence.door
+    arrivals = sitting.presence.check_in
     for code, reason in ((expired, EXPIRED), (forged, FORGED), (old_form, ELSEWHERE), (form, ABSENT)):
         scan(code, arrivals.arrival.field)
-        assert reason in arrivals.said.text.text().replace("\u00a0", " ")
+        assert reason in arrivals.status_strip.text.text().replace("\u00a0", " ")
         assert (arrivals.arrival.field.selectedText() == "Abeille Data") is (code == expired), "one Entrée admits her"
     assert sitting.live is not None
-    assert not sitting.live.is_there(abeille)
+    assert not sitting.live.is_present(abeille)
     scan(good, arrivals.arrival.field)
-    assert sitting.live.is_there(abeille)
-    assert not sitting.live.is_there(tramontane)
+    assert sitting.live.is_present(abeille)
+    assert not sitting.live.is_present(tramontane)
 
 
 def test_the_number_on_the_card_of_a_contact_names_him_at_an_event_and_on_the_attendance_list(
-    shown: Callable[[type], QWidget], hands: Hands, app: Application, sample: Sample
+    shown: Callable[[type], QWidget], hands: SimulatedUser, app: Application, sample: MeetingSample
 ) -> None:
     abeille, paul = sample.members["Abeille"], NewContact(first_name="Paul", last_name="Martin")
     app.members.add_contact(AddContact(organisation_id=abeille, contact=paul))
     number = app.cards.draft(party_ids=[abeille], with_contacts=True).cards[-1].number
-    assert app.sitting.bearer_of(sample.meeting_id, number) == (abeille, "Paul Martin")
+    assert app.live_meeting.find_card_holder(sample.meeting_id, number) == (abeille, "Paul Martin")
     event_id = app.events.create_event(
         CreateEvent(title="Accueil", starts_on=app.today, starts=time(17), ends_on=app.today, ends=time(19))
     )
     for name in ("Claire Aubert", "Paul Martin"):
-        app.events.register(Register(event_id=event_id, organisation_id=abeille, name=name))
+        app.events.register(RegisterParticipant(event_id=event_id, organisation_id=abeille, name=name))
     events = shown(EventsPage)
     events.show_record(event_id)
     hands.wait()
-    hands.type(number, into=events.panel.door.field)
+    hands.type(number, into=events.panel.check_in.field)
     hands.press("Return")
     present = [row.name for row in app.events.registrations(event_id) if row.state is RegistrationState.PRESENT]
     assert present == ["Paul Martin"]
 
 
 def test_a_name_that_is_typed_over_the_attendance_list_marks_nobody(
-    shown: Callable[[type], QWidget], hands: Hands, app: Application, sample: Sample
+    shown: Callable[[type], QWidget], hands: SimulatedUser, app: Application, sample: MeetingSample
 ) -> None:
     page = shown(MeetingsPage)
     hands.wait()
     page.show_record(sample.meeting_id)
-    page.go("attend")
+    page.go_to_step("attend")
     view = page.attendance
     for name in ("perdue", "doyenne", "abeille", "dupont", "perrier", "adam", "roux"):
         view.search.clear()
@@ -240,39 +240,45 @@ def test_a_name_that_is_typed_over_the_attendance_list_marks_nobody(
 
 
 def test_a_card_checks_nobody_into_a_board_but_who_sits_in_it(
-    shown: Callable[[type], QWidget], hands: Hands, app: Application, sample: Sample, clock: FixedClock
+    shown: Callable[[type], QWidget], hands: SimulatedUser, app: Application, sample: MeetingSample, clock: FixedClock
 ) -> None:
     abeille, paul = sample.members["Abeille"], NewContact(first_name="Paul", last_name="Martin")
     app.members.add_contact(AddContact(organisation_id=abeille, contact=paul))
-    person = next(each.person_id for each in app.members.member(abeille).contacts if each.name == "Paul Martin")
-    board = app.bodies.save_body(SaveBody(name="Conseil", kind=BodyKind.BOARD, seats=5))
-    app.bodies.save_mandate(SaveMandate(body_id=board, person_id=person, function=Function.MEMBER, starts_on=app.today))
+    person = next(
+        contact.person_id for contact in app.members.member(abeille).contacts if contact.name == "Paul Martin"
+    )
+    board = app.committees.save_committee(SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD, seats=5))
+    app.committees.save_mandate(
+        SaveMandate(body_id=board, person_id=person, function=MandateFunction.MEMBER, starts_on=app.today)
+    )
     meeting = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BOARD, held_on=HELD_ON, starts=time(15)))
     his = app.cards.draft(party_ids=[abeille], with_contacts=True).cards[-1].number
-    assert app.sitting.bearer_of(meeting, his) == (person, "")
+    assert app.live_meeting.find_card_holder(meeting, his) == (person, "")
     named = app.members.member(abeille).contacts[0]
-    with pytest.raises(NotExpected, match=named.name):
-        app.sitting.bearer_of(meeting, his[:-3])
-    seat = SaveMandate(body_id=board, person_id=named.person_id, function=Function.MEMBER, starts_on=app.today)
-    app.bodies.save_mandate(seat)
-    assert app.sitting.bearer_of(meeting, his[:-3]) == (named.person_id, "")
+    with pytest.raises(NotOnRollError, match=named.name):
+        app.live_meeting.find_card_holder(meeting, his[:-3])
+    mandate = SaveMandate(
+        body_id=board, person_id=named.person_id, function=MandateFunction.MEMBER, starts_on=app.today
+    )
+    app.committees.save_mandate(mandate)
+    assert app.live_meeting.find_card_holder(meeting, his[:-3]) == (named.person_id, "")
     clock.instant += timedelta(days=3)
-    sitting = shown(SittingPage)
+    sitting = shown(LiveMeetingPage)
     sitting.show_record(meeting)
     hands.wait()
     for number in (his, his[:-3], "0002"):
-        hands.type(card_code(app.association.sheet().card_key, number, HELD_ON))
+        hands.type(build_card_code(app.association.detail().card_key, number, HELD_ON))
         hands.press("Return")
-    assert set(sitting.live.there()) == {person, named.person_id}
+    assert set(sitting.live.attendee_ids()) == {person, named.person_id}
 
 
 def test_keys_that_marked_lines_stay_when_a_name_follows_them(
-    shown: Callable[[type], QWidget], hands: Hands, app: Application, sample: Sample
+    shown: Callable[[type], QWidget], hands: SimulatedUser, app: Application, sample: MeetingSample
 ) -> None:
     page = shown(MeetingsPage)
     hands.wait()
     page.show_record(sample.meeting_id)
-    page.go("attend")
+    page.go_to_step("attend")
     hands.wait()
     page.attendance.table.select_id(page.attendance.model.shown_rows()[0].id)
     page.attendance.table.setFocus()
@@ -282,12 +288,17 @@ def test_keys_that_marked_lines_stay_when_a_name_follows_them(
 
 @pytest.mark.parametrize("where", ["guest", "holder"])
 def test_a_card_that_is_scanned_beside_the_attendance_list_is_no_name(
-    shown: Callable[[type], QWidget], hands: Hands, app: Application, sample: Sample, tmp_path: Path, where: str
+    shown: Callable[[type], QWidget],
+    hands: SimulatedUser,
+    app: Application,
+    sample: MeetingSample,
+    tmp_path: Path,
+    where: str,
 ) -> None:
     page, abeille = shown(MeetingsPage), sample.members["Abeille"]
     hands.wait()
     page.show_record(sample.meeting_id)
-    page.go("attend")
+    page.go_to_step("attend")
     hands.wait()
     hands.type(card(app, tmp_path, abeille), into=getattr(page.attendance, where))
     hands.press("Return")
@@ -297,34 +308,39 @@ def test_a_card_that_is_scanned_beside_the_attendance_list_is_no_name(
 
 @pytest.mark.parametrize("stray", ["31/02/2027", "form at the date", "form at the holder"])
 def test_the_desk_records_no_proxy_over_what_it_did_not_understand(
-    shown: Callable[[type], QWidget], hands: Hands, app: Application, sample: Sample, tmp_path: Path, stray: str
+    shown: Callable[[type], QWidget],
+    hands: SimulatedUser,
+    app: Application,
+    sample: MeetingSample,
+    tmp_path: Path,
+    stray: str,
 ) -> None:
     page = shown(MeetingsPage)
     hands.wait()
     page.show_record(sample.meeting_id)
-    page.go("proxies")
+    page.go_to_step("proxies")
     hands.wait()
-    desk = page.proxies
-    hands.type("tram", into=desk.giver.field)
+    proxies_view = page.proxies
+    hands.type("tram", into=proxies_view.giver.field)
     hands.press("Return", *(() if "holder" in stray else ("Return",)))
-    day = desk.dated.text()
+    day = proxies_view.dated.text()
     hands.type(pouvoir(app, tmp_path, "2027-AGO-01", sample.members["Abeille"]) if "form" in stray else stray)
     hands.press("Return")
-    assert not app.proxies.desk(sample.meeting_id).rows
-    assert desk.said.isVisible()
+    assert not app.proxies.detail(sample.meeting_id).rows
+    assert proxies_view.status_strip.isVisible()
     if "form" in stray:
-        assert "terminez le pouvoir commencé" in desk.said.text.text()
-        assert (desk.dated.text(), desk.holder.field.text()) == (day, "")
+        assert "terminez le pouvoir commencé" in proxies_view.status_strip.text.text()
+        assert (proxies_view.dated.text(), proxies_view.holder.field.text()) == (day, "")
 
 
 def test_a_card_that_is_scanned_over_the_month_arrives_at_the_event_beside_it(
-    shown: Callable[[type], QWidget], hands: Hands, app: Application, sample: Sample, tmp_path: Path
+    shown: Callable[[type], QWidget], hands: SimulatedUser, app: Application, sample: MeetingSample, tmp_path: Path
 ) -> None:
     abeille = sample.members["Abeille"]
     event_id = app.events.create_event(
         CreateEvent(title="Accueil", starts_on=app.today, starts=time(17), ends_on=app.today, ends=time(19))
     )
-    app.events.register(Register(event_id=event_id, organisation_id=abeille, name="Claire Aubert"))
+    app.events.register(RegisterParticipant(event_id=event_id, organisation_id=abeille, name="Claire Aubert"))
     events = shown(EventsPage)
     events.show_record(event_id)
     hands.wait()
@@ -335,16 +351,16 @@ def test_a_card_that_is_scanned_over_the_month_arrives_at_the_event_beside_it(
 
 
 def test_the_door_says_who_comes_in_from_the_waiting_list(
-    shown: Callable[[type], QWidget], hands: Hands, app: Application, sample: Sample
+    shown: Callable[[type], QWidget], hands: SimulatedUser, app: Application, sample: MeetingSample
 ) -> None:
     hours = {"starts_on": app.today, "starts": time(17), "ends_on": app.today, "ends": time(19)}
     event_id = app.events.create_event(CreateEvent(title="Accueil", capacity=1, **hours))
     for name in ("Anne Roy", "Paul Martin"):
-        app.events.register(Register(event_id=event_id, name=name))
+        app.events.register(RegisterParticipant(event_id=event_id, name=name))
     events = shown(EventsPage)
     events.show_record(event_id)
     hands.wait()
     for name in ("roy", "martin"):
-        hands.type(name, into=events.panel.door.field)
+        hands.type(name, into=events.panel.check_in.field)
         hands.press("Return")
-        assert ("liste d’attente" in events.panel.door.result.detail.text()) == (name == "martin")
+        assert ("liste d’attente" in events.panel.check_in.result.detail.text()) == (name == "martin")

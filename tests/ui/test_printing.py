@@ -13,16 +13,16 @@ from PySide6.QtPrintSupport import QPrintDialog, QPrinter, QPrinterInfo
 from pytestqt.qtbot import QtBot
 from reportlab.pdfgen.canvas import Canvas
 
-from secretariat.base.errors import Cancelled, Refusal
-from secretariat.base.progress import Progress
-from secretariat.documents import rendering
-from secretariat.documents.page import Paper
-from secretariat.ui import printing, written
+from secretariat.core.errors import OperationCancelledError, UserError
+from secretariat.core.progress import Progress
+from secretariat.pdf import page_rasterizer
+from secretariat.pdf.writer import PdfWriter
+from secretariat.ui import printing, save_file
 from secretariat.ui.context import Notice
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.printing import PrintPreview, open_pdf, print_pdf, show_pdf
-from tests.ui.looking import assert_accessible, assert_no_cut_text
-from tests.ui.windows import preview_shown, settle
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.windows import preview_shown, settle
 
 
 def three_pages() -> bytes:
@@ -72,7 +72,7 @@ class Dialog:
 
 
 @pytest.fixture
-def paper(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+def printer_output(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Where the printer of the tests puts its pages."""
     monkeypatch.setattr(printing, "QPrinter", Office)
     monkeypatch.setattr(printing, "QPrintDialog", Dialog)
@@ -83,9 +83,9 @@ def paper(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 @pytest.fixture
 def preview(window: MainWindow) -> PrintPreview:
-    made = show_pdf(window.context, window, "Liste", "Liste du 1/6.pdf", three_pages())
+    print_preview = show_pdf(window.context, window, "Liste", "Liste du 1/6.pdf", three_pages())
     settle(window)
-    return made
+    return print_preview
 
 
 def pages_of(file: Path) -> int:
@@ -95,7 +95,7 @@ def pages_of(file: Path) -> int:
 
 def test_the_preview_counts_its_pages_and_names_its_buttons(preview: PrintPreview) -> None:
     assert preview.subtitle.text() == "3 pages"
-    assert preview.preview.where.text() == "page 1 sur 3"
+    assert preview.preview.position_label.text() == "page 1 sur 3"
     assert preview.print_button.isDefault()
     assert (preview.print_button.text(), preview.save_button.text()) == ("Imprimer…", "Enregistrer sous…")
     assert_no_cut_text(preview)
@@ -104,13 +104,13 @@ def test_the_preview_counts_its_pages_and_names_its_buttons(preview: PrintPrevie
 
 
 def test_printing_remembers_the_printer_and_proposes_it_again(
-    window: MainWindow, preview: PrintPreview, paper: Path, monkeypatch: pytest.MonkeyPatch
+    window: MainWindow, preview: PrintPreview, printer_output: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     results: list[int] = []
     preview.finished.connect(results.append)
     preview.print_pages()
     settle(window)
-    assert pages_of(paper) == 3
+    assert pages_of(printer_output) == 3
     assert results == [PrintPreview.DialogCode.Accepted], "what was printed is put away"
     assert window.settings.last_printer == "Bureau"
     assert Office.asked == "", "no printer was known yet"
@@ -123,7 +123,7 @@ def test_printing_remembers_the_printer_and_proposes_it_again(
 
 
 def test_a_printer_that_is_gone_is_not_proposed(
-    window: MainWindow, preview: PrintPreview, paper: Path, monkeypatch: pytest.MonkeyPatch
+    window: MainWindow, preview: PrintPreview, printer_output: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     window.settings.last_printer = "Ancienne"
     monkeypatch.setattr(QPrinterInfo, "availablePrinterNames", lambda: ["Bureau"])
@@ -133,24 +133,24 @@ def test_a_printer_that_is_gone_is_not_proposed(
 
 
 def test_thinking_better_of_it_prints_nothing_and_keeps_the_preview(
-    window: MainWindow, preview: PrintPreview, paper: Path, monkeypatch: pytest.MonkeyPatch
+    window: MainWindow, preview: PrintPreview, printer_output: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(Dialog, "answer", QPrintDialog.DialogCode.Rejected)
     preview.print_pages()
     settle(window)
-    assert not paper.exists()
+    assert not printer_output.exists()
     assert preview.isVisible()
     assert window.settings.last_printer == ""
     preview.reject()
 
 
 def test_only_the_range_chosen_is_printed(
-    window: MainWindow, preview: PrintPreview, paper: Path, monkeypatch: pytest.MonkeyPatch
+    window: MainWindow, preview: PrintPreview, printer_output: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(Dialog, "pages", (2, 3))
     preview.print_pages()
     settle(window)
-    assert pages_of(paper) == 2
+    assert pages_of(printer_output) == 2
 
 
 def test_printing_stops_when_asked(qapp: object, tmp_path: Path) -> None:
@@ -159,7 +159,7 @@ def test_printing_stops_when_asked(qapp: object, tmp_path: Path) -> None:
     printer.setOutputFileName(str(tmp_path / "paper.pdf"))
     progress = Progress()
     progress.cancel()
-    with pytest.raises(Cancelled):
+    with pytest.raises(OperationCancelledError):
         print_pdf(three_pages(), printer, progress)
 
 
@@ -206,8 +206,8 @@ def test_a_page_is_shrunk_when_the_printer_refuses_to_change_size(qapp: object, 
 
 
 def heavy_pages() -> bytes:
-    """A sound page, one that is miles long, and one of forms in forms that draws a thousand million squares."""
-    canvas = Canvas(made := BytesIO())
+    """Build a PDF with a normal page, a very tall page and a page that draws a billion squares."""
+    canvas = Canvas(buffer := BytesIO())
     for depth in range(10):
         canvas.beginForm(f"f{depth}")
         canvas.rect(0, 0, 9, 9)
@@ -219,37 +219,41 @@ def heavy_pages() -> bytes:
         canvas.doForm(form)
         canvas.showPage()
     canvas.save()
-    return made.getvalue()
+    return buffer.getvalue()
 
 
 def test_a_page_from_outside_is_never_read_in_the_window_and_a_heavy_one_is_told(
-    window: MainWindow, paper: Path, monkeypatch: pytest.MonkeyPatch
+    window: MainWindow, printer_output: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """IMPORT-05: two kilobytes of nested forms ended the program."""
     monkeypatch.delattr(pypdfium2, "PdfDocument")
     notices: list[Notice] = []
     window.context.notices.posted.connect(notices.append)
     dialog = show_pdf(window.context, window, "Devis", "Devis.pdf", heavy_pages(), 3)
-    preview, sheet = dialog.preview, dialog.preview._sheet
+    preview, page_view = dialog.preview, dialog.preview._canvas
     preview.show_pdf(heavy_pages())  # does not wait for the heavy one
     assert window.context.runner.wait_idle(15_000)
-    assert (preview.page, sheet.image is None, sheet.fault.isVisible()) == (1, False, False)
+    assert (preview.page, page_view.image is None, page_view.error_label.isVisible()) == (1, False, False)
     dialog.print_pages()
     settle(window)
     assert notices[-1].text.startswith("La page 2 est abîmée")
-    monkeypatch.setattr(rendering, "_SECONDS", 1)
+    monkeypatch.setattr(page_rasterizer, "_TIMEOUT_SECONDS", 1)
     for page in (2, 3):
         preview.go_to(page)
         settle(window)
-        assert (preview.where.text(), sheet.image, sheet.fault.isVisible()) == (f"page {page} sur 3", None, True)
+        assert (preview.position_label.text(), page_view.image, page_view.error_label.isVisible()) == (
+            f"page {page} sur 3",
+            None,
+            True,
+        )
     dialog.reject()
 
 
 def test_a_paper_just_written_needs_no_process_and_looks_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
-    Paper(made := BytesIO(), title="Liste", author="").save()
-    apart = rendering.rendered(made.getvalue() + b"\n", 0, 0.5, Progress())
-    monkeypatch.delattr(rendering, "ask")
-    assert rendering.rendered(made.getvalue(), 0, 0.5, Progress()).pixels == apart.pixels != b""
+    PdfWriter(buffer := BytesIO(), title="Liste", author="").save()
+    sandboxed = page_rasterizer.render_pdf_page(buffer.getvalue() + b"\n", 0, 0.5, Progress())
+    monkeypatch.delattr(page_rasterizer, "run_in_sandbox")
+    assert page_rasterizer.render_pdf_page(buffer.getvalue(), 0, 0.5, Progress()).pixels == sandboxed.pixels != b""
 
 
 def test_save_as_proposes_a_name_that_every_system_takes(
@@ -274,12 +278,12 @@ def test_a_pdf_that_was_written_opens_in_the_program_and_a_table_in_the_systems(
     window: MainWindow, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     opened: list[Path] = []
-    monkeypatch.setattr(written, "open_file", lambda _context, path: opened.append(path))
+    monkeypatch.setattr(save_file, "open_file", lambda _context, path: opened.append(path))
     notices: list[Notice] = []
     window.context.notices.posted.connect(notices.append)
     for name in ("PV.pdf", "liste.xlsx"):
         (tmp_path / name).write_bytes(three_pages())
-        written.say_written(window.context, window, "écrit", tmp_path / name)
+        save_file.notify_file_saved(window.context, window, "écrit", tmp_path / name)
         action = notices[-1].on_action
         assert action is not None
         action()
@@ -298,5 +302,5 @@ def test_a_pdf_that_was_moved_away_is_said_in_one_sentence(window: MainWindow, t
     settle(window)
     assert "parti.pdf" in notices[-1].text
     assert notices[-1].kind == "refused"
-    with pytest.raises(Refusal):
+    with pytest.raises(UserError):
         printing._read(tmp_path / "parti.pdf")

@@ -16,29 +16,29 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QLineEdit, QWidget
 from pytestqt.qtbot import QtBot
 
-from secretariat.association.rules import PARAMETERS, MeetingKind, Parameter, ParameterType, Statutes
-from secretariat.base.i18n import _ as _label
-from secretariat.base.i18n import set_language
-from secretariat.directory.rows import DirectoryCounts
-from secretariat.meetings.phrases.wordings import MERGE_FIELDS
-from secretariat.meetings.printing.example import example_values
+from secretariat.association.rules import PARAMETERS, MeetingKind, ParameterType, StatuteParameterSpec, Statutes
+from secretariat.core.i18n import _ as _label
+from secretariat.core.i18n import set_language
+from secretariat.db.errors import UndoConflictError
+from secretariat.meetings.documents.sample_convocation import build_sample_convocation_values
+from secretariat.meetings.text.letter_templates import MERGE_FIELDS
 from secretariat.members.commands import EditMember, SaveCollege
-from secretariat.store.faults import ChangedSince
-from secretariat.ui.home.demonstration import delete_demonstration
+from secretariat.overview.rows import MembershipCounts
+from secretariat.ui.home.delete_demo import delete_demonstration
 from secretariat.ui.home.welcome import WelcomePage
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.settings.association import IdentitySection
 from secretariat.ui.settings.backups import BackupsSection
-from secretariat.ui.settings.cards import RowCard
-from secretariat.ui.settings.categories import CategoriesSection, CategoryCard
+from secretariat.ui.settings.categories import CategoriesSection, MemberCategoryCard
 from secretariat.ui.settings.dialog import SECTIONS, SettingsDialog, open_settings
 from secretariat.ui.settings.history import HistorySection
-from secretariat.ui.settings.seat import SeatSection
+from secretariat.ui.settings.record_cards import RecordEditCard
 from secretariat.ui.settings.signatories import SignatoriesSection
-from secretariat.ui.settings.statute_meanings import is_explained, sentence
-from secretariat.ui.settings.statutes import RuleCard, StatutesSection
-from tests.ui.looking import assert_accessible, assert_no_cut_text
-from tests.ui.windows import settle, until
+from secretariat.ui.settings.statute_explanations import explain_statute_rule, has_explanation
+from secretariat.ui.settings.statutes import StatuteRuleCard, StatutesSection
+from secretariat.ui.settings.workstation import WorkstationSection
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.windows import settle, until
 
 pytestmark = pytest.mark.leaves_home
 
@@ -72,7 +72,7 @@ def test_every_section_is_whole_and_named(opened: MainWindow, size: tuple[int, i
 
 def test_without_an_association_only_the_seat_is_set(window: MainWindow) -> None:
     dialog = open_settings(window, window.context, "statutes")
-    assert isinstance(dialog.section("seat"), SeatSection)
+    assert isinstance(dialog.section("seat"), WorkstationSection)
     dialog.close()
 
 
@@ -83,7 +83,7 @@ def test_the_open_settings_change_their_section(opened: MainWindow, settings: Se
 
 
 def test_a_new_name_signs_the_next_action(opened: MainWindow, settings: SettingsDialog) -> None:
-    section: SeatSection = _section(settings, opened, "seat")
+    section: WorkstationSection = _section(settings, opened, "seat")
     section.actor.setText("Léa Ursin")
     section.actor.editingFinished.emit()
     app = opened.context.app
@@ -95,33 +95,33 @@ def test_a_new_name_signs_the_next_action(opened: MainWindow, settings: Settings
 
 def test_the_identity_is_recorded(opened: MainWindow, settings: SettingsDialog) -> None:
     section: IdentitySection = _section(settings, opened, "association")
-    section.form.set_typed({"short_name": "ARN", "email": "bonjour@arvenne.fr", "iban": ""})
+    section.form.restore_draft({"short_name": "ARN", "email": "bonjour@arvenne.fr", "iban": ""})
     section.save()
     settle(opened)
     app = opened.context.app
     assert app is not None
-    sheet = app.association.sheet()
-    assert (sheet.short_name, sheet.email) == ("ARN", "bonjour@arvenne.fr")
+    detail = app.association.detail()
+    assert (detail.short_name, detail.email) == ("ARN", "bonjour@arvenne.fr")
 
 
 def test_a_wrong_identifier_is_said_beside_its_field(opened: MainWindow, settings: SettingsDialog) -> None:
     section: IdentitySection = _section(settings, opened, "association")
-    section.form.set_typed({"siret": "812 345 678 00011"})
+    section.form.restore_draft({"siret": "812 345 678 00011"})
     section.save()
     settle(opened)
-    assert section.form.wrong_keys() == ("siret",)
+    assert section.form.invalid_keys() == ("siret",)
     assert section.form.fields["siret"].message
 
 
 def test_the_currency_cannot_change_once_amounts_exist(opened: MainWindow, settings: SettingsDialog) -> None:
     section: IdentitySection = _section(settings, opened, "association")
-    section.form.set_typed({"currency": "XPF"})
+    section.form.restore_draft({"currency": "XPF"})
     section.save()
     settle(opened)
     assert section.strip.isVisible()
     app = opened.context.app
     assert app is not None
-    assert app.association.sheet().currency == "EUR"
+    assert app.association.detail().currency == "EUR"
 
 
 def test_a_dated_rule_is_added_explained_and_taken_back(
@@ -138,7 +138,7 @@ def test_a_dated_rule_is_added_explained_and_taken_back(
     assert form is not None
     today = form.value("effective_on")
     form.fields["value"].control.set_value("1/3")  # type: ignore[attr-defined]
-    form.set_typed({"article": "art. 99"})
+    form.restore_draft({"article": "art. 99"})
     section.card.save()
     settle(opened)
     assert str(app.association.statutes(MeetingKind.BUREAU, today).quorum) == "1/3"
@@ -202,7 +202,7 @@ def test_the_day_of_a_rule_stays_for_the_next_one(opened: MainWindow, settings: 
     section: StatutesSection = _section(settings, opened, "statutes")
     section.view.select_id("documents_days")
     assert section.card.form is not None
-    section.card.form.set_typed({"effective_on": "14/03/2024"})
+    section.card.form.restore_draft({"effective_on": "14/03/2024"})
     section.card.save()
     settle(opened)
     section.view.select_id("holder_leaves")
@@ -220,9 +220,9 @@ def test_a_number_out_of_bounds_is_refused_in_its_field(opened: MainWindow, sett
     settle(opened)
     form = section.card.form
     assert form is not None
-    form.set_typed({"value": "999"})
+    form.restore_draft({"value": "999"})
     section.card.save()
-    assert form.wrong_keys() == ("value",)
+    assert form.invalid_keys() == ("value",)
 
 
 def test_a_category_is_added_and_a_used_one_cannot_go(opened: MainWindow, settings: SettingsDialog) -> None:
@@ -233,9 +233,9 @@ def test_a_category_is_added_and_a_used_one_cannot_go(opened: MainWindow, settin
     settle(opened)
     app = opened.context.app
     assert app is not None
-    rows = {each.name: each for each in app.members.categories()}
+    rows = {category.name: category for category in app.members.categories()}
     assert "Bienfaiteurs" in rows
-    assert any(each.used_count for each in rows.values())
+    assert any(category.used_count for category in rows.values())
 
 
 def test_a_signatory_and_a_logo_are_kept(opened: MainWindow, settings: SettingsDialog, home: Path) -> None:
@@ -256,7 +256,9 @@ def test_a_signatory_and_a_logo_are_kept(opened: MainWindow, settings: SettingsD
     section.list.cards[-1].save()
     settle(opened)
     assert len(app.association.signatories()) == before + 1
-    assert sum(each.is_default for each in app.association.signatories()) == 1, "who signed goes on signing alone"
+    assert sum(signatory.is_default for signatory in app.association.signatories()) == 1, (
+        "who signed goes on signing alone"
+    )
 
 
 def test_recording_a_signatory_leaves_alone_what_is_typed_in_another(
@@ -285,11 +287,11 @@ def test_recording_a_signatory_leaves_alone_what_is_typed_in_another(
     assert first.form.value("title") == "Le trésoriers"
     app = opened.context.app
     assert app is not None
-    titles = [each.title for each in app.association.signatories()]
+    titles = [signatory.title for signatory in app.association.signatories()]
     assert titles[-2:] == ["Le trésorier", "Le trésorier adjoint"]
 
 
-def _type(card: RowCard | RuleCard, key: str, text: str) -> None:
+def _type(card: RecordEditCard | StatuteRuleCard, key: str, text: str) -> None:
     assert card.form is not None
     control = card.form.fields[key].control
     assert isinstance(control, QLineEdit)
@@ -328,7 +330,7 @@ def test_what_is_typed_in_a_card_comes_back_as_a_draft(opened: MainWindow, way: 
     section.add_category.click()
     _type(section.categories.cards[-1], "name", "Bienfaiteurs")
     added = section.categories.cards[-1]
-    assert isinstance(added, CategoryCard)
+    assert isinstance(added, MemberCategoryCard)
     added.is_honorary.click()
     section = _section(dialog, opened, "signatories")
     section.add_button.click()
@@ -345,14 +347,14 @@ def test_what_is_typed_in_a_card_comes_back_as_a_draft(opened: MainWindow, way: 
     assert section.categories.cards[0].form.value("name").endswith(" bis")
     assert section.colleges.cards[0].form.value("weight").endswith("1/2")
     added = section.categories.cards[-1]
-    assert isinstance(added, CategoryCard)
+    assert isinstance(added, MemberCategoryCard)
     assert (added.form.value("name"), added.is_honorary.isChecked()) == ("Bienfaiteurs", True)
-    for each in (added, section.categories.cards[0]):
-        each.save()
+    for edited_card in (added, section.categories.cards[0]):
+        edited_card.save()
         settle(opened)
     app = opened.context.app
     assert app is not None
-    names = [each.name for each in app.members.categories()]
+    names = [category.name for category in app.members.categories()]
     assert names[0].endswith(" bis")
     assert names[-1] == "Bienfaiteurs"
     assert len([name for name in opened.context.drafts.names() if name.startswith("category")]) == 0
@@ -408,7 +410,7 @@ def test_an_image_cut_short_is_refused_in_the_settings(
 
 
 def test_the_example_of_a_letter_has_every_field_that_is_offered() -> None:
-    assert set(example_values()) == set(MERGE_FIELDS)
+    assert set(build_sample_convocation_values()) == set(MERGE_FIELDS)
 
 
 def test_an_action_is_undone_from_the_history(opened: MainWindow, settings: SettingsDialog) -> None:
@@ -421,7 +423,7 @@ def test_an_action_is_undone_from_the_history(opened: MainWindow, settings: Sett
     assert section.undo.isEnabled()
     section.undo.click()
     settle(opened)
-    assert "Nouveau" not in [each.name for each in app.members.colleges()]
+    assert "Nouveau" not in [college.name for college in app.members.colleges()]
 
 
 def test_the_history_says_what_a_change_changed_and_what_stands_in_the_way(
@@ -429,14 +431,14 @@ def test_the_history_says_what_a_change_changed_and_what_stands_in_the_way(
 ) -> None:
     app = opened.context.app
     assert app is not None
-    member = app.directory.rows()[0]
+    member = app.overview.rows()[0]
     for town in ("Clairvent", "Belmarais"):
         version = app.members.member(member.id).version
         app.members.edit_member(EditMember(party_id=member.id, version=version, city=town))
     section: HistorySection = _section(settings, opened, "history")
     latest, earlier = section.view.shown_rows()[:2]
     assert "Clairvent → Belmarais" in latest.changes
-    with pytest.raises(ChangedSince, match=latest.label):
+    with pytest.raises(UndoConflictError, match=latest.label):
         app.undo(earlier.id)
 
 
@@ -446,7 +448,7 @@ def test_a_backup_is_listed_with_its_members_and_copied_elsewhere(
     section: BackupsSection = _section(settings, opened, "backups")
     section.now_button.click()
     settle(opened)
-    backup = section.chosen()
+    backup = section.selected_backup()
     assert backup is not None
     assert backup.member_count == 40
     opened.context.ask_save = lambda *_arguments, **_more: home / "copie.secretariat"
@@ -454,7 +456,7 @@ def test_a_backup_is_listed_with_its_members_and_copied_elsewhere(
     settle(opened)
     assert (home / "copie.secretariat").is_file()
     assert not opened.settings.ui.get("copies"), "the same disk is not elsewhere"
-    monkeypatch.setattr("secretariat.base.places.is_on_same_disk", lambda *_files: False)
+    monkeypatch.setattr("secretariat.core.unsafe_locations.is_on_same_disk", lambda *_files: False)
     section.copy_elsewhere()
     settle(opened)
     assert opened.settings.ui["copies"][opened.settings.last_file]
@@ -466,13 +468,13 @@ def test_a_backup_is_looked_at_in_a_window_that_changes_nothing(
     section: BackupsSection = _section(settings, opened, "backups")
     section.now_button.click()
     settle(opened)
-    section.look()
+    section.view_backup()
     settle(opened)
     (look,) = opened.looks
     settle(look)
     assert look.context.app is not None
     assert look.context.app.store.is_read_only
-    assert look.context.app.directory.counts().members == 40
+    assert look.context.app.overview.counts().members == 40
     look.close()
     qtbot.waitUntil(lambda: not opened.looks)
 
@@ -502,7 +504,7 @@ def test_restoring_asks_with_numbers_and_keeps_the_replaced_file(
     assert "sauvegarde du" in asked[0][0]
     restored = opened.context.app
     assert restored is not None
-    assert "Après la sauvegarde" not in [each.name for each in restored.members.colleges()]
+    assert "Après la sauvegarde" not in [college.name for college in restored.members.colleges()]
     assert list(home.glob("demo-avant-restauration-*.secretariat"))
 
 
@@ -535,7 +537,7 @@ def test_what_was_typed_and_not_recorded_is_offered_again(opened: MainWindow) ->
     settle(opened)
     app = opened.context.app
     assert app is not None
-    assert app.association.sheet().tagline == "Une ligne"
+    assert app.association.detail().tagline == "Une ligne"
     assert opened.context.drafts.names() == ()
     for text in ("Une autre", "Une ligne"):  # typed back as it was
         section.form.fields["tagline"].control.setText(text)  # type: ignore[attr-defined]
@@ -587,21 +589,21 @@ def test_a_real_association_is_never_deleted_as_an_example(opened: MainWindow, h
 
 def test_every_rule_of_the_statutes_is_said_in_a_sentence_for_each_of_its_values() -> None:
     set_language("fr")
-    counts = DirectoryCounts(
+    counts = MembershipCounts(
         members=184,
         jobs_represented=0,
         up_to_date=178,
         late=6,
-        **_zeros(DirectoryCounts),  # type: ignore[arg-type]
+        **_zeros(MembershipCounts),  # type: ignore[arg-type]
     )
-    for parameter in filter(is_explained, PARAMETERS):
+    for parameter in filter(has_explanation, PARAMETERS):
         for value in _values_of(parameter):
-            said = sentence(parameter, replace(Statutes(), **{parameter.name: value}), counts)
-            assert said, parameter.name
-            assert _label(parameter.label) not in said or parameter.name == "quorum", parameter.name
+            text = explain_statute_rule(parameter, replace(Statutes(), **{parameter.name: value}), counts)
+            assert text, parameter.name
+            assert _label(parameter.label) not in text or parameter.name == "quorum", parameter.name
 
 
-def _values_of(parameter: Parameter) -> list[Any]:
+def _values_of(parameter: StatuteParameterSpec) -> list[Any]:
     if parameter.type is ParameterType.YES_NO:
         return [True, False]
     if parameter.type is ParameterType.WORD:
@@ -614,9 +616,9 @@ def _values_of(parameter: Parameter) -> list[Any]:
 def _zeros(kind: type) -> dict[str, object]:
     given = {"members", "jobs_represented", "up_to_date", "late"}
     return {
-        each.name: () if "tuple" in str(each.type) else {} if "Mapping" in str(each.type) else 0
-        for each in fields(kind)
-        if each.name not in given and each.default is MISSING and each.default_factory is MISSING
+        field.name: () if "tuple" in str(field.type) else {} if "Mapping" in str(field.type) else 0
+        for field in fields(kind)
+        if field.name not in given and field.default is MISSING and field.default_factory is MISSING
     }
 
 
@@ -646,9 +648,9 @@ def test_the_colleges_say_whether_their_weights_make_the_whole(
     app = opened.context.app
     assert app is not None
     first, *others = app.members.colleges()
-    for each in (first, *others):
-        weight = "1/2" if each is first else f"1/{4 * len(others)}"
-        app.members.save_college(SaveCollege(id=each.id, name=each.name, weight=weight))
+    for college in (first, *others):
+        weight = "1/2" if college is first else f"1/{4 * len(others)}"
+        app.members.save_college(SaveCollege(id=college.id, name=college.name, weight=weight))
     section: CategoriesSection = _section(settings, opened, "categories")
     until(opened, lambda: "1/4" in section.weights.text(), qtbot)
     assert section.weights.text() == "Les poids ne font pas encore l’entier\u00a0: il manque 1/4."

@@ -6,16 +6,16 @@ import pytest
 from PySide6.QtWidgets import QWidget
 from pytestqt.qtbot import QtBot
 
-from secretariat.ui.widgets.split import PanelSplit
+from secretariat.ui.widgets.list_panel_splitter import PanelSplit
 
 
 @pytest.fixture
 def split(qtbot: QtBot) -> PanelSplit:
-    made = PanelSplit(QWidget(), QWidget())
-    qtbot.addWidget(made)
-    made.resize(1400, 600)
-    made.show()
-    return made
+    widget = PanelSplit(QWidget(), QWidget())
+    qtbot.addWidget(widget)
+    widget.resize(1400, 600)
+    widget.show()
+    return widget
 
 
 def test_the_panel_is_hidden_until_it_is_asked_for(split: PanelSplit) -> None:
@@ -51,8 +51,8 @@ def test_a_width_chosen_with_the_handle_stays_until_the_page_asks_for_another(sp
 
 
 def test_passing_from_a_layout_to_another_is_told_once(split: PanelSplit, qtbot: QtBot) -> None:
-    told: list[int] = []
-    split.layout_changed.connect(lambda: told.append(split.width()))
+    emitted: list[int] = []
+    split.layout_changed.connect(lambda: emitted.append(split.width()))
     for width in (1450, 1150, 1100, 1650, 1700):
         split.resize(width, 600)
-    assert told == [1150, 1650]
+    assert emitted == [1150, 1650]

@@ -13,29 +13,29 @@ from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
-from secretariat.base.settings import Settings
+from secretariat.core.settings import Settings
 from secretariat.ui import app as start
 from secretariat.ui.home.welcome import WelcomePage
+from secretariat.ui.loading_page import LoadingPage
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.waiting import WaitingPage
-from tests.ui.windows import settle
+from tests.helpers.ui.windows import settle
 
 
 @pytest.fixture
 def started(home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch) -> Iterator[list[MainWindow]]:
-    """The windows that ``run_window`` shows; it returns at once instead of running."""
-    made: list[MainWindow] = []
+    """Make ``run_window`` return immediately, and collect the windows it creates."""
+    windows: list[MainWindow] = []
 
     class Kept(MainWindow):
         def __init__(self, *arguments: object, **options: object) -> None:
             super().__init__(*arguments, **options)  # type: ignore[arg-type]
-            made.append(self)
+            windows.append(self)
 
     monkeypatch.setattr(start, "MainWindow", Kept)
-    monkeypatch.setattr(start, "_report_bugs", lambda _window: None)
+    monkeypatch.setattr(start, "_install_bug_reporter", lambda _window: None)
     monkeypatch.setattr(QApplication, "exec", lambda *_arguments: 0)
-    yield made
-    for window in made:
+    yield windows
+    for window in windows:
         window.close()
         qtbot.waitUntil(lambda window=window: not window.isVisible())  # type: ignore[misc]
         window.deleteLater()
@@ -58,7 +58,7 @@ def test_the_name_is_shown_first_then_the_association(
     _run(str(file))
     window = started[0]
     waiting = window.centralWidget()
-    assert isinstance(waiting, WaitingPage)
+    assert isinstance(waiting, LoadingPage)
     assert "demo" in waiting.accessibleName()
     qtbot.waitUntil(lambda: hasattr(window, "opening"))
     settle(window)
@@ -95,14 +95,14 @@ def test_a_window_closed_before_it_is_built_closes(started: list[MainWindow], ho
 
 
 def test_a_password_in_an_address_is_not_shown() -> None:
-    assert start._spoken("postgresql://camille:secret@host/amis?sslmode=require") == "amis"
+    assert start._format_target_name("postgresql://camille:secret@host/amis?sslmode=require") == "amis"
 
 
 _DROPPED = """
 import threading
 from PySide6.QtCore import QTimer
 from secretariat.ui.app import make_application
-from secretariat.ui.jobs import JobRunner
+from secretariat.ui.background_jobs import JobRunner
 
 class Dropped:
     def __init__(self):

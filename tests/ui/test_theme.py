@@ -12,11 +12,11 @@ from PySide6.QtWidgets import QApplication, QComboBox, QLabel, QLineEdit, QPlain
 from pytestqt.qtbot import QtBot
 
 import secretariat.ui
-from secretariat.base.resources import resource
+from secretariat.core.resources import resource_path
 from secretariat.ui import icons
-from secretariat.ui.stylesheet import contrast, high_contrast, tokens
-from secretariat.ui.theme import Theme, set_prop, with_equal_figures
-from secretariat.ui.widgets.basics import Picture, Tile, button, icon_button
+from secretariat.ui.stylesheet import compute_contrast_ratio, high_contrast, load_design_tokens
+from secretariat.ui.theme import Theme, set_prop, with_tabular_figures
+from secretariat.ui.widgets.basic_controls import IconTile, ThemedIcon, button, icon_button
 from secretariat.ui.widgets.panels import EmptyState
 from tests.helpers.discovery import (
     name_pattern,
@@ -72,107 +72,107 @@ EDGES = [
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("strong", [False, True])
 def test_every_pair_of_colours_can_be_read(scheme: str, strong: bool) -> None:
-    colours = getattr(tokens(), scheme)
+    colours = getattr(load_design_tokens(), scheme)
     if strong:
         colours = high_contrast(colours)
-    weak = [pair for pair in TEXT if contrast(colours[pair[0]], colours[pair[1]]) < 4.5]
-    weak += [pair for pair in EDGES if contrast(colours[pair[0]], colours[pair[1]]) < 3]
+    weak = [pair for pair in TEXT if compute_contrast_ratio(colours[pair[0]], colours[pair[1]]) < 4.5]
+    weak += [pair for pair in EDGES if compute_contrast_ratio(colours[pair[0]], colours[pair[1]]) < 3]
     assert not weak
 
 
 def test_contrast_is_measured_as_wcag_says() -> None:
-    assert contrast("#000000", "#FFFFFF") == pytest.approx(21)
-    assert int(contrast("#1C1F25", "#FFFFFF") * 100) == 1650
+    assert compute_contrast_ratio("#000000", "#FFFFFF") == pytest.approx(21)
+    assert int(compute_contrast_ratio("#1C1F25", "#FFFFFF") * 100) == 1650
 
 
 def test_both_themes_name_the_same_colours() -> None:
-    assert set(tokens().light) == set(tokens().dark)
+    assert set(load_design_tokens().light) == set(load_design_tokens().dark)
 
 
 def test_no_colour_is_written_outside_the_tokens() -> None:
     package = Path(secretariat.ui.__file__).parent
-    sources = [*package.rglob("*.py"), resource("theme", "style.qss")]
-    found = [
+    sources = [*package.rglob("*.py"), resource_path("theme", "style.qss")]
+    offenders = [
         f"{file.name}: {hit}"
         for file in sources
         for hit in re.findall(r"#[0-9A-Fa-f]{6}\b", file.read_text(encoding="utf-8"))
         if hit != "#000000"
     ]
-    assert not found
+    assert not offenders
 
 
 def test_every_icon_asked_for_is_there() -> None:
-    takers = name_pattern(icon_button, icons.icon_pixmap, Picture, Tile, EmptyState)
+    takers = name_pattern(icon_button, icons.icon_pixmap, ThemedIcon, IconTile, EmptyState)
     asked = re.compile(rf'(?:icon(?:_name)?=|{takers}\(|{name_pattern(icons.set_icon)}\(\w+, )\s*"([a-z]+)"')
     names = {name for source in read_sources(secretariat.ui).values() for name in asked.findall(source)}
-    drawn = {file.stem for file in resource("icons").glob("*.svg")}
+    drawn = {file.stem for file in resource_path("icons").glob("*.svg")}
     assert "check" in names
     assert not names - drawn
     assert not icons.icon("check").isNull()
 
 
-def test_the_palette_is_complete_in_both_themes(look: Theme, qapp: QApplication) -> None:
+def test_the_palette_is_complete_in_both_themes(app_theme: Theme, qapp: QApplication) -> None:
     for scheme in ("light", "dark"):
-        look.choose(scheme=scheme)
+        app_theme.choose(scheme=scheme)
         palette = qapp.palette()
-        assert palette.color(QPalette.ColorGroup.Active, QPalette.ColorRole.Text) == look.color("text")
-        assert palette.color(QPalette.ColorGroup.Inactive, QPalette.ColorRole.Highlight) == look.color("accent")
-        assert palette.color(QPalette.ColorGroup.Disabled, QPalette.ColorRole.Text) == look.color("text3")
+        assert palette.color(QPalette.ColorGroup.Active, QPalette.ColorRole.Text) == app_theme.color("text")
+        assert palette.color(QPalette.ColorGroup.Inactive, QPalette.ColorRole.Highlight) == app_theme.color("accent")
+        assert palette.color(QPalette.ColorGroup.Disabled, QPalette.ColorRole.Text) == app_theme.color("text3")
 
 
-def test_changing_theme_recolours_the_icons_of_buttons(look: Theme) -> None:
-    made = button("Enregistrer", "primary", icon="check")
-    before = made.icon().pixmap(16).toImage()
-    look.choose(scheme="dark")
-    assert made.icon().pixmap(16).toImage() != before
+def test_changing_theme_recolours_the_icons_of_buttons(app_theme: Theme) -> None:
+    push_button = button("Enregistrer", "primary", icon="check")
+    before = push_button.icon().pixmap(16).toImage()
+    app_theme.choose(scheme="dark")
+    assert push_button.icon().pixmap(16).toImage() != before
 
 
-def test_text_size_multiplies_texts_rows_and_controls(look: Theme) -> None:
+def test_text_size_multiplies_texts_rows_and_controls(app_theme: Theme) -> None:
     field = QLineEdit()
     field.ensurePolished()
     plain = field.sizeHint().height()
-    look.choose(text_size=125)
-    assert look.font("body").pixelSize() == 16
-    assert look.px(36) == 45
+    app_theme.choose(text_size=125)
+    assert app_theme.font("body").pixelSize() == 16
+    assert app_theme.px(36) == 45
     larger = QLineEdit()
     larger.ensurePolished()
     assert larger.sizeHint().height() > plain
 
 
-def test_a_changed_property_restyles_its_widget(look: Theme) -> None:
+def test_a_changed_property_restyles_its_widget(app_theme: Theme) -> None:
     label = QLabel("late")
     label.ensurePolished()
     before = label.palette().color(QPalette.ColorRole.WindowText)
     set_prop(label, tone="bad")
-    assert label.palette().color(QPalette.ColorRole.WindowText) == look.color("bad") != before
+    assert label.palette().color(QPalette.ColorRole.WindowText) == app_theme.color("bad") != before
 
 
-def test_columns_of_figures_are_even_and_words_with_a_hyphen_stay_whole(look: Theme) -> None:
+def test_columns_of_figures_are_even_and_words_with_a_hyphen_stay_whole(app_theme: Theme) -> None:
     """WINDOW-13: equal figures widen the hyphen too, and « Saint-Étienne » came apart."""
     from PySide6.QtGui import QFontInfo, QFontMetrics, QRawFont
 
-    font = look.font("body")
-    metrics = QFontMetrics(with_equal_figures(font))
+    font = app_theme.font("body")
+    metrics = QFontMetrics(with_tabular_figures(font))
     assert QFontInfo(font).family().startswith("Inter")
     assert len({metrics.horizontalAdvance(figure) for figure in "0123456789"}) == 1
     assert QFontMetrics(font).horizontalAdvance("-") < metrics.horizontalAdvance("-")
-    for file in resource("fonts", "inter").glob("*.ttf"):
+    for file in resource_path("fonts", "inter").glob("*.ttf"):
         assert 0 not in QRawFont(str(file), 13).glyphIndexesForString("ÉÈÊÇŒœ«»’€−×\u00a0\u202f"), file.name
 
 
-def test_calls_that_return_nothing_keep_the_count_of_none(look: Theme) -> None:
-    made = QPushButton()
-    made.setObjectName("x")
+def test_calls_that_return_nothing_keep_the_count_of_none(app_theme: Theme) -> None:
+    push_button = QPushButton()
+    push_button.setObjectName("x")
     before = sys.getrefcount(None)
     for _again in range(500):
-        made.setObjectName("x")
+        push_button.setObjectName("x")
     assert before - sys.getrefcount(None) < 100
 
 
 @pytest.mark.parametrize("state", ["warning", "error"])
 @pytest.mark.parametrize("kind", [QLineEdit, QComboBox, QPlainTextEdit])
 def test_a_field_that_is_pointed_at_still_shows_the_focus(
-    look: Theme, qtbot: QtBot, kind: type[QWidget], state: str
+    app_theme: Theme, qtbot: QtBot, kind: type[QWidget], state: str
 ) -> None:
     field = kind()
     qtbot.addWidget(field)
@@ -181,4 +181,4 @@ def test_a_field_that_is_pointed_at_still_shows_the_focus(
     field.activateWindow()
     field.setFocus()
     qtbot.waitUntil(field.hasFocus)
-    assert field.grab().toImage().pixelColor(field.width() // 2, 1) == look.color("focus")
+    assert field.grab().toImage().pixelColor(field.width() // 2, 1) == app_theme.color("focus")

@@ -20,16 +20,16 @@ from PySide6.QtWidgets import QApplication
 from sqlalchemy import select
 
 from secretariat.application import Application
-from secretariat.association.records import Association
-from secretariat.base.clock import FixedClock
-from secretariat.members.records import Category, Party
-from secretariat.store.store import Store
-from secretariat.ui.dues.calling import CallDialog
+from secretariat.association.models import Association
+from secretariat.core.clock import FixedClock
+from secretariat.db.store import Store
+from secretariat.members.models import Category, Party
+from secretariat.ui.dues.call_dues_dialog import CallDuesDialog
 from secretariat.ui.main_window import MainWindow
-from tests.services.dues_sample import COMPANIES, HONORARY, SCHOOLS, add_member
-from tests.ui.hands import Hands
-from tests.ui.treasurer import Treasurer, cells, labels, morning, texts
-from tests.ui.windows import preview_shown
+from tests.helpers.services.dues_sample import COMPANIES, HONORARY, SCHOOLS, add_member
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.treasurer_driver import Treasurer, cells, labels, morning, texts
+from tests.helpers.ui.windows import preview_shown
 
 pytestmark = pytest.mark.smoke
 
@@ -40,7 +40,7 @@ WHOLE = "Rien ne manque depuis le 5 janvier 2026, et le solde est celui de la ba
 
 
 @pytest.fixture
-def she(window: MainWindow, hands: Hands, home: Path) -> Treasurer:
+def she(window: MainWindow, hands: SimulatedUser, home: Path) -> Treasurer:
     file, clock = home / "years.secretariat", FixedClock(morning(date(2026, 1, 5)))
     app = Application(Store.create(file, clock=clock))
     with app.store.write("Sample") as unit:
@@ -55,7 +55,9 @@ def she(window: MainWindow, hands: Hands, home: Path) -> Treasurer:
         for party in unit.session.scalars(select(Party)):
             party.email = f"{party.folded_name}@example.org"
     app.close()
-    window.opening.open_with = lambda target, _settings, **_how: Application(Store.open(target, clock=clock, seat="s"))
+    window.opening.open_with = lambda target, _settings, **_how: Application(
+        Store.open(target, clock=clock, workstation="s")
+    )
     window.open_target(str(file))
     hands.wait(4_000)
     return Treasurer(window, hands, clock, home)
@@ -68,18 +70,18 @@ def silent(count: int, year: int) -> str:
 def call(she: Treasurer) -> str:
     """Go through with the call that is open; what it announced."""
     dialog = QApplication.activeModalWidget()
-    assert isinstance(dialog, CallDialog)
-    said = texts(dialog.figure, dialog.sentence)
-    she.click(dialog.go)
-    return said
+    assert isinstance(dialog, CallDuesDialog)
+    summary = texts(dialog.figure, dialog.sentence)
+    she.click(dialog.call_button)
+    return summary
 
 
-def slip(she: Treasurer, total: int, *cheques: tuple[str, str, str]) -> None:
-    """The total of the adding machine; each cheque's name, its amount unless it is what is proposed, its number."""
+def deposit_slip(she: Treasurer, total: int, *cheques: tuple[str, str, str]) -> None:
+    """Enter a control total and (name, amount, number) cheques, then print; an empty amount keeps the default."""
     she.home()
     she.click("Paiement reçu")
-    pile = she.window.current_page().pile  # type: ignore[attr-defined]
-    she.click(pile.total.machine)
+    batch = she.window.current_page().batch  # type: ignore[attr-defined]
+    she.click(batch.total.control_total_edit)
     she.enter(str(total))
     for name, amount, number in cheques:
         she.enter(name)
@@ -87,15 +89,15 @@ def slip(she: Treasurer, total: int, *cheques: tuple[str, str, str]) -> None:
             she.press("Shift+Tab")
             she.enter(amount)
         she.enter(number)
-    assert pile.total.field.message == "Le compte y est"
-    said = texts(pile.total.typed, pile.total.to_bank, pile.total.count)
-    assert said.startswith(f"{total} · {total} · {len(cheques)} chèque")
+    assert batch.total.field.message == "Le compte y est"
+    summary = texts(batch.total.entered_label, batch.total.to_bank, batch.total.count)
+    assert summary.startswith(f"{total} · {total} · {len(cheques)} chèque")
     she.press("Ctrl+P")
     assert preview_shown().preview.page_count
     she.press("Esc")
 
 
-def the_scale_is_made_and_2026_is_called(she: Treasurer) -> None:
+def create_scale_and_call_2026(she: Treasurer) -> None:
     scale = she.dues("Barème").scale
     she.click(scale.cards[0].rows[0].amount)
     for amount in ("300", "600"):
@@ -108,7 +110,7 @@ def the_scale_is_made_and_2026_is_called(she: Treasurer) -> None:
     she.home()
     she.click("Préparer")
     assert call(she) == "4050 · 8 adhérents à appeler · 1 adhérent dispensé n’est pas appelé"
-    she.sees(
+    she.assert_screens(
         home=["Cotisations 2026 · 0 % · 0 sur 4050 · 4050 à venir"],
         members=[
             "Cotisation 2026: 300 à venir | 600 à venir | 300 à venir | 900 à venir | 600 à venir"
@@ -133,9 +135,9 @@ def the_scale_is_made_and_2026_is_called(she: Treasurer) -> None:
 
 
 def three_cheques_go_to_the_bank(she: Treasurer) -> None:
-    she.comes_on(2026, 2, 10)
-    slip(she, 1000, ("ali", "", "1001"), ("cai", "", "1002"), ("dol", "400", "1003"))
-    she.sees(
+    she.advance_to(2026, 2, 10)
+    deposit_slip(she, 1000, ("ali", "", "1001"), ("cai", "", "1002"), ("dol", "400", "1003"))
+    she.assert_screens(
         home=["Cotisations 2026 · 24 % · 1000 sur 4050 · 3050 à venir"],
         members=[
             "Cotisation 2026: 300 | 600 à venir | 300 | reste 500 | 600 à venir | 300 à venir | 900 à venir"
@@ -161,9 +163,9 @@ def three_cheques_go_to_the_bank(she: Treasurer) -> None:
 
 
 def the_first_statement_is_matched(she: Treasurer) -> None:
-    """The slip is not received a second time. All is two days late: too soon for a reminder."""
-    she.comes_on(2026, 3, 2)
-    she.brings_statement(
+    """Match the first statement; check that the deposit counts once and no reminder is due yet."""
+    she.advance_to(2026, 3, 2)
+    she.import_statement(
         2000,
         ("05/01/2026", "FRAIS TENUE DE COMPTE", -12),
         ("12/02/2026", "REMISE CHEQUES REM-2026-001", 1000),
@@ -171,7 +173,7 @@ def the_first_statement_is_matched(she: Treasurer) -> None:
         ("27/02/2026", "VIR SEPA GRANIT COT-2026-0007", 900),
     )
     she.press("Return", "Return")
-    she.sees(
+    she.assert_screens(
         bank=[WHOLE, "Solde du 4 janvier · 2000 · 4 lignes · +2488 · Solde du 27 février · 4488"],
         home=[
             "Cotisations 2026 · 61 % · 2500 sur 4050 · 1550 en retard",
@@ -203,7 +205,7 @@ def the_first_statement_is_matched(she: Treasurer) -> None:
 
 def two_headcounts_correct_their_calls(she: Treasurer) -> None:
     """Caillou owes 300 more, in thirty days; Granit paid 300 too much, which stay its own."""
-    she.comes_on(2026, 3, 20)
+    she.advance_to(2026, 3, 20)
     page = she.dues("Campagne")
     she.click("Effectifs")
     she.enter("cai", "14", "gra", "18")
@@ -211,7 +213,7 @@ def two_headcounts_correct_their_calls(she: Treasurer) -> None:
     assert texts(panel.before, panel.after, panel.correct) == "4050 · 4050 · Corriger les 2 appels"
     she.click(panel.with_letter)
     she.click(panel.correct)
-    she.sees(
+    she.assert_screens(
         home=[
             "Cotisations 2026 · 54 % · 2200 sur 4050 · 1550 en retard",
             "4 adhérents en retard à relancer · 1550 en retard · 2026",
@@ -242,11 +244,11 @@ def two_headcounts_correct_their_calls(she: Treasurer) -> None:
 
 def estive_leaves_and_still_owes(she: Treasurer) -> None:
     """Its 600 are no longer reminded, nor in the list of members; Caillou's 300 are late by now."""
-    she.comes_on(2026, 6, 30)
+    she.advance_to(2026, 6, 30)
     she.member_menu("Estive", "Changer le statut")
     she.hands.type("D")
     she.press("Ctrl+Return")
-    she.sees(
+    she.assert_screens(
         home=[
             "Cotisations 2026 · 54 % · 2200 sur 4050 · 1850 en retard",
             "4 adhérents en retard à relancer · 1250 en retard · 2026",
@@ -274,7 +276,7 @@ def estive_leaves_and_still_owes(she: Treasurer) -> None:
 
 def next_year_is_called_in_december(she: Treasurer) -> None:
     """2 × 320 + 3 × 640 + 960 + 160, less Granit's 300. What is owed for 2026 stays in sight, and apart."""
-    she.comes_on(2026, 12, 10)
+    she.advance_to(2026, 12, 10)
     scale = she.dues("Barème").scale
     she.press("Ctrl+N")
     she.enter("320", "640", "960", then="Tab")
@@ -284,7 +286,7 @@ def next_year_is_called_in_december(she: Treasurer) -> None:
     she.home()
     she.click("Préparer")
     assert call(she) == "3680 · 7 adhérents à appeler · 1 adhérent dispensé n’est pas appelé"
-    she.sees(
+    she.assert_screens(
         home=[
             "Cotisations 2027 · 8 % · 300 sur 3680 · 3380 à venir",
             "4 adhérents en retard à relancer · 1250 en retard · 2026",
@@ -319,9 +321,9 @@ def next_year_is_called_in_december(she: Treasurer) -> None:
 
 def two_cheques_come_before_christmas(she: Treasurer) -> None:
     """Fougère pays 2026 at last, Alizé pays 2027 already."""
-    she.comes_on(2026, 12, 21)
-    slip(she, 620, ("fou", "300", "2001"), ("ali", "", "2002"))
-    she.sees(
+    she.advance_to(2026, 12, 21)
+    deposit_slip(she, 620, ("fou", "300", "2001"), ("ali", "", "2002"))
+    she.assert_screens(
         home=[
             "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à venir",
             "3 adhérents en retard à relancer · 950 en retard · 2026",
@@ -350,16 +352,16 @@ def two_cheques_come_before_christmas(she: Treasurer) -> None:
 
 
 def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
-    """The statement shows that the school paid in September."""
-    she.comes_on(2027, 1, 5)
-    she.brings_statement(
+    """Match the statement with the school's September payment, then hand over and lock the year."""
+    she.advance_to(2027, 1, 5)
+    she.import_statement(
         4488,
         ("15/09/2026", "VIR SEPA RECU LYCEE COT-2026-0008", 150),
         ("23/12/2026", "REMISE CHEQUES", 620),
         ("31/12/2026", "FRAIS TENUE DE COMPTE", -12),
     )
     she.press("Return", "Return", "Return")
-    she.sees(
+    she.assert_screens(
         bank=[WHOLE, "Solde du 14 septembre · 4488 · 3 lignes · +758 · Solde du 31 décembre · 5246"],
         home=[
             "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à venir",
@@ -386,13 +388,13 @@ def the_year_is_given_to_the_accountant_and_locked(she: Treasurer) -> None:
 
 def balances(she: Treasurer, name: str) -> dict[str, Decimal]:
     """Make the file of the year that is shown; the accounts of its FEC that are not at zero."""
-    she.window.context.ask_save = lambda *_asked: she.folder / name
+    she.window.context.ask_save = lambda *_args: she.folder / name
     she.press("Ctrl+E")
     with zipfile.ZipFile(she.folder / name) as archive:
-        (fec,) = (archive.read(each).decode("latin-1") for each in archive.namelist() if "FEC" in each)
+        (fec,) = (archive.read(entry).decode("latin-1") for entry in archive.namelist() if "FEC" in entry)
     head, *lines = (line.split("\t" if "\t" in line else "|") for line in fec.splitlines())
     sums = Counter[str]()
-    for line in (dict(zip(head, each, strict=True)) for each in lines):
+    for line in (dict(zip(head, values, strict=True)) for values in lines):
         debit, credit = (Decimal(line[key].replace(",", ".")) for key in ("Debit", "Credit"))
         sums[line["CompteNum"][:3]] += debit - credit  # type: ignore[assignment]
     return {number: Decimal(amount) for number, amount in sums.items() if amount}
@@ -400,13 +402,13 @@ def balances(she: Treasurer, name: str) -> dict[str, Decimal]:
 
 def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
     """Fougère owes 2026 again, from that day on: the locked year does not move."""
-    she.comes_on(2027, 1, 18)
-    she.brings_statement(5246, ("14/01/2027", "CHEQUE IMPAYE N 2001", -300))
-    assert cells(she.dues("Banque").bank.left.model, "amount", "state")[0] == "−300 Impayé"
+    she.advance_to(2027, 1, 18)
+    she.import_statement(5246, ("14/01/2027", "CHEQUE IMPAYE N 2001", -300))
+    assert cells(she.dues("Banque").bank.account_pane.model, "amount", "state")[0] == "−300 Impayé"
     assert she.reads_home()[2].startswith("1 ligne de banque sans explication")  # she was called away
     she.click("Expliquer")
     she.press("Return")
-    she.sees(
+    she.assert_screens(
         bank=[WHOLE, "Solde du 13 janvier · 5246 · 1 ligne · −300 · Solde du 14 janvier · 4946"],
         home=[
             "Cotisations 2027 · 16 % · 620 sur 3680 · 3060 à venir",
@@ -440,8 +442,8 @@ def a_cheque_of_december_comes_back_in_january(she: Treasurer) -> None:
 
 
 def estive_comes_back(she: Treasurer) -> None:
-    """It is called for 2027, with thirty days to pay, and reminded of 2026 again. The others are late by now."""
-    she.comes_on(2027, 4, 1)
+    """Readmit Estive, call its 2027 dues and check the outstanding amounts."""
+    she.advance_to(2027, 4, 1)
     she.click("Anciens", she.members())
     she.member_menu("Estive", "Réadmettre")
     she.press("Ctrl+Return")
@@ -450,7 +452,7 @@ def estive_comes_back(she: Treasurer) -> None:
     she.click("Appeler")  # for 2027, although she last looked at 2026
     assert call(she).startswith("640 · 1 adhérent à appeler")
     assert she.notice() == "Cotisation 2027 appelée pour un adhérent de plus"
-    she.sees(
+    she.assert_screens(
         home=[
             "Cotisations 2027 · 14 % · 620 sur 4320 · 3060 en retard",
             "7 adhérents en retard à relancer · 4760 en retard · 2026, 2027",
@@ -479,10 +481,10 @@ def estive_comes_back(she: Treasurer) -> None:
 
 def most_pay_in_spring(she: Treasurer) -> None:
     """Estive pays two years with one cheque, Caillou with one transfer."""
-    she.comes_on(2027, 4, 20)
-    slip(she, 1240, ("est", "1240", "3001"))
-    she.comes_on(2027, 5, 3)
-    she.brings_statement(
+    she.advance_to(2027, 4, 20)
+    deposit_slip(she, 1240, ("est", "1240", "3001"))
+    she.advance_to(2027, 5, 3)
+    she.import_statement(
         4946,
         ("15/04/2027", "VIR SEPA RECU BRUME COT-2027-0002", 640),
         ("16/04/2027", "VIR SEPA CAILLOU", 940),
@@ -491,7 +493,7 @@ def most_pay_in_spring(she: Treasurer) -> None:
         ("30/04/2027", "VIR SEPA RECU LYCEE COT-2027-0007", 160),
     )
     she.press("Return", "Return")
-    she.sees(
+    she.assert_screens(
         bank=[WHOLE, "Solde du 14 avril · 4946 · 5 lignes · +3320 · Solde du 30 avril · 8266"],
         home=[
             "Cotisations 2027 · 70 % · 3040 sur 4320 · 1280 en retard",
@@ -522,12 +524,12 @@ def most_pay_in_spring(she: Treasurer) -> None:
 
 def two_members_are_late_for_three_years(she: Treasurer) -> None:
     """Dolmen owes 500 + 960 + 960, Fougère 300 + 320 + 320; nobody has paid 2028."""
-    she.comes_on(2027, 12, 9)
+    she.advance_to(2027, 12, 9)
     she.home()
     she.click("Préparer")
     assert call(she).startswith("4320 · 8 adhérents à appeler")
-    she.comes_on(2028, 3, 20)
-    she.sees(
+    she.advance_to(2028, 3, 20)
+    she.assert_screens(
         home=[
             "Cotisations 2028 · 0 % · 0 sur 4320 · 4320 en retard",
             "8 adhérents en retard à relancer · 6400 en retard · 2026, 2027, 2028",
@@ -565,7 +567,7 @@ def two_members_are_late_for_three_years(she: Treasurer) -> None:
 
 
 def test_two_years_of_a_treasurer_add_up_on_every_screen(she: Treasurer) -> None:
-    the_scale_is_made_and_2026_is_called(she)
+    create_scale_and_call_2026(she)
     three_cheques_go_to_the_bank(she)
     the_first_statement_is_matched(she)
     two_headcounts_correct_their_calls(she)

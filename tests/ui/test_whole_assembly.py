@@ -20,30 +20,30 @@ from pytestqt.qtbot import QtBot
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.association.rules import MeetingKind
-from secretariat.base.clock import FixedClock
-from secretariat.base.settings import Settings
-from secretariat.directory.places import Sitting
+from secretariat.core.clock import FixedClock
+from secretariat.core.settings import Settings
+from secretariat.db.store import Store
 from secretariat.meetings.commands import SaveMeeting
-from secretariat.meetings.rows import IssuedRow
+from secretariat.meetings.live_meeting.rules import MovementKind
+from secretariat.meetings.rows import ConvocationLogRow
 from secretariat.meetings.rules import MeetingState, MinutesState
-from secretariat.meetings.sitting.rules import MovementKind
-from secretariat.meetings.voting.rules.words import ResolutionState
+from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.members.rules import Channel
-from secretariat.store.store import Store
+from secretariat.overview.routes import LiveMeetingRoute
 from secretariat.ui.app import make_window
-from secretariat.ui.mailing import desk_sending
-from secretariat.ui.mailing.desk import WritingPage
+from secretariat.ui.live_meeting.page import LiveMeetingPage
+from secretariat.ui.mailing import composer_sending
+from secretariat.ui.mailing.composer import MailComposerPage
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.candidates import CandidatesDialog
+from secretariat.ui.meetings.candidates_dialog import CandidatesDialog
 from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.printing import PrintPreview
-from secretariat.ui.sitting.page import SittingPage
-from tests.helpers.register import sealed_pdf
-from tests.services.assembly_sample import Network, found
-from tests.services.test_whole_assembly import words_of
-from tests.ui.signing import have_signed, record_as_approved, seal
-from tests.ui.windows import home, settle
-from tests.ui.writing import answer, name_officers
+from tests.helpers.minute_book import sealed_pdf
+from tests.helpers.services.assembly_sample import AssemblySample, create_assembly_sample
+from tests.helpers.services.whole_assembly import extract_pdf_text
+from tests.helpers.ui.minutes_editor_steps import name_officers, submit_fact_dialog
+from tests.helpers.ui.signing_steps import record_as_approved, seal, sign_minutes
+from tests.helpers.ui.windows import home, settle
 
 pytestmark = pytest.mark.smoke
 
@@ -136,7 +136,7 @@ FACTS = (
 class Secretary:
     """Who plays the assembly in the window; what menus offer is asked of the part that they belong to."""
 
-    def __init__(self, window: MainWindow, clock: FixedClock, network: Network) -> None:
+    def __init__(self, window: MainWindow, clock: FixedClock, network: AssemblySample) -> None:
         self.window, self.clock, self.network = window, clock, network
         assert window.context.app is not None
         self.app: Application = window.context.app
@@ -155,9 +155,9 @@ class Secretary:
         return page
 
     @property
-    def sitting(self) -> SittingPage:
+    def sitting(self) -> LiveMeetingPage:
         page = self.window.current_page()
-        assert isinstance(page, SittingPage)
+        assert isinstance(page, LiveMeetingPage)
         return page
 
     def focused(self) -> QWidget:
@@ -184,7 +184,9 @@ class Secretary:
         self.settle()
 
     def dialog(self, kind: type[QDialog]) -> QDialog:
-        return next(each for each in QApplication.topLevelWidgets() if isinstance(each, kind) and each.isVisible())
+        return next(
+            widget for widget in QApplication.topLevelWidgets() if isinstance(widget, kind) and widget.isVisible()
+        )
 
     # Before the day
 
@@ -207,24 +209,24 @@ class Secretary:
         self.meeting = row.id
         self.page.show_record(self.meeting)
         self.settle()
-        self.page.view.agenda.add_asked.emit()
+        self.page.view.agenda.add_requested.emit()
         self.fill(self.page.item_editor.form.fields["title"].control, "Adhésion à la fédération")
         self.click(self.page.item_editor.record)
-        assert len(self.app.meetings.sheet(self.meeting).agenda) == 12
+        assert len(self.app.meetings.detail(self.meeting).agenda) == 12
 
     def write_resolution(self) -> None:
-        """The text of one resolution; the others are made from the agenda when the sitting opens."""
-        item = self.app.meetings.sheet(self.meeting).agenda[1]
-        self.page.view.agenda.items.resolution_asked.emit(item)
+        """Write one resolution; the others are generated when the meeting opens."""
+        item = self.app.meetings.detail(self.meeting).agenda[1]
+        self.page.view.agenda.items.resolution_requested.emit(item)
         self.settle()
-        editor = self.page.actions_of.resolution_editor
+        editor = self.page.outbox_actions.resolution_editor
         self.fill(editor.form.fields["text"].control, "Le rapport moral est approuvé.")
         self.click(editor.record)
         assert [row.text for row in self.app.voting.resolutions(self.meeting)] == ["Le rapport moral est approuvé."]
 
     def enter_candidates(self, names: tuple[str, ...]) -> None:
-        item = next(row for row in self.app.meetings.sheet(self.meeting).agenda if "lection" in row.title)
-        self.page.view.agenda.items.election_asked.emit(item)
+        item = next(row for row in self.app.meetings.detail(self.meeting).agenda if "lection" in row.title)
+        self.page.view.agenda.items.election_requested.emit(item)
         self.settle()
         dialog = self.dialog(CandidatesDialog)
         assert isinstance(dialog, CandidatesDialog)
@@ -238,30 +240,32 @@ class Secretary:
 
     def convene(self, folder: Path, monkeypatch: pytest.MonkeyPatch) -> None:
         """« Convene »: one member left out with Space and ticked again, another one's channel changed with Enter."""
-        monkeypatch.setattr(desk_sending, "ask_folder", lambda *_asked: folder)
+        monkeypatch.setattr(composer_sending, "ask_folder", lambda *_args: folder)
         self.window.settings.ui["sender"] = "drafts"
         self.click(self.page.view.main)
-        desk = self.window.current_page()
-        assert isinstance(desk, WritingPage)
-        table, everybody = desk.list.table, len(self.network.members)
-        assert len(desk.readers.chosen()) == everybody
+        composer = self.window.current_page()
+        assert isinstance(composer, MailComposerPage)
+        table, everybody = composer.list.table, len(self.network.members)
+        assert len(composer.recipients.selected()) == everybody
         for key in (Qt.Key.Key_Home, *[Qt.Key.Key_Return] * 3, Qt.Key.Key_Down, Qt.Key.Key_Space):
             QTest.keyClick(table, key)
             self.settle()
-        assert len(desk.readers.chosen()) == everybody - 1
+        assert len(composer.recipients.selected()) == everybody - 1
         QTest.keyClick(table, Qt.Key.Key_Space)
         self.settle()
-        self.click(desk.foot.send)
+        self.click(composer.foot.send)
         self.dialog(PrintPreview).close()
         assert self.page.view.pill.text == "180 convocations à envoyer"
         self.click(self.page.view.main)
-        assert self.app.meetings.sheet(self.meeting).state is MeetingState.DRAFT
+        assert self.app.meetings.detail(self.meeting).state is MeetingState.DRAFT
         self.click(self.page.register.sent)
-        assert self.app.meetings.sheet(self.meeting).state is MeetingState.CONVENED
+        assert self.app.meetings.detail(self.meeting).state is MeetingState.CONVENED
 
-    def read_register(self) -> tuple[IssuedRow, ...]:
-        """The register of convocations as the window shows it, a letter that came back recorded in it."""
-        next(a for a in self.page.actions_of.menu().actions() if a.text() == "Registre des convocations").trigger()
+    def read_register(self) -> tuple[ConvocationLogRow, ...]:
+        """Record a returned letter in the convocation log and return the log's rows."""
+        next(
+            a for a in self.page.outbox_actions.build_menu().actions() if a.text() == "Registre des convocations"
+        ).trigger()
         self.settle()
         register = self.page.register
         self.fill(register.search, "Abeille Formation")
@@ -276,29 +280,29 @@ class Secretary:
         return tuple(register.model.rows)
 
     def receive_pouvoirs(self, pairs: list[tuple[str, str]]) -> None:
-        """Number, Enter, number, Enter, Enter for the date."""
-        self.page.go("proxies")
+        """Enter proxies from (giver, holder) member numbers with the keyboard."""
+        self.page.go_to_step("proxies")
         self.settle()
-        desk = self.page.proxies
+        proxies_view = self.page.proxies
         for giver, holder in pairs:
-            desk.giver.field.setFocus()
+            proxies_view.giver.field.setFocus()
             for text in (giver, holder):
                 self.write(text)
                 self.key(Qt.Key.Key_Return)
             self.key(Qt.Key.Key_Return)
-        assert self.app.proxies.desk(self.meeting).counting + self.app.proxies.desk(self.meeting).open_count >= 0
-        assert len(self.app.proxies.desk(self.meeting).rows) == len(pairs)
+        assert self.app.proxies.detail(self.meeting).counting + self.app.proxies.detail(self.meeting).open_count >= 0
+        assert len(self.app.proxies.detail(self.meeting).rows) == len(pairs)
 
     # The day
 
     def arrive(self, numbers: list[str]) -> None:
         """Each by number and Enter; the last ones by video."""
-        door = self.sitting.presence.door
+        door = self.sitting.presence.check_in
         door.begin_arrival()
         for rank, number in enumerate(numbers):
             live = self.sitting.live
             assert live is not None
-            came = len(live.sheet.movements)
+            came = len(live.detail.movements)
             QTest.keyClicks(door.arrival.field, number)
             QTest.keyClick(
                 door.arrival.field,
@@ -321,7 +325,7 @@ class Secretary:
     def hold_votes(self, counts: tuple[tuple[int, int], ...], between: dict[int, Callable[[], None]]) -> None:
         """Point by point to the end of the agenda; ``between`` happens before the resolution of that number."""
         for _point in range(3 * len(counts)):
-            point = self.sitting.point()
+            point = self.sitting.current_point()
             if point is None:
                 return
             if point.resolution is not None:
@@ -352,7 +356,7 @@ class Secretary:
         self.key(Qt.Key.Key_Return)
 
     def look_here(self) -> None:
-        """The window is the one that keys go to."""
+        """Activate the window so that it receives key events."""
         self.window.activateWindow()
         assert QTest.qWaitForWindowActive(self.window, 5_000)
 
@@ -363,14 +367,14 @@ class Secretary:
         self.key(Qt.Key.Key_Return, CONTROL)
 
     def write_minutes(self, chair: str, secretary: str) -> None:
-        """The closing opened the minutes; the names of who signs them, and the one text that nobody had typed."""
+        """Name the signatories and fill in the one required text missing from the minutes."""
         self.settle()
         assert self.page.minutes.isVisible()
         name_officers(self.page.minutes, self.settle, chair, secretary)
         guide = self.page.minutes.guide
-        (lacking,) = (each for each in guide.missing if each.is_required)
-        guide.mend(lacking)
-        answer(self.settle, text="L’association adhère à la fédération.")
+        (lacking,) = (gap for gap in guide.missing if gap.is_required)
+        guide.open_fix(lacking)
+        submit_fact_dialog(self.settle, text="L’association adhère à la fédération.")
 
     def vote(self, against: int, abstentions: int) -> None:
         """P opens; C and its number, A and its number; P and R take the rest; Enter proclaims and goes on."""
@@ -386,7 +390,7 @@ class Secretary:
     def _more_than(self, count: int) -> Callable[[], bool]:
         """Whether more arrivals and departures are shown than so many."""
         page = self.sitting
-        return lambda: page.live is not None and len(page.live.sheet.movements) > count
+        return lambda: page.live is not None and len(page.live.detail.movements) > count
 
     def _until(self, is_true: Callable[[], bool]) -> None:
         for _round in range(100):
@@ -401,8 +405,8 @@ class Secretary:
 def secretary(home: Path, qtbot: QtBot) -> Iterator[Secretary]:
     clock = FixedClock(datetime(2027, 5, 20, 10, 0, tzinfo=PARIS))
     file = home / "assembly.secretariat"
-    app = Application(Store.create(file, clock=clock, actor="Camille Morel", seat="other"))
-    network = found(app)
+    app = Application(Store.create(file, clock=clock, actor="Camille Morel", workstation="other"))
+    network = create_assembly_sample(app)
     app.store.close()
     window = make_window(
         Settings(actor="Camille Morel", theme="light"),
@@ -434,26 +438,30 @@ def test_an_assembly_is_played_in_the_window_from_its_making_to_the_register(
     assert Counter(row.channel for row in issued) == {Channel.EMAIL: 120, Channel.PAPER: 59, Channel.HAND: 1}
     assert {row.issued_at.astimezone(PARIS).date() for row in issued} == {date(2027, 5, 20)}
     assert all(row.address or row.channel is Channel.HAND for row in issued)
-    sent = [app.outbox.content(row.id) for each in app.outbox.mailings() for row in app.outbox.messages(each.id)]
-    fingerprints = {sha256(file.content).hexdigest() for each in sent for file in each.files}
+    sent = [
+        app.outbox.message_content(row.id)
+        for mailing in app.outbox.mailings()
+        for row in app.outbox.messages(mailing.id)
+    ]
+    fingerprints = {sha256(file.content).hexdigest() for message in sent for file in message.files}
     assert {row.digest for row in issued} <= fingerprints
     assert [(row.name, row.return_reason) for row in issued if row.returned_on is not None] == [
         ("Abeille Formation", "N'habite plus à l'adresse")
     ]
-    numbers = {each.party_id: each.number for each in app.sitting.sheet(who.meeting).electors}
+    numbers = {elector.party_id: elector.number for elector in app.live_meeting.detail(who.meeting).electors}
     members = [numbers[party_id] for party_id in who.network.members]
     who.at(9, 0, date(2027, 6, 10))
     who.receive_pouvoirs([(members[130 + rank], members[rank // 2]) for rank in range(8)])
     who.at(18, 15)
-    who.window.go_to(Sitting(who.meeting))
+    who.window.go_to(LiveMeetingRoute(who.meeting))
     who.settle()
     who.arrive(members[:ARRIVALS])
-    assert len(app.sitting.moment(who.meeting).present) == ARRIVALS
+    assert len(app.live_meeting.snapshot(who.meeting).present) == ARRIVALS
     who.at(18, 35)
     opening = who.sitting.opening
     who.fill(opening.secretary, "Basile Bonneau-Aubert")
     who.click(opening.open)
-    assert app.meetings.sheet(who.meeting).state is MeetingState.OPEN
+    assert app.meetings.detail(who.meeting).state is MeetingState.OPEN
     assert len(app.voting.resolutions(who.meeting)) == 10
     who.at(18, 40)
     who.look_here()
@@ -483,27 +491,27 @@ def test_an_assembly_is_played_in_the_window_from_its_making_to_the_register(
     ]
     (election,) = app.voting.elections(who.meeting)
     assert (election.is_closed, len(election.round_rows), election.vacant) == (True, 2, 0)
-    left = [row for row in app.sitting.sheet(who.meeting).movements if row.kind is MovementKind.LEFT]
+    left = [row for row in app.live_meeting.detail(who.meeting).movements if row.kind is MovementKind.LEFT]
     assert len(left) == 3
     who.clock.instant += timedelta(minutes=5)
     who.click(who.sitting.header.end)
-    assert app.meetings.sheet(who.meeting).state is MeetingState.CLOSED
+    assert app.meetings.detail(who.meeting).state is MeetingState.CLOSED
     who.write_minutes("Claire Aubert-Aubert", "Basile Bonneau-Aubert")
-    assert "## " in app.writing.plain_minutes(who.meeting)
-    have_signed(who.page, who.settle)
+    assert "## " in app.minutes.rendered_minutes(who.meeting)
+    sign_minutes(who.page, who.settle)
     app.meetings.save_meeting(
         SaveMeeting(kind=MeetingKind.ORDINARY, held_on=date(2028, 6, 15), starts=time(18, 30), with_typical_agenda=True)
     )
     who.at(19, 0, date(2028, 6, 15))
     record_as_approved(who.page, who.settle)
     seal(who.page, who.settle)
-    assert app.meetings.sheet(who.meeting).minutes_state is MinutesState.SEALED
-    assert app.register.verify() is None
-    (sealed,) = app.register.approval(who.meeting).papers
+    assert app.meetings.detail(who.meeting).minutes_state is MinutesState.SEALED
+    assert app.minute_book.verify() is None
+    (sealed,) = app.minute_book.approval(who.meeting).documents
     pdf = sealed_pdf(app, who.meeting)
     document = pypdfium2.PdfDocument(pdf)
     for page in document:
         assert sealed.fingerprint in "".join(page.get_textpage().get_text_bounded().split())
     document.close()
-    text = words_of(pdf, tmp_path)
-    assert [words for words in FACTS if words not in text] == [], text
+    text = extract_pdf_text(pdf, tmp_path)
+    assert [fact for fact in FACTS if fact not in text] == [], text

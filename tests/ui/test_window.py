@@ -13,16 +13,16 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QMenu, QWidget
 from pytestqt.qtbot import QtBot
 
-from secretariat.base.i18n import _
+from secretariat.core.i18n import _
 from secretariat.events.commands import CreateEvent
 from secretariat.members.commands import SaveCollege
 from secretariat.ui.home.welcome import WelcomePage
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.pages import TABS
-from secretariat.ui.widgets.fields import ComboField
-from tests.ui.hands import Hands
-from tests.ui.looking import assert_accessible, assert_no_cut_text
-from tests.ui.windows import settle, until
+from secretariat.ui.page_registry import TABS
+from secretariat.ui.widgets.form_fields import ComboField
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import settle, until
 
 
 def _press(window: MainWindow, name: str) -> None:
@@ -42,16 +42,16 @@ def test_the_first_card_has_the_focus_and_entree_creates(window: MainWindow, qtb
     page = window.current_page()
     assert isinstance(page, WelcomePage)
     qtbot.waitUntil(page.create_card.hasFocus)
-    page.create_asked.disconnect()
-    with qtbot.waitSignal(page.create_asked):
+    page.create_requested.disconnect()
+    with qtbot.waitSignal(page.create_requested):
         qtbot.keyClick(page.create_card, Qt.Key.Key_Return)
 
 
 def test_ctrl_d_on_the_welcome_page_asks_for_the_demonstration(window: MainWindow, qtbot: QtBot) -> None:
     page = window.current_page()
     assert isinstance(page, WelcomePage)
-    page.demonstration_asked.disconnect()
-    with qtbot.waitSignal(page.demonstration_asked):
+    page.demonstration_requested.disconnect()
+    with qtbot.waitSignal(page.demonstration_requested):
         qtbot.keyClick(page.create_card, Qt.Key.Key_D, Qt.KeyboardModifier.ControlModifier)
 
 
@@ -98,7 +98,7 @@ def test_alt_shows_and_hides_the_menus(window: MainWindow, qtbot: QtBot) -> None
     assert not window.menuBar().isVisible()
 
 
-def test_the_mark_shows_the_menus_the_help_among_them(opened: MainWindow, hands: Hands) -> None:
+def test_the_mark_shows_the_menus_the_help_among_them(opened: MainWindow, hands: SimulatedUser) -> None:
     """They came with Alt only: nobody found how to bring in a list, nor the help that tells it."""
     bar = opened.menuBar()
     hands.click(opened.header.menus)
@@ -116,16 +116,16 @@ def test_the_mark_shows_the_menus_the_help_among_them(opened: MainWindow, hands:
 def test_an_action_is_noticed_undone_and_done_again(opened: MainWindow, qtbot: QtBot) -> None:
     app = opened.context.app
     assert app is not None
-    before = [each.name for each in app.members.colleges()]
+    before = [college.name for college in app.members.colleges()]
     app.members.save_college(SaveCollege(name="Nouveau collège"))
     until(opened, opened.overlay.notice.isVisible, qtbot)
     assert "Nouveau collège" in opened.overlay.notice.text.text()
     assert opened.overlay.notice.action.isVisible()
     _press(opened, "undo")
-    assert [each.name for each in app.members.colleges()] == before
+    assert [college.name for college in app.members.colleges()] == before
     until(opened, lambda: "Nouveau collège" in opened.overlay.notice.text.text(), qtbot)
     _press(opened, "redo")
-    assert "Nouveau collège" in [each.name for each in app.members.colleges()]
+    assert "Nouveau collège" in [college.name for college in app.members.colleges()]
 
 
 def test_what_follows_for_others_stays_in_sight_and_is_read_whole(opened: MainWindow, qtbot: QtBot) -> None:
@@ -140,20 +140,20 @@ def test_what_follows_for_others_stays_in_sight_and_is_read_whole(opened: MainWi
     until(opened, lambda: notice.height() > 44, qtbot)
     assert notice.text.height() >= notice.text.heightForWidth(notice.text.width())
     assert notice.action.isVisible()
-    assert not notice._clock.isActive()
+    assert not notice._hide_timer.isActive()
     app.events.close_registrations(event_id)
     app.members.save_college(SaveCollege(name="Nouveau collège"))
     until(opened, lambda: notice.height() == 44, qtbot)
-    assert notice._clock.isActive()
+    assert notice._hide_timer.isActive()
 
 
-def test_alt_with_another_key_shows_no_menu(opened: MainWindow, hands: Hands) -> None:
+def test_alt_with_another_key_shows_no_menu(opened: MainWindow, hands: SimulatedUser) -> None:
     """Alt+↓ opens the list of a field; the menus came instead, and moved the page."""
     opened.show_tab("members")
     settle(opened)
     opened.new_record()
     settle(opened)
-    choice = next(each for each in opened.findChildren(ComboField) if each.isVisible() and each.isEnabled())
+    choice = next(combo for combo in opened.findChildren(ComboField) if combo.isVisible() and combo.isEnabled())
     opened.activateWindow()
     hands.wait()
     choice.setFocus()
@@ -219,14 +219,14 @@ def test_menus_are_french_and_their_mnemonics_are_unique(window: MainWindow) -> 
 
 
 def _submenus(actions: list[QAction]) -> list[tuple[str, list[QAction]]]:
-    found = []
+    submenus = []
     for action in actions:
         menu = action.menu()
         if isinstance(menu, QMenu) and menu.actions():
-            inner = [each for each in menu.actions() if not each.isSeparator()]
-            found.append((action.text(), inner))
-            found.extend(_submenus(inner))
-    return found
+            inner = [item for item in menu.actions() if not item.isSeparator()]
+            submenus.append((action.text(), inner))
+            submenus.extend(_submenus(inner))
+    return submenus
 
 
 def _mnemonic(text: str) -> str:

@@ -8,59 +8,59 @@ import pytest
 from PySide6.QtCore import QRect
 from pytestqt.qtbot import QtBot
 
-from secretariat.directory.places import Bodies, Place, Pledges, Subsidies, YearReport
+from secretariat.overview.routes import ChartersRoute, CommitteesRoute, GrantsRoute, Route, YearReportRoute
+from secretariat.ui.grants.summary_cards import GrantDossierCard
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.subsidies.cards import PapersCard
-from secretariat.ui.widgets.basics import button
-from secretariat.ui.widgets.steps import Step, StepsRail
-from tests.ui.windows import settle, until
+from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, StepsRail
+from tests.helpers.ui.windows import settle, until
 
 pytestmark = pytest.mark.leaves_home
 LAPTOP, ENLARGED = (1366, 728), (910, 485)
 
 
-def page_at(window: MainWindow, place: Place, size: tuple[int, int]) -> Any:
+def page_at(window: MainWindow, route: Route, size: tuple[int, int]) -> Any:
     window.resize(*size)
-    window.go_to(place)
+    window.go_to(route)
     settle(window)
     return window.current_page()
 
 
 def test_the_papers_of_a_dossier_take_the_lines_that_they_need(opened: MainWindow, qtbot: QtBot) -> None:
-    card = page_at(opened, Subsidies(5), LAPTOP).findChild(PapersCard)
+    card = page_at(opened, GrantsRoute(5), LAPTOP).findChild(GrantDossierCard)
 
     def is_whole() -> bool:
-        lines = [each for each in card.entries.lines() if each.isVisible()]
-        return len({each.height() for each in lines}) > 1 and all(
-            each.height() >= each.heightForWidth(each.width()) for each in lines
+        lines = [line for line in card.entries.lines() if line.isVisible()]
+        return len({line.height() for line in lines}) > 1 and all(
+            line.height() >= line.heightForWidth(line.width()) for line in lines
         )
 
     until(opened, is_whole, qtbot)
 
 
-def test_a_low_window_keeps_the_legend_of_the_pledges_and_the_button_of_a_signature(
+def test_a_low_window_keeps_the_legend_of_the_charters_and_the_button_of_a_signature(
     opened: MainWindow, qtbot: QtBot
 ) -> None:
-    page = page_at(opened, Pledges(), ENLARGED)
-    until(opened, lambda: page.sheet is not None and page.card.legend.isVisible(), qtbot)
+    page = page_at(opened, ChartersRoute(), ENLARGED)
+    until(opened, lambda: page.detail is not None and page.card.legend.isVisible(), qtbot)
     assert "Version périmée" in page.card.legend.accessibleName()
     page.edit_record()
-    go = page.split.form().go
+    go = page.split.form().submit_button
     until(opened, lambda: go.visibleRegion().boundingRect() == go.rect(), qtbot)
 
 
 def test_the_hours_take_the_room_of_the_meetings_in_a_narrow_window_only(opened: MainWindow, qtbot: QtBot) -> None:
-    page = page_at(opened, Bodies(hours=True), ENLARGED)
-    table = page.bodies.hours.table
+    page = page_at(opened, CommitteesRoute(hours=True), ENLARGED)
+    table = page.committees.hours.table
     until(opened, lambda: page.list.isHidden() and table.isVisible() and not table.isColumnHidden(3), qtbot)
-    page.bodies.hours.figures.clear()  # in some years a remark on the rate takes a row
+    page.committees.hours.figures.clear()  # in some years a remark on the rate takes a row
     until(opened, lambda: table.viewport().height() >= 6 * table.rowHeight(0) > 0, qtbot)
     assert opened.focusWidget() is table
     opened.resize(*LAPTOP)
     until(opened, page.list.isVisible, qtbot)
     opened.resize(*ENLARGED)
     until(opened, page.list.isHidden, qtbot)
-    page_at(opened, Bodies(), ENLARGED)
+    page_at(opened, CommitteesRoute(), ENLARGED)
     until(opened, page.list.isVisible, qtbot)
 
 
@@ -69,8 +69,8 @@ def test_a_narrow_rail_still_tells_of_the_current_step() -> None:
     def below(first: str, second: str) -> Any:
         rail = StepsRail(
             [
-                Step(key="a", name="A", detail=first, state="done"),
-                Step(key="b", name="B", detail=second, state="current"),
+                ProgressStep(key="a", name="A", detail=first, state="done"),
+                ProgressStep(key="b", name="B", detail=second, state="current"),
             ]
         )
         rail.resize(220, rail.sizeHint().height())
@@ -81,20 +81,22 @@ def test_a_narrow_rail_still_tells_of_the_current_step() -> None:
 
 @pytest.mark.usefixtures("window")
 def test_a_button_that_loses_its_words_has_its_pictogram_in_the_middle() -> None:
-    made = button("Documents", icon="file")
-    beside_words = made.iconSize()
-    made.setText("")
-    assert made.iconSize().width() == made.iconSize().height() < beside_words.width()
-    made.setText("Documents")
-    assert made.iconSize() == beside_words
+    push_button = button("Documents", icon="file")
+    size_with_text = push_button.iconSize()
+    push_button.setText("")
+    assert push_button.iconSize().width() == push_button.iconSize().height() < size_with_text.width()
+    push_button.setText("Documents")
+    assert push_button.iconSize() == size_with_text
 
 
 def test_a_narrow_report_says_its_period_whole(opened: MainWindow, qtbot: QtBot) -> None:
-    said = page_at(opened, YearReport(), ENLARGED).head.subtitle
-    until(opened, lambda: 0 < said.fontMetrics().horizontalAdvance(said.whole_text()) <= said.width(), qtbot)
+    subtitle = page_at(opened, YearReportRoute(), ENLARGED).head.subtitle
+    until(
+        opened, lambda: 0 < subtitle.fontMetrics().horizontalAdvance(subtitle.whole_text()) <= subtitle.width(), qtbot
+    )
 
 
 def test_a_new_record_among_the_hours_is_one_of_hours(opened: MainWindow, qtbot: QtBot) -> None:
-    page = page_at(opened, Bodies(hours=True), ENLARGED)
+    page = page_at(opened, CommitteesRoute(hours=True), ENLARGED)
     opened.new_record()
-    until(opened, page.bodies.hours_editor.isVisible, qtbot)
+    until(opened, page.committees.hours_editor.isVisible, qtbot)

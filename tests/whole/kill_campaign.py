@@ -1,4 +1,4 @@
-"""Call the dues of a file until told to stop: the program that ``test_kill`` ends at a random moment."""
+"""Call the dues of a file; ``test_kill`` kills this script at a random moment."""
 
 from __future__ import annotations
 
@@ -6,13 +6,13 @@ import sys
 from datetime import date
 
 from secretariat.application import Application
-from secretariat.base.progress import Progress
+from secretariat.core.progress import Progress
+from secretariat.db.store import Store
 from secretariat.dues.commands import CallDues
-from secretariat.store.store import Store
 
 
 def main(file: str) -> None:
-    app = Application(Store.open(file, seat="seat-1"))
+    app = Application(Store.open(file, workstation="seat-1"))
     print("ready", flush=True)
     app.dues.call_dues(
         CallDues(

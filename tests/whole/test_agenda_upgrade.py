@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
-from secretariat.store.plain import raw_connection
-from secretariat.store.store import Store
-from tests.helpers.revisions import of_revision
-from tests.whole.test_migrations import _insert
+from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.store import Store
+from tests.helpers.revisions import create_at_revision
+from tests.helpers.whole.migrations import _insert
 
 SUBJECTS = {
     "Approbation du procès-verbal de l’assemblée du 18 juin 2026": "minutes",
@@ -24,7 +24,7 @@ SUBJECTS = {
 def test_the_items_of_an_older_file_get_their_subjects(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """MEETINGS-16."""
     file = tmp_path / "old.secretariat"
-    of_revision("0023", file, tmp_path, monkeypatch)
+    create_at_revision("0023", file, tmp_path, monkeypatch)
     monkeypatch.undo()
     with raw_connection(file, mode="rw") as connection:
         _insert(connection, "body", id=1, kind="assembly")

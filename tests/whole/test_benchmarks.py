@@ -15,7 +15,7 @@ from benchmarks.__main__ import main
 from benchmarks.data import make_members_csv
 from benchmarks.rows import ROWS
 from benchmarks.runner import ROOT, Figure, Runner
-from secretariat.base.identifiers import check_iban, check_siret
+from secretariat.core.identifier_validation import check_iban, check_siret
 
 
 @pytest.mark.slow

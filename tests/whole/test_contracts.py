@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import subprocess
 import sys
+from collections import Counter
 from pathlib import Path
 
 import grimp
@@ -12,12 +13,12 @@ import pytest
 
 import secretariat.__main__
 import secretariat.application
-import secretariat.documents
+import secretariat.pdf
 import secretariat.ui
 import secretariat.ui.draw
 import secretariat.ui.icons
 import secretariat.ui.theme
-from secretariat.ui.context import Feed, UiContext
+from secretariat.ui.context import UiChangeFeed, UiContext
 from secretariat.ui.theme import Theme
 from tests.helpers.discovery import (
     attribute_name,
@@ -30,6 +31,19 @@ SOURCES = sorted(Path(secretariat.__path__[0]).rglob("*.py"))
 
 def _text(path: Path) -> str:
     return path.read_text(encoding="utf-8")
+
+
+def test_public_class_names_are_unique() -> None:
+    names = Counter(name for path in SOURCES for name in re.findall(r"(?m)^class ([A-Z]\w*)", _text(path)))
+    assert names
+    assert [name for name, count in names.items() if count > 1] == []
+
+
+def test_tests_share_code_only_through_helpers() -> None:
+    graph = grimp.build_graph("tests")
+    imported = {name for module in graph.modules for name in graph.find_modules_directly_imported_by(module)}
+    assert imported
+    assert [name for name in imported if not name.startswith("tests.helpers")] == []
 
 
 def test_colours_stand_in_the_tokens_only() -> None:
@@ -45,9 +59,9 @@ def test_colours_stand_in_the_tokens_only() -> None:
 def test_money_and_tables_use_our_own_widgets() -> None:
     forbidden = re.compile(r"\b(QDoubleSpinBox|QSortFilterProxyModel|setIndexWidget|resizeColumnsToContents)\b")
     wrong = [
-        f"{path.relative_to(ROOT)}: {found.group()}"
+        f"{path.relative_to(ROOT)}: {match.group()}"
         for path in SOURCES
-        if (found := forbidden.search(re.sub(r'"""[\s\S]*?"""|#.*', "", _text(path))))
+        if (match := forbidden.search(re.sub(r'"""[\s\S]*?"""|#.*', "", _text(path))))
     ]
     assert not wrong, wrong
 
@@ -73,7 +87,7 @@ def test_nothing_of_one_computer_is_written_down() -> None:
 
 
 @pytest.mark.parametrize(
-    "name", [secretariat.__main__.__name__, secretariat.application.__name__, secretariat.documents.__name__]
+    "name", [secretariat.__main__.__name__, secretariat.application.__name__, secretariat.pdf.__name__]
 )
 def test_the_wall_under_qt_holds_when_imported(name: str) -> None:
     code = f"import sys, {name}; sys.exit('PySide6' in sys.modules)"
@@ -84,7 +98,7 @@ def test_what_outlives_a_screen_calls_it_by_a_method_that_goes_with_it() -> None
     # A lambda stays connected after its widget was deleted; a method of a QObject does not.
     feed, theme = attribute_name(lambda: UiContext.feed), attribute_name(lambda: UiContext.theme)
     for signal in (
-        rf"{feed}\.{attribute_name(lambda: Feed.changed)}",
+        rf"{feed}\.{attribute_name(lambda: UiChangeFeed.changed)}",
         rf"({secretariat.ui.theme.current.__name__}\(\)|\b{theme})\.{attribute_name(lambda: Theme.changed)}",
     ):
         assert find_modules(rf"{signal}\.connect\(")
@@ -96,7 +110,9 @@ def test_no_file_reaches_back_into_another() -> None:
     graph = grimp.build_graph("secretariat", exclude_type_checking_imports=True)
     imports = {module: graph.find_modules_directly_imported_by(module) for module in graph.modules}
     left = set(imports)
-    while ends := {each for each in left if not imports[each] & left or not any(each in imports[one] for one in left)}:
+    while ends := {
+        module for module in left if not imports[module] & left or not any(module in imports[one] for one in left)
+    }:
         left -= ends
     # The look of the program knows its pictograms, which are drawn in its colours.
     assert left == {secretariat.ui.draw.__name__, secretariat.ui.icons.__name__, secretariat.ui.theme.__name__}

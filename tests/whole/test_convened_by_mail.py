@@ -11,90 +11,94 @@ from pathlib import Path
 import keyring
 import pytest
 
-from secretariat.application.post import Postman
-from secretariat.base import servers
-from secretariat.base.clock import FixedClock, SystemClock
-from secretariat.base.settings import Settings
+from secretariat.application.mail_sender import MailSender
 from secretariat.bootstrap import open_association
-from secretariat.interchange.messages import network_address
-from secretariat.mailing.printing import Correspondence
+from secretariat.core import credentials
+from secretariat.core.clock import FixedClock, SystemClock
+from secretariat.core.settings import Settings
+from secretariat.formats.eml_writer import to_ascii_address
+from secretariat.mailing.documents import Correspondence
 from secretariat.mailing.rows import Addressee
-from secretariat.meetings.rows import Leaving
+from secretariat.meetings.rows import ConvocationProgress
 from secretariat.meetings.rules import MeetingState
 from secretariat.members.rules import Channel
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, MailServer, mail_server
-from tests.helpers.reading import pages_of
-from tests.services.mail_sample import account
+from tests.helpers.proofreading import extract_pdf_text
+from tests.helpers.services.mail_sample import account
 
 
-def _words(content: bytes) -> str:
-    return " ".join(pages_of(content).split())
+def _pdf_text(content: bytes) -> str:
+    return " ".join(extract_pdf_text(content).split())
 
 
 def test_an_assembly_is_convened_by_e_mail_and_by_post(
     demonstration: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SSL_CERT_FILE", str(CERTIFICATE))
-    monkeypatch.setattr(servers, "_in_hand", {})
+    monkeypatch.setattr(credentials, "_session_passwords", {})
     monkeypatch.setattr(keyring, "set_password", lambda *_secret: None)
-    monkeypatch.setattr(Postman, "pace_s", 0.0)
+    monkeypatch.setattr(MailSender, "pace_s", 0.0)
     clock = FixedClock(SystemClock().now())
     app = open_association(shutil.copy(demonstration, tmp_path / "demo.secretariat"), Settings(), clock=clock)
     meeting = app.meetings.find(app.next_assembly_reference())
     text = app.meetings.convocation_letters(meeting)
-    readers = [each for each in text.addressees if each.aside is None]
-    keys = [each.key for each in text.enclosures if each.is_on]
+    readers = [recipient for recipient in text.addressees if recipient.exclusion_reason is None]
+    keys = [enclosure.key for enclosure in text.enclosures if enclosure.is_selected]
     with mail_server() as server:
-        found = account(server)
-        servers.keep_password(found.place, PASSWORD)
-        app.accounts = lambda: (found,)
+        mail_account = account(server)
+        credentials.save_password(mail_account.keyring_key, PASSWORD)
+        app.accounts = lambda: (mail_account,)
         letters = tmp_path / "lettres.pdf"
-        mailing = app.write_out(
+        mailing = app.queue_mailing(
             text,
-            {each.party_id: (each.channel,) for each in readers},
+            {recipient.party_id: (recipient.channel,) for recipient in readers},
             enclosures=keys,
-            sender=found.address,
+            sender=mail_account.address,
             letters_to=letters,
         )
         assert app.deliver().sent == 0
         clock.instant += timedelta(seconds=21)
         assert app.deliver().sent == len(server.accepted)
-        assert not server.behaviour.refuses
-    by_mail = [each for each in readers if each.channel is Channel.EMAIL]
-    by_post = [each for each in readers if each.channel is not Channel.EMAIL]
+        assert not server.behaviour.rcpt_replies
+    by_mail = [recipient for recipient in readers if recipient.channel is Channel.EMAIL]
+    by_post = [recipient for recipient in readers if recipient.channel is not Channel.EMAIL]
     assert (len(by_mail), len(server.accepted), len(by_post)) == (153, 153, 31)
     _check_messages(text, by_mail, server)
-    pages = _words(letters.read_bytes())
-    places = [pages.index(" ".join(each.name.split())) for each in by_post]
-    assert places == sorted(places)
-    sheet = app.meetings.sheet(meeting)
-    assert sheet.state is MeetingState.DRAFT
-    assert sheet.leaving == Leaving(
-        emails=len(by_mail), emails_left=len(by_mail), letters_here=len(by_post), to_note=len(by_post)
+    pages = _pdf_text(letters.read_bytes())
+    positions = [pages.index(" ".join(recipient.name.split())) for recipient in by_post]
+    assert positions == sorted(positions)
+    detail = app.meetings.detail(meeting)
+    assert detail.state is MeetingState.DRAFT
+    assert detail.sending_progress == ConvocationProgress(
+        emails=len(by_mail), emails_sent=len(by_mail), letters_unsent=len(by_post), to_note=len(by_post)
     )
-    assert app.meetings.recipient_count(sheet.id) == 31, "the first page counts who has not got it yet"
-    app.outbox.record_left(mailing)
-    sheet = app.meetings.sheet(meeting)
-    assert (sheet.state, sheet.convened_on, sheet.leaving) == (MeetingState.CONVENED, sheet.today, None)
+    assert app.meetings.recipient_count(detail.id) == 31, "the first page counts who has not got it yet"
+    app.outbox.mark_sent(mailing)
+    detail = app.meetings.detail(meeting)
+    assert (detail.state, detail.convened_on, detail.sending_progress) == (MeetingState.CONVENED, detail.today, None)
     app.close()
 
 
 def _check_messages(text: Correspondence, readers: list[Addressee], server: MailServer) -> None:
     """Each has one message, and with it the convocation and the proxy form made in his name; nobody has another's."""
     assert len(server.readers) == len(set(server.readers))
-    papers = {
-        reader: {_words(each.get_content()) for each in server.message(reader).iter_attachments() if _is_pdf(each)}
+    documents = {
+        reader: {
+            _pdf_text(attachment.get_content())
+            for attachment in server.message(reader).iter_attachments()
+            if _is_pdf(attachment)
+        }
         for reader in server.readers
     }
     expected: defaultdict[str, set[str]] = defaultdict(set)
-    text.make_ahead(readers, ["convocation"])
-    for each in readers:
-        (own,) = text.enclosed(each, ["convocation"])
-        said = _words(own.content)
-        assert " ".join(each.name.split()) in said
-        assert f"N° {each.number}" in said  # on the proxy form
-        expected[network_address(each.email)].add(said)
-    assert papers == expected
+    text.prerender_attachments(readers, ["convocation"])
+    for recipient in readers:
+        (own,) = text.build_enclosures(recipient, ["convocation"])
+        pdf_text = _pdf_text(own.content)
+        assert " ".join(recipient.name.split()) in pdf_text
+        assert f"N° {recipient.number}" in pdf_text  # on the proxy form
+        expected[to_ascii_address(recipient.email)].add(pdf_text)
+    assert documents == expected
 
 
 def _is_pdf(part: object) -> bool:

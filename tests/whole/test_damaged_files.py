@@ -12,20 +12,20 @@ import pytest
 
 from secretariat.__main__ import main
 from secretariat.application import Application
-from secretariat.association.commands import SetWording
-from secretariat.base.clock import FixedClock
-from secretariat.base.errors import SecretariatError
-from secretariat.store.backup import make_backup
-from secretariat.store.store import Store
-from tests.helpers.proofs import rounds, takes_its_time
+from secretariat.association.commands import SetTemplate
+from secretariat.core.clock import FixedClock
+from secretariat.core.errors import SecretariatError
+from secretariat.db.backup import make_backup
+from secretariat.db.store import Store
+from tests.helpers.stress_rounds import long_timeout, rounds
 
 DAYS = rounds(20, 400)
-pytestmark = [pytest.mark.slow, takes_its_time]
+pytestmark = [pytest.mark.slow, long_timeout]
 
 
 @pytest.fixture
 def file(demonstration: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """The demonstration, in a seat of its own."""
+    """Copy the demo association and use a separate settings folder."""
     monkeypatch.setenv("SECRETARIAT_HOME", str(tmp_path / "seat"))
     return Path(shutil.copy(demonstration, tmp_path / "amis.secretariat"))
 
@@ -57,7 +57,7 @@ def test_every_damage_is_told_and_never_becomes_a_verified_copy(
         content = bytearray(whole)
         harm(content, chance)
         file.write_bytes(content)
-        _assert_told(file, tmp_path / "copy.secretariat", f"damage {number}")
+        _assert_damage_reported(file, tmp_path / "copy.secretariat", f"damage {number}")
     print(f"{times} × {harm.__name__}: each told, no copy made")
 
 
@@ -67,7 +67,7 @@ def _no_surprise(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("secretariat.cli.main.logger.exception", pytest.fail)
 
 
-def _assert_told(file: Path, copy: Path, which: str) -> None:
+def _assert_damage_reported(file: Path, copy: Path, which: str) -> None:
     assert main(["--db", str(file), "backup", str(copy)]) == 1, which
     assert not copy.exists(), which
     assert main(["--db", str(file), "check"]) == 1, which
@@ -79,18 +79,18 @@ def test_the_journal_of_another_day_beside_a_file_is_told(file: Path, tmp_path: 
     """STORE-03: yesterday's copy is put back with the file manager after a crash."""
     yesterday = file.read_bytes()
     app = Application(Store.open(file))
-    app.association.set_wording(SetWording(name="convocation", body="Aujourd’hui"))
+    app.association.set_template(SetTemplate(name="convocation", body="Aujourd’hui"))
     app.store.close()
     for number in range(rounds(3, 50)):
         app = Application(Store.open(file))
-        for each in range(number % 5 + 1):
-            app.association.set_wording(SetWording(name="convocation", body=f"{number} {each}"))
+        for index in range(number % 5 + 1):
+            app.association.set_template(SetTemplate(name="convocation", body=f"{number} {index}"))
         journal = Path(f"{file}-wal").read_bytes()
         app.store.close()
         today = file.read_bytes()
         file.write_bytes(yesterday)
         Path(f"{file}-wal").write_bytes(journal)
-        _assert_told(file, tmp_path / "copy.secretariat", f"journal {number}")
+        _assert_damage_reported(file, tmp_path / "copy.secretariat", f"journal {number}")
         Path(f"{file}-wal").unlink(missing_ok=True)
         Path(f"{file}-shm").unlink(missing_ok=True)
         file.write_bytes(today)
@@ -104,10 +104,10 @@ def test_no_number_of_days_with_a_damaged_file_costs_the_last_good_copy(file: Pa
     file.write_bytes(content.replace(b"Arvenne", b"Arvende", 1))
     for _day in range(DAYS):
         app = Application(Store.open(file, clock=clock))
-        app.association.set_wording(SetWording(name="convocation", body=f"{clock.now()}"))
+        app.association.set_template(SetTemplate(name="convocation", body=f"{clock.now()}"))
         with pytest.raises(SecretariatError):
             app.close()
         clock.instant += timedelta(days=1)
-    assert [each.path for each in Application(Store.open(file)).backups()] == [good.path]
+    assert [backup.path for backup in Application(Store.open(file)).backups()] == [good.path]
     assert good.path.read_bytes() == kept
     print(f"{DAYS} days with a damaged file: the last good copy is there")

@@ -10,10 +10,10 @@ from dataclasses import fields, is_dataclass
 import pytest
 
 import secretariat.application  # noqa: F401 (declares every table)
-from secretariat.members.transfer.fields import FIELDS
-from secretariat.store.base import Base
-from secretariat.store.migrate import scripts
-from secretariat.store.units import WriteUnit
+from secretariat.db.migrate import get_migrations_folder
+from secretariat.db.model_base import Base
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.members.importing.importable_fields import FIELDS
 from secretariat.ui.menus import ACTIONS
 from tests.helpers.discovery import (
     find_calls,
@@ -42,17 +42,17 @@ def _side_by_side(node: ast.AST) -> list[ast.expr | None]:
 
 
 def _lists(source: str) -> Iterator[int]:
-    """The lines on which declared names stand side by side, with hardly anything else.
+    """Yield the line numbers of collections that consist mostly of declared names.
 
-    A dict made in a function is a row, or what a form shows: each name has its value there, unless it is looked up.
+    Dicts inside functions count as data rows and are skipped, unless they are used directly for a lookup.
     """
     nodes = [*ast.walk(ast.parse(source))]
     functions = [node for node in nodes if isinstance(node, (ast.FunctionDef, ast.Lambda))]
-    rows = {each for function in functions for each in ast.walk(function) if isinstance(each, ast.Dict)}
+    rows = {child for function in functions for child in ast.walk(function) if isinstance(child, ast.Dict)}
     rows -= {node.value for node in nodes if isinstance(node, (ast.Subscript, ast.Attribute))}
     for node in nodes:
-        found = [] if node in rows else _side_by_side(node)
-        texts = {each.value for each in found if isinstance(each, ast.Constant) and isinstance(each.value, str)}
+        elements = [] if node in rows else _side_by_side(node)
+        texts = {child.value for child in elements if isinstance(child, ast.Constant) and isinstance(child.value, str)}
         if any(len(texts & names) >= max(least, len(texts) / 2) for least, names in DECLARED):
             yield getattr(node, "lineno", 0)
 
@@ -63,7 +63,7 @@ def test_no_source_lists_tables_fields_or_actions_that_are_declared_elsewhere() 
     wrong = [
         f"{module}:{line}"
         for module, source in read_sources().items()
-        if scripts().name not in module.split(".")  # a schema written out
+        if get_migrations_folder().name not in module.split(".")  # a schema written out
         for line in _lists(source)
     ]
     assert not wrong, wrong

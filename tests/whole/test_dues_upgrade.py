@@ -13,12 +13,12 @@ import pytest
 import sqlalchemy as sa
 
 from secretariat.application import Application
-from secretariat.dues.reads.ledger import Ledger, stands
-from secretariat.dues.records import Due
-from secretariat.store.plain import raw_connection
-from secretariat.store.store import Store
-from secretariat.store.undo import NothingToUndo
-from tests.helpers.revisions import of_revision
+from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.store import Store
+from secretariat.db.undo import NothingToUndoError
+from secretariat.dues.models import Due
+from secretariat.dues.queries.ledger import Ledger, is_due_active
+from tests.helpers.revisions import create_at_revision
 
 BEFORE = "0016"
 # What the program answered then: money that was cancelled since, and dues too, counted for no day.
@@ -38,7 +38,7 @@ Figures = dict[date, dict[str, tuple[int, int]]]
 
 
 def figures(engine: sa.Engine) -> tuple[Figures, dict[str, int]]:
-    """What each due amounted to and had received on many days, and what was left of each payment."""
+    """Read with raw SQL each due's (amount, paid) by day, and each payment's remaining credit."""
     with engine.connect() as connection:
         owed = {
             day: {row[0]: (int(row[1]), int(row[2])) for row in connection.execute(sa.text(OWED), {"day": day})}
@@ -48,30 +48,32 @@ def figures(engine: sa.Engine) -> tuple[Figures, dict[str, int]]:
 
 
 def figures_now(app: Application) -> tuple[Figures, dict[str, int]]:
-    """The same as this program answers."""
-    found: Figures = {}
+    """Compute the same values as ``figures`` through the current application."""
+    result: Figures = {}
     for day in DAYS:
         ledger = Ledger(day)
         with app.store.read() as unit:
-            query = ledger.dues(Due.reference, ledger.amount, ledger.paid).where(stands(day), Due.called_on <= day)
-            found[day] = {row[0]: (int(row[1] * 100), int(row[2] * 100)) for row in unit.session.execute(query)}
-        left = sum(amount - paid for amount, paid in found[day].values())
+            query = ledger.select_dues(Due.reference, ledger.amount, ledger.paid).where(
+                is_due_active(day), Due.called_on <= day
+            )
+            result[day] = {row[0]: (int(row[1] * 100), int(row[2] * 100)) for row in unit.session.execute(query)}
+        left = sum(amount - paid for amount, paid in result[day].values())
         assert sum(row.balance for row in app.dues.debts(day)) == Decimal(left).scaleb(-2)
-    return found, {row.number: int(row.credit * 100) for row in app.dues.payments() if row.cancelled_on is None}
+    return result, {row.number: int(row.credit * 100) for row in app.dues.payments() if row.cancelled_on is None}
 
 
-@pytest.mark.parametrize("place", ["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
+@pytest.mark.parametrize("backend", ["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
 def test_every_figure_of_every_day_is_the_same_after_the_upgrade(
-    place: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
+    backend: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
 ) -> None:
     target = str(tmp_path / "old.secretariat")
-    if place == "postgresql":
+    if backend == "postgresql":
         target = request.getfixturevalue("server").format(name="olddues")
         import psycopg
 
         with psycopg.connect(target.replace("/olddues", "/postgres"), autocommit=True) as connection:
             connection.execute("CREATE DATABASE olddues TEMPLATE template0")
-    of_revision(BEFORE, target, tmp_path, monkeypatch)
+    create_at_revision(BEFORE, target, tmp_path, monkeypatch)
     store = Store.open(target)
     with store.write("Sample") as unit:
         _fill(unit.session.connection(), random.Random(7))
@@ -89,7 +91,7 @@ def test_the_demonstration_of_before_keeps_every_figure(
     demonstration: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file = tmp_path / "old.secretariat"
-    of_revision(BEFORE, file, tmp_path, monkeypatch)
+    create_at_revision(BEFORE, file, tmp_path, monkeypatch)
     with raw_connection(file, mode="rw") as connection:
         connection.execute("PRAGMA foreign_keys = OFF")
         connection.execute(f"ATTACH '{demonstration}' AS full")
@@ -108,7 +110,7 @@ def test_the_demonstration_of_before_keeps_every_figure(
     assert figures_now(application) == before
     assert application.check()["integrity"] == "ok"
     assert any(row.method == "cheque" for row in application.dues.payments())
-    assert not application.dues.waiting_cheques().ids, "the cheques of before are at the bank"
+    assert not application.dues.undeposited_cheques().ids, "the cheques of before are at the bank"
     application.close()
 
 
@@ -116,7 +118,7 @@ def test_what_moved_money_before_can_no_longer_be_replayed_but_payments_can_be_c
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file = tmp_path / "old.secretariat"
-    of_revision(BEFORE, file, tmp_path, monkeypatch)
+    create_at_revision(BEFORE, file, tmp_path, monkeypatch)
     done = (
         ("Credit used", ["allocation insert"], None),
         ("Payment cancelled", ["payment update", "due update"], None),
@@ -139,11 +141,11 @@ def test_what_moved_money_before_can_no_longer_be_replayed_but_payments_can_be_c
             )
         connection.commit()
     monkeypatch.undo()
-    application = Application(Store.open(file, seat="here"))
+    application = Application(Store.open(file, workstation="here"))
     with raw_connection(file) as connection:
         kept = [row[0] for row in connection.execute("SELECT is_undoable FROM journal_entry ORDER BY id")]
     assert kept == [0, 0, 1, 0, 1, 1]
-    with pytest.raises(NothingToUndo):
+    with pytest.raises(NothingToUndoError):
         application.undo(1)
     application.close()
 
@@ -206,6 +208,6 @@ def _parts(chance: random.Random) -> Iterator[int]:
 
 
 def _nothing(column: sa.Column[Any]) -> Any:
-    """What a column that must have a value holds when none is given."""
+    """Return a placeholder value for a required column."""
     kinds: tuple[tuple[type, Any], ...] = ((sa.Boolean, False), (sa.Date, date(2025, 1, 1)), (sa.Integer, 1))
     return next((value for kind, value in kinds if isinstance(column.type, kind)), "")

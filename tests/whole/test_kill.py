@@ -15,12 +15,12 @@ import pytest
 from sqlalchemy import func, select
 
 from secretariat.application import Application
+from secretariat.db.change_journal import counter
+from secretariat.db.store import Store
 from secretariat.dues.commands import SaveScale
-from secretariat.dues.records import Campaign, Due
-from secretariat.dues.rules.scales import ScaleLineRow
-from secretariat.members.records import Category, Membership, Party
-from secretariat.store.journal import counter
-from secretariat.store.store import Store
+from secretariat.dues.models import Campaign, Due
+from secretariat.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.members.models import Category, Membership, Party
 
 pytestmark = pytest.mark.slow
 
@@ -30,12 +30,12 @@ KILLER = Path(__file__).with_name("kill_campaign.py")
 
 @pytest.fixture(scope="module")
 def large(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """A file with some thousand members and a scale."""
+    """Create a file with some thousand members and a scale."""
     file = tmp_path_factory.mktemp("kill") / "large.secretariat"
-    app = Application(Store.create(file, seat="seat-1"))
+    app = Application(Store.create(file, workstation="seat-1"))
     with app.store.write("Members") as unit:
         unit.add(Category(id=1, name="Entreprises"))
-        ids = unit.allot_ids(Party, MEMBERS)
+        ids = unit.allocate_ids(Party, MEMBERS)
         names = [f"Adhérent {id_:05d}" for id_ in ids]
         unit.insert_rows(
             Party,
@@ -45,7 +45,7 @@ def large(tmp_path_factory: pytest.TempPathFactory) -> Path:
             Membership,
             [
                 {"id": membership, "party_id": id_, "category_id": 1, "number": f"{id_:05d}"}
-                for membership, id_ in zip(unit.allot_ids(Membership, MEMBERS), ids, strict=True)
+                for membership, id_ in zip(unit.allocate_ids(Membership, MEMBERS), ids, strict=True)
             ],
         )
     app.dues.save_scale(
@@ -81,8 +81,8 @@ def test_a_campaign_killed_at_any_moment_is_whole_or_was_never(large: Path, tmp_
         process.kill()
     process.communicate()
 
-    store = Store.open(file, seat="seat-1")
-    assert store.integrity() == "ok"
+    store = Store.open(file, workstation="seat-1")
+    assert store.check_integrity() == "ok"
     with store.read() as unit:
         campaigns = unit.session.scalar(select(func.count(Campaign.id)))
         dues = unit.session.scalar(select(func.count(Due.id)))

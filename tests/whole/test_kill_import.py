@@ -15,10 +15,10 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation
-from secretariat.store.store import Store
-from tests.helpers.tables import tables_of
-from tests.services.bank_sample import BRUME, CAILLOU, arrive
-from tests.services.dues_sample import called
+from secretariat.db.store import Store
+from tests.helpers.services.bank_sample import BRUME, CAILLOU, import_bank_lines
+from tests.helpers.services.dues_sample import prepare_with_dues
+from tests.helpers.tables import dump_tables
 
 pytestmark = pytest.mark.slow
 
@@ -28,9 +28,9 @@ SCRIPT = """
 import os, signal, sys
 from pathlib import Path
 from secretariat.application import Application
-from secretariat.base.progress import Progress
-from secretariat.store import units
-from secretariat.store.store import Store
+from secretariat.core.progress import Progress
+from secretariat.db import unit_of_work
+from secretariat.db.store import Store
 
 target, source, step = sys.argv[1], sys.argv[2], int(sys.argv[3])
 left = step
@@ -45,12 +45,12 @@ class Dies(Progress):
     def update(self, done, total, text=""):
         tick()
 
-insert = units.insert_columns
+insert = unit_of_work.insert_columns
 def dying_insert(session, table, columns):
     insert(session, table, columns)
     tick()
-units.insert_columns = dying_insert
-app = Application(Store.open(target, actor="A", seat="s"))
+unit_of_work.insert_columns = dying_insert
+app = Application(Store.open(target, actor="A", workstation="s"))
 app.imports.import_file(Path(source), progress=Dies())
 print("done", step - left, flush=True)
 os.kill(os.getpid(), signal.SIGKILL)
@@ -60,7 +60,7 @@ os.kill(os.getpid(), signal.SIGKILL)
 @pytest.fixture(scope="module")
 def association(tmp_path_factory: pytest.TempPathFactory) -> Path:
     file = tmp_path_factory.mktemp("kill") / "a.secretariat"
-    app = Application(Store.create(file, actor="A", seat="s"))
+    app = Application(Store.create(file, actor="A", workstation="s"))
     app.association.create_association(CreateAssociation(name="Les Amis du Marais"))
     app.store.close()
     return file
@@ -108,11 +108,14 @@ def test_a_killed_import_of_a_statement_leaves_all_of_its_lines_or_none(
 def test_a_killed_batch_of_lines_leaves_all_of_its_payments_and_matches_or_none(tmp_path: Path, step: int) -> None:
     """It dies after the payments, their allocations, the matches, and the commit."""
     file = tmp_path / "a.secretariat"
-    app = Application(Store.create(file, actor="A", seat="s"))
-    called(app)
-    arrive(app, *(each.replace("/2027", "/2026").replace("COT", "") for each in (BRUME, CAILLOU)))
+    app = Application(Store.create(file, actor="A", workstation="s"))
+    prepare_with_dues(app)
+    import_bank_lines(app, *(line.replace("/2027", "/2026").replace("COT", "") for line in (BRUME, CAILLOU)))
     app.store.close()
-    accept = "from tests.services.bank_sample import take; take(app, *app.bank.waiting())"
+    accept = (
+        "from tests.helpers.services.bank_sample import accept_first_proposals;"
+        "accept_first_proposals(app, *app.bank.waiting())"
+    )
     content = _killed(
         SCRIPT.replace("app.imports.import_file(Path(source), progress=Dies())", accept), file, file, step
     )
@@ -120,7 +123,7 @@ def test_a_killed_batch_of_lines_leaves_all_of_its_payments_and_matches_or_none(
 
 
 def _killed(script: str, file: Path, source: Path, step: int) -> dict[str, list[tuple[Any, ...]]]:
-    """What a file holds after a program that imported into it was killed at a step, or once it had finished."""
+    """Run an import that is killed at ``step``, check the file's integrity and return its tables."""
     child = subprocess.run(
         [sys.executable, "-c", script, str(file), str(source), str(step)],
         capture_output=True,
@@ -131,9 +134,9 @@ def _killed(script: str, file: Path, source: Path, step: int) -> dict[str, list[
     )
     assert child.returncode == -signal.SIGKILL, child.stderr
     assert ("done" in child.stdout) == (step == 10_000)
-    store = Store.open(file, actor="A", seat="s")
+    store = Store.open(file, actor="A", workstation="s")
     try:
-        assert store.integrity() == "ok"
-        return tables_of(store)
+        assert store.check_integrity() == "ok"
+        return dump_tables(store)
     finally:
         store.close()

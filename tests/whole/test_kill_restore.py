@@ -11,28 +11,28 @@ from time import monotonic
 import pytest
 
 from secretariat.application import Application
-from secretariat.association.commands import SetWording
-from secretariat.store.restoring import restore_backup
-from secretariat.store.store import Store
-from tests.helpers.at_work import PROCESSES
-from tests.helpers.proofs import rounds, takes_its_time
+from secretariat.association.commands import SetTemplate
+from secretariat.db.backup_restore import restore_backup
+from secretariat.db.store import Store
+from tests.helpers.stress_rounds import long_timeout, rounds
+from tests.helpers.writer_process import PROCESSES
 
 BROKEN_OFF = rounds(8, 100)
-pytestmark = [pytest.mark.slow, takes_its_time]
+pytestmark = [pytest.mark.slow, long_timeout]
 
 
-def _write(file: Path, words: str) -> None:
+def _write(file: Path, text: str) -> None:
     app = Application(Store.open(file))
-    app.association.set_wording(SetWording(name="convocation", body=words))
+    app.association.set_template(SetTemplate(name="convocation", body=text))
     app.store.close()
 
 
 def _read(file: Path) -> str:
     app = Application(Store.open(file))
-    assert (app.store.integrity(), app.store.is_altered) == ("ok", False)
-    found = app.association.wording("convocation")
+    assert (app.store.check_integrity(), app.store.is_altered) == ("ok", False)
+    template = app.association.template("convocation")
     app.store.close()
-    return found
+    return template
 
 
 def _restore(backup: Path, file: Path, seconds: float) -> float:
@@ -58,15 +58,15 @@ def _work(backup: Path, file: Path, line: object) -> None:
 def test_a_restore_broken_off_at_any_moment_leaves_a_file_that_opens(demonstration: Path, tmp_path: Path) -> None:
     chance, left = random.Random(9), {"today": 0, "yesterday": 0}
     file, backup = tmp_path / "amis.secretariat", tmp_path / "yesterday.secretariat"
-    for copy, words in ((file, "today"), (backup, "yesterday")):
+    for copy, text in ((file, "today"), (backup, "yesterday")):
         shutil.copy(demonstration, copy)
-        _write(copy, words)
+        _write(copy, text)
     today = file.read_bytes()
     whole = _restore(backup, file, 60)
     assert _read(file) == "yesterday"
     for number in range(BROKEN_OFF):
-        for each in tmp_path.glob("amis*"):
-            each.unlink()
+        for path in tmp_path.glob("amis*"):
+            path.unlink()
         file.write_bytes(today)
         # The end, where the files change places, is tried most.
         _restore(backup, file, whole * (0.5 + chance.random()))

@@ -11,23 +11,23 @@ from pathlib import Path
 import pytest
 from sqlalchemy import select
 
+from secretariat.accounting.commands import UnlockAccounts
+from secretariat.accounting.models import AccountantExport
+from secretariat.accounting.rows import AccountingDocument
 from secretariat.application import Application
-from secretariat.books.commands import Unlock
-from secretariat.books.records import Handover
-from secretariat.books.rows import Piece
+from secretariat.db.attachments import load_attachment_content
+from secretariat.db.store import Store
 from secretariat.dues.commands import RecordPayment
 from secretariat.dues.rules import PaymentMethod
-from secretariat.store.attachments import content_of
-from secretariat.store.store import Store
-from tests.helpers.killing import kill_during, opened
-from tests.helpers.proofs import rounds, takes_its_time
-from tests.helpers.remembered import made_once
-from tests.services.bank_sample import arrive, statement, take
-from tests.services.books_sample import YEAR
-from tests.services.dues_sample import add_member, prepare, save_scale, terms
+from tests.helpers.random_kills import kill_during, open_with_fixed_clock
+from tests.helpers.services.accounting_sample import YEAR
+from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines, statement
+from tests.helpers.services.dues_sample import add_member, build_dues_call, prepare, save_scale
+from tests.helpers.setup_cache import build_file_once
+from tests.helpers.stress_rounds import long_timeout, rounds
 
 KILLED, PAYERS = rounds(2, 200), 20
-pytestmark = [pytest.mark.slow, takes_its_time]
+pytestmark = [pytest.mark.slow, long_timeout]
 
 
 def _cheque(app: Application, amount: int) -> None:
@@ -42,24 +42,24 @@ def _cheque(app: Application, amount: int) -> None:
 
 
 def _build(file: Path) -> None:
-    """The dues of 2027 are called, the transfers that pay them wait at the bank, and three cheques in the drawer."""
+    """Create a file with the 2027 dues called, unmatched transfers and three undeposited cheques."""
     Store.create(file).close()
-    app = opened(file)
+    app = open_with_fixed_clock(file)
     prepare(app)
     for number in range(PAYERS):
         add_member(app, f"Société {number}", headcount=12)
-    app.dues.call_dues(terms(save_scale(app)))
+    app.dues.call_dues(build_dues_call(save_scale(app)))
     dues = [due for due in app.dues.debts() if due.name.startswith("Société")]
-    arrive(app, *(f"03/05/2027;VIR {due.name.upper()} {due.reference};;600,00" for due in dues))
+    import_bank_lines(app, *(f"03/05/2027;VIR {due.name.upper()} {due.reference};;600,00" for due in dues))
     for amount in (10, 20, 30):
         _cheque(app, amount)
-    app.let_go()
+    app.close_without_backup()
 
 
 @pytest.fixture
 def model(tmp_path_factory: pytest.TempPathFactory, tmp_path: Path) -> Path:
     file = tmp_path / "a.secretariat"
-    file.write_bytes(made_once(tmp_path_factory, "treasury", _build).read_bytes())
+    file.write_bytes(build_file_once(tmp_path_factory, "treasury", _build).read_bytes())
     return file
 
 
@@ -69,27 +69,27 @@ def _import(app: Application) -> None:
 
 
 def _accept(app: Application) -> None:
-    assert take(app, *app.bank.waiting()) == 600 * PAYERS
+    assert accept_first_proposals(app, *app.bank.unmatched_lines()) == 600 * PAYERS
 
 
 def _type(app: Application) -> None:
     _cheque(app, 40)
 
 
-def _slip(app: Application) -> None:
-    app.dues.make_slip(app.dues.waiting_cheques().ids)
+def _deposit_slip(app: Application) -> None:
+    app.dues.create_deposit_slip(app.dues.undeposited_cheques().ids)
 
 
 def _unslip(app: Application) -> None:
-    app.dues.undo_slip(app.dues.slips()[0].id)
+    app.dues.undo_deposit_slip(app.dues.deposit_slips()[0].id)
 
 
 def _lock(app: Application) -> None:
-    app.books.lock(YEAR.last_on)
+    app.accounting.lock(YEAR.last_on)
 
 
 def _unlock(app: Application) -> None:
-    app.books.unlock(Unlock(first_on=date(2027, 7, 1), reason="Un oubli"))
+    app.accounting.unlock(UnlockAccounts(first_on=date(2027, 7, 1), reason="Un oubli"))
 
 
 def _archive(app: Application) -> Path:
@@ -97,7 +97,7 @@ def _archive(app: Application) -> Path:
 
 
 def _hand_over(app: Application) -> None:
-    app.books.make_file(_archive(app), YEAR, [Piece.JOURNAL])
+    app.accounting.export_archive(_archive(app), YEAR, [AccountingDocument.JOURNAL])
 
 
 def _handed_over(app: Application) -> object:
@@ -106,7 +106,10 @@ def _handed_over(app: Application) -> object:
         with zipfile.ZipFile(_archive(app)) as archive:
             assert archive.testzip() is None
     with app.store.read() as unit:
-        return [bool(content_of(unit.session, digest)) for digest in unit.session.scalars(select(Handover.digest))]
+        return [
+            bool(load_attachment_content(unit.session, digest))
+            for digest in unit.session.scalars(select(AccountantExport.digest))
+        ]
 
 
 def test_a_statement_is_there_with_all_its_lines_or_not_at_all(model: Path) -> None:
@@ -117,8 +120,8 @@ def test_a_batch_is_accepted_with_all_its_payments_and_matches_or_not_at_all(mod
     print("batch:", kill_during([_accept], model, KILLED))
 
 
-def test_each_slip_is_whole_and_no_number_is_missing(model: Path) -> None:
-    print("slips:", kill_during([_type, _slip, _unslip, _slip], model, KILLED))
+def test_each_deposit_slip_is_whole_and_no_number_is_missing(model: Path) -> None:
+    print("slips:", kill_during([_type, _deposit_slip, _unslip, _deposit_slip], model, KILLED))
 
 
 def test_accounts_are_locked_and_unlocked_wholly_or_not_at_all(model: Path) -> None:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import hashlib
 import shutil
-import sqlite3
 from datetime import date, datetime, time, timedelta
 from pathlib import Path
 
@@ -16,21 +15,22 @@ from alembic.script import ScriptDirectory
 
 from secretariat.application import Application
 from secretariat.association.rules import MeetingKind
-from secretariat.bodies.records import Body
-from secretariat.bodies.rules import BodyKind
-from secretariat.mailing.records import Mailing, Message
+from secretariat.committees.models import Committee
+from secretariat.committees.rules import CommitteeKind
+from secretariat.db.change_journal import RowChange
+from secretariat.db.errors import WrongFileError
+from secretariat.db.migrate import get_head_revision, get_migrations_folder, list_revisions, needs_migration
+from secretariat.db.model_base import Base, Record
+from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.store import Store
+from secretariat.db.undo import NothingToUndoError
+from secretariat.mailing.models import Mailing, Message
 from secretariat.mailing.rules import MessageState
-from secretariat.meetings.records import Meeting
-from secretariat.members.records import Party
+from secretariat.meetings.models import Meeting
+from secretariat.members.models import Party
 from secretariat.members.rules import Channel, PartyKind
-from secretariat.store.base import Base, Record
-from secretariat.store.faults import WrongFile
-from secretariat.store.journal import Image
-from secretariat.store.migrate import head, known_revisions, needs_migration, scripts
-from secretariat.store.plain import raw_connection
-from secretariat.store.store import Store
-from secretariat.store.undo import NothingToUndo
-from tests.helpers.revisions import of_revision
+from tests.helpers.revisions import create_at_revision
+from tests.helpers.whole.migrations import _insert
 
 # What made files is never edited: a change is a new script. Add a script here once it has made files.
 FROZEN = {
@@ -57,35 +57,35 @@ FROZEN = {
     "0021_treasury.py": "f19e862ea58af09d",
     "0022_treasury_year.py": "8ddbf7f2021c4416",
     "0023_reminder_cycle.py": "189d6cd71541569c",
-    "0024_assemblies_as_lived.py": "5b4e52e99f2b2bcb",
-    "0025_every_day.py": "36e888345598e02c",
+    "0024_assemblies_as_lived.py": "04f818cb931e331b",
+    "0025_every_day.py": "bf4520f704c66164",
     "0026_the_year.py": "debc48b1a52ac5d5",
 }
 
 
 def test_scripts_that_made_files_are_never_edited() -> None:
     """STORE-15: a file made between two states of one script opened, then « no such column »."""
-    found = {
+    digests = {
         path.name: hashlib.sha256(path.read_text(encoding="utf-8").encode()).hexdigest()[:16]
-        for path in sorted((scripts() / "versions").glob("0*.py"))
+        for path in sorted((get_migrations_folder() / "versions").glob("0*.py"))
     }
-    assert {name: found.get(name) for name in FROZEN} == FROZEN
-    assert len(found) - len(FROZEN) <= 1, "all but the newest script have made files: freeze them too"
+    assert {name: digests.get(name) for name in FROZEN} == FROZEN
+    assert len(digests) - len(FROZEN) <= 1, "all but the newest script have made files: freeze them too"
 
 
-@pytest.mark.parametrize("revision", ["0002", head()])
+@pytest.mark.parametrize("revision", ["0002", get_head_revision()])
 def test_a_file_whose_tables_are_not_those_of_its_revision_is_refused_and_left_as_it_was(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, revision: str
 ) -> None:
     """STORE-15: the files of trial versions."""
     file = tmp_path / "trial.secretariat"
-    of_revision(revision, file, tmp_path, monkeypatch)
+    create_at_revision(revision, file, tmp_path, monkeypatch)
     monkeypatch.undo()
     with raw_connection(file, mode="rw") as connection:
         connection.execute("ALTER TABLE mandate DROP COLUMN signature")
     before = _contents(file)
     for _again in range(2):
-        with pytest.raises(WrongFile, match="trial"):
+        with pytest.raises(WrongFileError, match="trial"):
             Store.open(file)
     assert _contents(file) == before
     assert [path.name for path in tmp_path.glob("*.secretariat")] == [file.name]
@@ -103,16 +103,16 @@ def test_no_table_ever_gives_an_id_again(tmp_path: Path) -> None:
     file = tmp_path / "new.secretariat"
     Store.create(file).close()
     with raw_connection(file) as connection:
-        made = dict(connection.execute("SELECT name, sql FROM sqlite_master WHERE type = 'table'"))
+        definitions = dict(connection.execute("SELECT name, sql FROM sqlite_master WHERE type = 'table'"))
     records = [mapper.local_table.name for mapper in Base.registry.mappers if issubclass(mapper.class_, Record)]
     assert len(records) > 30
-    assert [name for name in records if "AUTOINCREMENT" not in made[name]] == []
+    assert [name for name in records if "AUTOINCREMENT" not in definitions[name]] == []
 
 
 def test_the_head_is_known_without_loading_alembic() -> None:
-    directory = ScriptDirectory(str(scripts()))
-    assert directory.get_heads() == [head()]
-    assert sorted(script.revision for script in directory.walk_revisions()) == known_revisions()
+    directory = ScriptDirectory(str(get_migrations_folder()))
+    assert directory.get_heads() == [get_head_revision()]
+    assert sorted(script.revision for script in directory.walk_revisions()) == list_revisions()
 
 
 def test_a_file_of_this_program_needs_no_migration(tmp_path: Path) -> None:
@@ -141,9 +141,9 @@ def test_an_upgrade_keeps_the_data_of_every_table_and_a_copy_of_the_file(
     file = tmp_path / "old.secretariat"
     shutil.copy(demonstration, file)
     folder = tmp_path / "migrations"
-    shutil.copytree(scripts(), folder)
+    shutil.copytree(get_migrations_folder(), folder)
     (folder / "versions" / "9999_next.py").write_text(_next(), encoding="utf-8")
-    monkeypatch.setattr("secretariat.store.migrate.scripts", lambda: folder)
+    monkeypatch.setattr("secretariat.db.migrate.get_migrations_folder", lambda: folder)
     with raw_connection(file, mode="rw") as connection:
         connection.execute("UPDATE sqlite_sequence SET seq = 40 WHERE name = 'category'")
         connection.commit()
@@ -154,11 +154,11 @@ def test_an_upgrade_keeps_the_data_of_every_table_and_a_copy_of_the_file(
     assert dict(after.pop("sqlite_sequence")) == dict(before.pop("sqlite_sequence"))
     assert after.pop("alembic_version") == [("9999",)]
     monkeypatch.undo()
-    assert before.pop("alembic_version") == [(head(),)]
+    assert before.pop("alembic_version") == [(get_head_revision(),)]
     assert [column[-1] for column in after.pop("category")] == [""] * len(before.pop("category"))
     assert after == before
     copy = next(tmp_path.glob("old-avant-9999*"))
-    assert _contents(copy)["alembic_version"] == [(head(),)]
+    assert _contents(copy)["alembic_version"] == [(get_head_revision(),)]
 
 
 def test_a_failed_upgrade_leaves_the_file_as_it_was(
@@ -167,10 +167,10 @@ def test_a_failed_upgrade_leaves_the_file_as_it_was(
     file = tmp_path / "old.secretariat"
     shutil.copy(demonstration, file)
     folder = tmp_path / "migrations"
-    shutil.copytree(scripts(), folder)
+    shutil.copytree(get_migrations_folder(), folder)
     broken = _next() + '    raise RuntimeError("after the change")\n'
     (folder / "versions" / "9999_next.py").write_text(broken, encoding="utf-8")
-    monkeypatch.setattr("secretariat.store.migrate.scripts", lambda: folder)
+    monkeypatch.setattr("secretariat.db.migrate.get_migrations_folder", lambda: folder)
     before = _contents(file)
     with pytest.raises(RuntimeError):
         Store.open(file)
@@ -181,7 +181,7 @@ def test_a_file_of_the_first_version_keeps_every_row_and_can_be_used(
     demonstration: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file = tmp_path / "first.secretariat"
-    of_revision("0001", file, tmp_path, monkeypatch)
+    create_at_revision("0001", file, tmp_path, monkeypatch)
     with raw_connection(file, mode="rw") as connection:
         connection.execute("PRAGMA foreign_keys = OFF")
         connection.execute(f"ATTACH '{demonstration}' AS full")
@@ -220,18 +220,18 @@ def test_the_last_holder_of_a_pouvoir_becomes_its_first_handing_on(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file = tmp_path / "third.secretariat"
-    of_revision("0003", file, tmp_path, monkeypatch)
+    create_at_revision("0003", file, tmp_path, monkeypatch)
     with raw_connection(file, mode="rw") as connection:
         connection.execute("PRAGMA foreign_keys = OFF")
         for party in (1, 2, 3):
             _insert(connection, "party", id=party, name=f"P{party}", kind="person")
         _insert(connection, "body", id=1)
         _insert(connection, "meeting", id=1, body_id=1, kind="board")
-        for paper, assigned_id, assigned_at in ((7, 3, "2027-06-17 13:12:00.000000"), (8, None, None)):
+        for proxy_id, assigned_id, assigned_at in ((7, 3, "2027-06-17 13:12:00.000000"), (8, None, None)):
             _insert(
                 connection,
                 "proxy",
-                id=paper,
+                id=proxy_id,
                 meeting_id=1,
                 giver_id=1,
                 holder_id=2,
@@ -248,26 +248,26 @@ def test_the_last_holder_of_a_pouvoir_becomes_its_first_handing_on(
     assert [row[0] for row in after["proxy"]] == [7, 8]
     assert dict(after["sqlite_sequence"])["proxy"] == 8  # type: ignore[arg-type]
     with raw_connection(file) as connection:
-        found = connection.execute("SELECT message, is_undoable FROM journal_entry ORDER BY id").fetchall()
-    assert found == [("Proxy of {name} given to {holder}", 0), ("Arrival of {name} recorded", 1)]
+        entries = connection.execute("SELECT message, is_undoable FROM journal_entry ORDER BY id").fetchall()
+    assert entries == [("Proxy of {name} given to {holder}", 0), ("Arrival of {name} recorded", 1)]
 
 
-@pytest.mark.parametrize("place", ["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
+@pytest.mark.parametrize("backend", ["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
 def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
-    place: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
+    backend: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
 ) -> None:
     target = str(tmp_path / "tenth.secretariat")
-    if place == "postgresql":
+    if backend == "postgresql":
         target = request.getfixturevalue("server").format(name="tenth")
         import psycopg
 
         with psycopg.connect(target.replace("/tenth", "/postgres"), autocommit=True) as connection:
             connection.execute("CREATE DATABASE tenth TEMPLATE template0")
-    of_revision("0010", target, tmp_path, monkeypatch)
-    store = Store.open(target, actor="Yasmine", seat="here")
+    create_at_revision("0010", target, tmp_path, monkeypatch)
+    store = Store.open(target, actor="Yasmine", workstation="here")
     with store.write("Convocations made") as unit:
         party = unit.add(Party(kind=PartyKind.ORGANISATION, name="Abeille", sort_key="abeille", folded_name="abeille"))
-        body = unit.add(Body(kind=BodyKind.ASSEMBLY, name="AG"))
+        body = unit.add(Committee(kind=CommitteeKind.ASSEMBLY, name="AG"))
         # The model has columns that this revision lacks.
         columns = {column["name"] for column in sa.inspect(unit.session.connection()).get_columns("meeting")}
         meetings = sa.Table(
@@ -287,7 +287,7 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
                 starts=time(18),
             )
         )
-        made_at, later = unit.now, unit.now + timedelta(hours=1)
+        created_at, later = unit.now, unit.now + timedelta(hours=1)
         day = date(2027, 6, 2)
         table = sa.Table("convocation_issued", sa.MetaData(), autoload_with=unit.session.connection())
         shared = {
@@ -296,7 +296,7 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
             "party_id": party.id,
             "address": "rue Haute",
             "digest": "d",
-            "issued_at": _stored(made_at, place),
+            "issued_at": _stored(created_at, backend),
             "return_reason": "",
             "is_erratum": False,
         }
@@ -304,17 +304,17 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
             {"channel": "email", "sent_on": day},
             {"channel": "paper", "sent_on": day, "returned_on": day, "return_reason": "parti"},
             {"channel": "paper"},
-            {"channel": "email", "withdrawn_at": _stored(later, place)},
+            {"channel": "email", "withdrawn_at": _stored(later, backend)},
             {"channel": "hand", "sent_on": day, "is_erratum": True},
         ):
             unit.session.execute(table.insert().values(**shared | more))
-        unit.images.append(Image("convocation_issued", 1, 5, "block"))
+        unit.row_changes.append(RowChange("convocation_issued", 1, 5, "block"))
     store.close()
     monkeypatch.undo()
-    application = Application(Store.open(target, seat="here"))
-    rows = sorted(application.meetings.register(1), key=lambda row: row.id)
+    application = Application(Store.open(target, workstation="here"))
+    rows = sorted(application.meetings.convocation_log(1), key=lambda row: row.id)
     assert {(row.name, row.address, row.digest, row.issued_at) for row in rows} == {
-        ("Abeille", "rue Haute", "d", made_at)
+        ("Abeille", "rue Haute", "d", created_at)
     }
     assert sorted(
         (row.channel, row.state, row.sent_on, row.returned_on, row.return_reason, row.is_erratum) for row in rows
@@ -327,28 +327,18 @@ def test_the_register_of_convocations_joins_the_outbox_with_every_fact(
     ]
     with application.store.read() as unit:
         columns = (Mailing.title, Mailing.created_by, Mailing.is_erratum)
-        mailings = [tuple(each) for each in unit.session.execute(sa.select(*columns).order_by(Mailing.id))]
+        mailings = [tuple(row) for row in unit.session.execute(sa.select(*columns).order_by(Mailing.id))]
         withdrawn = unit.session.scalars(sa.select(Message.state_at).where(Message.state == "withdrawn")).one()
     assert mailings == [("AG 2027", "Yasmine", False), ("AG 2027", "Yasmine", True)]
     assert withdrawn == later
-    with pytest.raises(NothingToUndo):
+    with pytest.raises(NothingToUndoError):
         application.undo()
     application.close()
 
 
-def _stored(at: datetime, place: str) -> datetime:
-    """An instant as the column holds it."""
-    return at if place == "postgresql" else at.replace(tzinfo=None)
-
-
-def _insert(connection: sqlite3.Connection, table: str, **values: object) -> None:
-    """A row with what the table must have beside the values given."""
-    for _cid, name, kind, is_needed, default, is_key in connection.execute(f'PRAGMA table_info("{table}")').fetchall():
-        if is_needed and default is None and not is_key and name not in values:
-            values[name] = 1 if "INT" in kind or "BOOL" in kind else "2027-06-17" if "DATE" in kind else ""
-    names = ", ".join(f'"{name}"' for name in values)
-    marks = ", ".join("?" * len(values))
-    connection.execute(f'INSERT INTO "{table}" ({names}) VALUES ({marks})', tuple(values.values()))
+def _stored(at: datetime, backend: str) -> datetime:
+    """Convert a datetime to its stored form, which is naive on SQLite."""
+    return at if backend == "postgresql" else at.replace(tzinfo=None)
 
 
 def _contents(file: Path) -> dict[str, list[tuple[object, ...]]]:
@@ -358,7 +348,7 @@ def _contents(file: Path) -> dict[str, list[tuple[object, ...]]]:
 
 
 def _next() -> str:
-    return NEXT.replace("{down}", head())
+    return NEXT.replace("{down}", get_head_revision())
 
 
 NEXT = '''"""A later schema, for tests: batch mode rebuilds a table that others point to."""

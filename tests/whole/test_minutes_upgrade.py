@@ -9,11 +9,11 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation
+from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.store import Store
+from secretariat.db.undo import NothingToUndoError
 from secretariat.meetings.rules import MinutesState
-from secretariat.store.plain import raw_connection
-from secretariat.store.store import Store
-from secretariat.store.undo import NothingToUndo
-from tests.helpers.revisions import of_revision
+from tests.helpers.revisions import create_at_revision
 
 _MEETING = """
     INSERT INTO meeting (id, version, reference, body_id, kind, title, held_on, starts, time_zone, room, street,
@@ -35,7 +35,7 @@ def test_minutes_between_two_former_states_go_on_from_a_sensible_one(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     file = tmp_path / "old.secretariat"
-    of_revision("0023", file, tmp_path, monkeypatch)
+    create_at_revision("0023", file, tmp_path, monkeypatch)
     monkeypatch.undo()
     former = (("submitted", None, None), ("approved", "2020-06-01", None), ("signed", "2020-06-01", "2020-06-02"))
     with raw_connection(file, mode="rw") as connection:
@@ -46,18 +46,18 @@ def test_minutes_between_two_former_states_go_on_from_a_sensible_one(
             connection.execute(_MINUTES, values)
         connection.execute(_STEP)
         connection.commit()
-    app = Application(Store.open(file, seat="s"))
+    app = Application(Store.open(file, workstation="s"))
     try:
         app.association.create_association(CreateAssociation(name="Arvenne Numérique"))
         draft, signed, approved = MinutesState.DRAFT, MinutesState.SIGNED, MinutesState.APPROVED
-        assert [app.register.approval(each).state for each in (1, 2, 3)] == [draft, draft, approved]
-        with pytest.raises(NothingToUndo):
+        assert [app.minute_book.approval(meeting_id).state for meeting_id in (1, 2, 3)] == [draft, draft, approved]
+        with pytest.raises(NothingToUndoError):
             app.undo(1)
-        for each in (1, 2):
-            app.register.sign(each)
-        assert [app.register.approval(each).state for each in (1, 2)] == [signed, approved]
-        app.register.seal(3)
-        assert [each.signed_on for each in app.register.approval(3).papers] == [date(2020, 6, 2)]
-        assert app.register.verify() is None
+        for meeting_id in (1, 2):
+            app.minute_book.sign(meeting_id)
+        assert [app.minute_book.approval(meeting_id).state for meeting_id in (1, 2)] == [signed, approved]
+        app.minute_book.seal(3)
+        assert [document.signed_on for document in app.minute_book.approval(3).documents] == [date(2020, 6, 2)]
+        assert app.minute_book.verify() is None
     finally:
-        app.let_go()
+        app.close_without_backup()

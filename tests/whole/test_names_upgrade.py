@@ -6,15 +6,15 @@ from pathlib import Path
 
 import pytest
 
-from secretariat.store.plain import raw_connection
-from secretariat.store.store import Store
-from tests.helpers.revisions import of_revision
-from tests.whole.test_migrations import _insert
+from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.store import Store
+from tests.helpers.revisions import create_at_revision
+from tests.helpers.whole.migrations import _insert
 
 
 def test_the_former_names_of_an_older_file_are_kept_one_by_one(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     file = tmp_path / "old.secretariat"
-    of_revision("0024", file, tmp_path, monkeypatch)
+    create_at_revision("0024", file, tmp_path, monkeypatch)
     monkeypatch.undo()
     with raw_connection(file, mode="rw") as connection:
         extra = '{"formerly": "Bocage ; Au Bon Pain", "sponsor": "Léa"}'

@@ -46,14 +46,14 @@ def test_what_breaks_is_told_with_the_version_that_was_tried(
     monkeypatch.setattr(newest, "newer_libraries", lambda folder: ["babel==99", "reportlab==98"])
     monkeypatch.setattr(newest, "passes", lambda some, folder: "babel==99" not in some)
     assert newest.main() == 1
-    told = capsys.readouterr().out
-    assert f"BROKEN BY babel==99 (tried: {newest.version_here('babel')})" in told
-    assert "BROKEN BY reportlab" not in told
+    output = capsys.readouterr().out
+    assert f"BROKEN BY babel==99 (tried: {newest.version_here('babel')})" in output
+    assert "BROKEN BY reportlab" not in output
 
 
 def test_a_library_is_tried_with_its_compiled_half() -> None:
-    found = newest.in_pairs(["psycopg-binary==3.3", "babel==2.19", "psycopg==3.3"])
-    assert found == ["babel==2.19", "psycopg-binary==3.3 psycopg==3.3"]
+    pairs = newest.in_pairs(["psycopg-binary==3.3", "babel==2.19", "psycopg==3.3"])
+    assert pairs == ["babel==2.19", "psycopg-binary==3.3 psycopg==3.3"]
 
 
 def test_no_library_is_blamed_for_tests_that_fail_without_it() -> None:

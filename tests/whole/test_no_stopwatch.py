@@ -8,16 +8,16 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[1]
 STOPWATCH = re.compile(r"\b(?:perf_counter|monotonic|process_time|thread_time|time\.time|QElapsedTimer)\(")
 WITH_ONE = {
-    "helpers/effort.py": "compares two works in the same run",
-    "helpers/at_work.py": "lets a program live for a while before it is killed",
-    "helpers/killing.py": "learns how long each stage of a work takes here, to break it off within",
-    "whole/kill_sitting.py": "lets a program live for a while before it is killed",
+    "helpers/relative_timing.py": "compares two works in the same run",
+    "helpers/writer_process.py": "lets a program live for a while before it is killed",
+    "helpers/random_kills.py": "learns how long each stage of a work takes here, to break it off within",
+    "whole/kill_live_meeting.py": "lets a program live for a while before it is killed",
     "whole/test_kill_restore.py": "learns how long a restoring takes here, to break it off within",
-    "base/test_apart.py": "tells a reader that was stopped from one whose two minutes were over",
+    "core/test_sandbox.py": "tells a reader that was stopped from one whose two minutes were over",
     "services/test_damaged_files.py": "calls a minute on one small file a hang",
 }
 
 
 def test_no_test_reads_a_stopwatch() -> None:
-    found = [path for path in ROOT.rglob("*.py") if STOPWATCH.search(path.read_text("utf-8"))]
-    assert {path.relative_to(ROOT).as_posix() for path in found} == set(WITH_ONE)
+    offenders = [path for path in ROOT.rglob("*.py") if STOPWATCH.search(path.read_text("utf-8"))]
+    assert {path.relative_to(ROOT).as_posix() for path in offenders} == set(WITH_ONE)

@@ -10,11 +10,11 @@ import pytest
 import sqlalchemy as sa
 
 from secretariat.application import Application
-from secretariat.store.journal import Image
-from secretariat.store.store import Store
-from tests.helpers.revisions import of_revision
+from secretariat.db.change_journal import RowChange
+from secretariat.db.store import Store
+from tests.helpers.revisions import create_at_revision
 
-SAID = [["2027-03-01", "Le comptable est absent", ""], ["2027-03-08", "Paiera le 15", "2027-03-15"]]
+EXCHANGES = [["2027-03-01", "Le comptable est absent", ""], ["2027-03-08", "Paiera le 15", "2027-03-15"]]
 _ANY = {bool: False, int: 1, str: "1", date: date(2027, 1, 1)}
 _GIVEN = {
     "association": {"time_zone": "Pacific/Noumea"},
@@ -23,39 +23,41 @@ _GIVEN = {
     "membership": {},
     "scale": {},
     "campaign": {},
-    "due": {"exchanges": json.dumps(SAID)},
+    "due": {"exchanges": json.dumps(EXCHANGES)},
 }
 
 
-@pytest.mark.parametrize("place", ["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
+@pytest.mark.parametrize("backend", ["sqlite", pytest.param("postgresql", marks=pytest.mark.postgresql)])
 def test_exchanges_become_notes_and_the_last_one_can_still_be_undone(
-    place: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
+    backend: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
 ) -> None:
     target = str(tmp_path / "old.secretariat")
-    if place == "postgresql":
+    if backend == "postgresql":
         import psycopg
 
         target = request.getfixturevalue("server").format(name="oldnotes")
         with psycopg.connect(target.replace("/oldnotes", "/postgres"), autocommit=True) as connection:
             connection.execute("CREATE DATABASE oldnotes TEMPLATE template0")
-    of_revision("0024", target, tmp_path, monkeypatch)
+    create_at_revision("0024", target, tmp_path, monkeypatch)
     store = Store.open(target, actor="Camille Morel")
     with store.write("Exchange with {name} noted", name="Caillou") as unit:
         for name, given in _GIVEN.items():
             table = sa.Table(name, sa.MetaData(), autoload_with=unit.session.connection(), resolve_fks=False)
-            needed = {each.name: _ANY[each.type.python_type] for each in table.columns if not each.nullable}
+            needed = {column.name: _ANY[column.type.python_type] for column in table.columns if not column.nullable}
             unit.session.execute(table.insert().values(needed | given))
-        unit.images.append(Image("due", 1, 1, "update", {"exchanges": SAID[:1]}, {"exchanges": SAID}))
+        unit.row_changes.append(
+            RowChange("due", 1, 1, "update", {"exchanges": EXCHANGES[:1]}, {"exchanges": EXCHANGES})
+        )
         noted_at = unit.now
     store.close()
     monkeypatch.undo()
     app = Application(Store.open(target))
-    before = {each.text: each for each in app.notes.notes_of(1)}
-    first, last = (before[text] for _day, text, _promised in SAID)
+    before = {note.text: note for note in app.notes.notes_of(1)}
+    first, last = (before[text] for _day, text, _promised in EXCHANGES)
     assert (last.at, last.author, last.promised_on) == (noted_at, "Camille Morel", date(2027, 3, 15))
     assert first.at.isoformat() == "2027-02-28T13:00:00+00:00", "1 March in Nouméa"
     app.undo()
     assert app.notes.notes_of(1) == (first,)
     app.redo()
     assert set(app.notes.notes_of(1)) == {first, last}
-    app.let_go()
+    app.close_without_backup()

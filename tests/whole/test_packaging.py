@@ -27,15 +27,17 @@ LINUX_ONLY = {"check-jsonschema", "grimp", "import-linter", "mypy", "ruff", "typ
 
 def _locked() -> dict[str, str]:
     lines = [line for line in LOCK.read_text("utf-8").splitlines() if line and not line.startswith("#")]
-    found = [re.fullmatch(r"([\w.-]+)==(\S+) --hash=sha256:[0-9a-f]{64}", line) for line in lines]
-    assert all(found), "each line of the lock is one version with one hash"
-    return {match[1]: match[2] for match in found if match}
+    matches = [re.fullmatch(r"([\w.-]+)==(\S+) --hash=sha256:[0-9a-f]{64}", line) for line in lines]
+    assert all(matches), "each line of the lock is one version with one hash"
+    return {match[1]: match[2] for match in matches if match}
 
 
 def _for_windows(lines: list[str]) -> dict[str, Requirement]:
     wanted = [Requirement(line) for line in lines if line.strip() and not line.startswith("#")]
     return {
-        canonicalize_name(each.name): each for each in wanted if each.marker is None or each.marker.evaluate(WINDOWS)
+        canonicalize_name(requirement.name): requirement
+        for requirement in wanted
+        if requirement.marker is None or requirement.marker.evaluate(WINDOWS)
     }
 
 
@@ -70,18 +72,18 @@ def test_the_built_program_can_speak_to_a_server_without_a_second_openssl(
     own = [f"libcrypto-3-x64-{number}.dll", f"libssl-3-x64-{number}.dll"]
     libpq = tmp_path / "libpq-1.dll"
     libpq.write_bytes(b"code" + b"\0".join(name.encode() for name in own) + b"\0code")
-    made = tmp_path / "made"
-    made.mkdir()
+    output_folder = tmp_path / "made"
+    output_folder.mkdir()
     asked = [(f"psycopg_binary.libs\\{name}", name, "BINARY") for name in (*own, "zlib.dll")]
     asked.append(("psycopg_binary.libs\\libpq-1.dll", str(libpq), "BINARY"))
-    kept = with_one_openssl(asked, made)
-    assert [place.split("\\")[1] for place, _source, _kind in kept] == ["zlib.dll", "libpq-1.dll"]
+    kept = with_one_openssl(asked, output_folder)
+    assert [destination.split("\\")[1] for destination, _source, _kind in kept] == ["zlib.dll", "libpq-1.dll"]
     changed = Path(kept[1][1]).read_bytes()
     assert len(changed) == libpq.stat().st_size  # nothing in it has moved
     assert [part for part in changed.split(b"\0") if part] == [b"codelibcrypto-3.dll", b"libssl-3.dll", b"code"]
     libpq.write_bytes(b"linked otherwise")
     with pytest.raises(ValueError, match="not for two"):
-        with_one_openssl(asked, made)
+        with_one_openssl(asked, output_folder)
 
 
 def test_the_vat_numbers_of_every_member_state_are_in_the_built_program(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -9,7 +9,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation
-from secretariat.store.store import Store
+from secretariat.db.store import Store
 
 REAL = Path(__file__).resolve().parents[3] / "shared" / "real"
 pytestmark = pytest.mark.skipif(not REAL.is_dir(), reason="the folder of real files is not beside this checkout")
@@ -23,11 +23,11 @@ EXPECTED = {
 @pytest.mark.parametrize("name", EXPECTED)
 def test_a_real_file_gives_its_members_once(name: str, tmp_path: Path) -> None:
     path = REAL / name
-    app = Application(Store.create(tmp_path / "a.secretariat", actor="A", seat="s"))
+    app = Application(Store.create(tmp_path / "a.secretariat", actor="A", workstation="s"))
     app.association.create_association(CreateAssociation(name="Les Amis du Marais"))
     try:
         assert app.imports.import_file(path).to_create == EXPECTED[name]
-        assert len(app.directory.rows()) == EXPECTED[name]
+        assert len(app.overview.rows()) == EXPECTED[name]
         again = app.imports.import_file(path)
         assert (again.to_create, again.to_change) == (0, 0)
     finally:
@@ -48,12 +48,12 @@ STATEMENTS = {  # lines, their sum, and those that cannot be read, as ``index.md
 @pytest.mark.parametrize("name", STATEMENTS)
 def test_a_real_statement_gives_its_sum_once(name: str, tmp_path: Path) -> None:
     count, total, unread = STATEMENTS[name]
-    app = Application(Store.create(tmp_path / "a.secretariat", actor="A", seat="s"))
+    app = Application(Store.create(tmp_path / "a.secretariat", actor="A", workstation="s"))
     app.association.create_association(CreateAssociation(name="Les Amis du Marais"))
     try:
         first, again = (app.bank.import_file(REAL / name) for _twice in range(2))
         assert (first.added_count, again.added_count) == (count, 0)
-        assert sum(each.unread_count for each in first.statements) == unread
+        assert sum(statement.unread_count for statement in first.statements) == unread
         assert sum(line.amount for line in app.bank.lines()) == Decimal(total)
     finally:
         app.close()

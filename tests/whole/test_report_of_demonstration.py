@@ -14,12 +14,12 @@ import pytest
 from sqlalchemy import select
 
 from secretariat.application import Application
-from secretariat.base.clock import FixedClock
-from secretariat.bodies.records import Body, Mandate
-from secretariat.bodies.rules import BodyKind
-from secretariat.reports.rows import ReportSheet
-from secretariat.reports.rules import Card, Unit
-from secretariat.store.store import Store
+from secretariat.committees.models import Committee, Mandate
+from secretariat.committees.rules import CommitteeKind
+from secretariat.core.clock import FixedClock
+from secretariat.db.store import Store
+from secretariat.reports.rows import ReportDetail
+from secretariat.reports.rules import FigureUnit, ReportCard
 
 _VIEWS = """
 WITH stay AS (SELECT * FROM membership WHERE state NOT IN ('candidate', 'prospect')),
@@ -124,82 +124,90 @@ _COUNTS = {
 
 def by_hand(file: Path, year: int) -> dict[str, tuple[int, int]]:
     """Value and whole of every figure that is not nothing."""
-    days, found = {"year": year, "first": f"{year}-01-01", "last": f"{year}-12-31"}, {}
+    days, counts = {"year": year, "first": f"{year}-01-01", "last": f"{year}-12-31"}, {}
     with closing(sqlite3.connect(file)) as connection:
         for key, count in _COUNTS.items():
             for row in connection.execute(f"{_VIEWS} SELECT {count}", days):
                 name, (value, whole, *_none) = (f"{key}{row[0]}", (row[1], 0)) if ":" in key else (key, (*row, 0))
-                found[name] = (value or 0, whole or 0)
-    if not any(found["left"]):  # built early in the year, the demonstration has no departure in it yet
+                counts[name] = (value or 0, whole or 0)
+    if not any(counts["left"]):  # built early in the year, the demonstration has no departure in it yet
         for key in ("first_members", "balance", "loyalty"):
-            del found[key]
-    return {key: pair for key, pair in found.items() if any(pair)}
+            del counts[key]
+    return {key: pair for key, pair in counts.items() if any(pair)}
 
 
 @pytest.fixture(scope="module")
 def app(demonstration: Path, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application]:
-    """The demonstration, once its year is over."""
+    """Open the demo association on 2 January after its last campaign."""
     file = shutil.copy(demonstration, tmp_path_factory.mktemp("report") / "demo.secretariat")
     with closing(sqlite3.connect(file)) as connection:
         (year,) = connection.execute("SELECT max(year) FROM campaign").fetchone()
     opened = Application(Store.open(file, clock=FixedClock(datetime(year + 1, 1, 2, tzinfo=UTC))))
     yield opened
-    opened.let_go()
+    opened.close_without_backup()
 
 
 @pytest.fixture(scope="module")
-def sheet(app: Application) -> ReportSheet:
-    return app.reports.sheet(app.today.year - 1)
+def detail(app: Application) -> ReportDetail:
+    return app.reports.detail(app.today.year - 1)
 
 
-def test_it_gives_the_figures_that_the_network_publishes(sheet: ReportSheet) -> None:
-    assert [sheet.report.value(key) for key in ("members", "jobs", "events", "areas")] == [184, 9891, 110, 4]
+def test_it_gives_the_figures_that_the_network_publishes(detail: ReportDetail) -> None:
+    assert [detail.report.value(key) for key in ("members", "jobs", "events", "areas")] == [184, 9891, 110, 4]
 
 
-def test_each_figure_of_both_years_equals_a_count_by_hand(app: Application, sheet: ReportSheet) -> None:
-    report, file = sheet.report, Path(app.store.target)
-    counted = {each.key: (each.value, each.whole or 0) for each in report.figures if each.value or each.whole}
+def test_each_figure_of_both_years_equals_a_count_by_hand(app: Application, detail: ReportDetail) -> None:
+    report, file = detail.report, Path(app.store.target)
+    counted = {
+        figure.key: (figure.value, figure.whole or 0) for figure in report.figures if figure.value or figure.whole
+    }
     assert counted == by_hand(file, report.year)
     before = by_hand(file, report.year - 1)
-    compared = [each for each in report.figures if each.indicator.card is not Card.YEARS]
-    assert {each.key: (each.before or 0, each.before_whole or 0) for each in compared} == {
-        each.key: before.get(each.key, (0, 0)) for each in compared
+    compared = [figure for figure in report.figures if figure.indicator.card is not ReportCard.YEARS]
+    assert {figure.key: (figure.before or 0, figure.before_whole or 0) for figure in compared} == {
+        figure.key: before.get(figure.key, (0, 0)) for figure in compared
     }
 
 
 def test_the_board_of_the_demonstration_sits_for_active_members(app: Application) -> None:
-    states = {row.id: row.state for row in app.directory.rows()}
+    states = {row.id: row.state for row in app.overview.rows()}
     with app.store.read() as unit:
         sitting = (
             select(Mandate.organisation_id)
-            .join(Body, Body.id == Mandate.body_id)
-            .where(Body.kind == BodyKind.BOARD, Mandate.ended_on.is_(None), Mandate.organisation_id.is_not(None))
+            .join(Committee, Committee.id == Mandate.body_id)
+            .where(
+                Committee.kind == CommitteeKind.BOARD, Mandate.ended_on.is_(None), Mandate.organisation_id.is_not(None)
+            )
         )
-        assert {states[each] for each in unit.session.scalars(sitting) if each} == {"active"}
+        assert {states[party_id] for party_id in unit.session.scalars(sitting) if party_id} == {"active"}
 
 
-def test_each_figure_is_its_lines_and_each_card_adds_up(sheet: ReportSheet) -> None:
-    report = sheet.report
+def test_each_figure_is_its_lines_and_each_card_adds_up(detail: ReportDetail) -> None:
+    report = detail.report
     for figure in report.figures:
-        lines = sheet.lines[figure.key]
+        lines = detail.lines[figure.key]
         is_a_sum = figure.value == sum(line.amount or 0 for line in lines)
-        assert is_a_sum or (figure.unit in (Unit.COUNT, Unit.RATE) and figure.value == len(lines)), figure.key
+        assert is_a_sum or (figure.unit in (FigureUnit.COUNT, FigureUnit.RATE) and figure.value == len(lines)), (
+            figure.key
+        )
     for total, cards in (
-        ("participations", (Card.KINDS, Card.AREAS, Card.MONTHS)),
-        ("jobs", (Card.JOBS,)),
-        ("collected", (Card.DUES,)),
-        ("members", (Card.COMERS, Card.PLACES, Card.SIZES, Card.CATEGORIES)),
-        ("sittings", (Card.MEETINGS,)),
-        ("subsidies", (Card.FUNDERS,)),
+        ("participations", (ReportCard.KINDS, ReportCard.AREAS, ReportCard.MONTHS)),
+        ("jobs", (ReportCard.JOBS,)),
+        ("collected", (ReportCard.DUES,)),
+        ("members", (ReportCard.COMERS, ReportCard.PLACES, ReportCard.SIZES, ReportCard.CATEGORIES)),
+        ("sittings", (ReportCard.MEETINGS,)),
+        ("subsidies", (ReportCard.FUNDERS,)),
     ):
-        assert {sum(each.value for each in report.of(card)) for card in cards} == {report.value(total)}
+        assert {sum(figure.value for figure in report.get_card_figures(card)) for card in cards} == {
+            report.value(total)
+        }
 
 
 def test_the_year_before_the_last_assembly_is_believable_and_was_approved(app: Application) -> None:
     held = [row for row in app.meetings.meetings() if "-AGO-" in row.reference and row.state == "closed"]
     report = app.reports.report(max(row.held_on.year for row in held))
-    head = {each.key: each for each in report.of(Card.HEAD)}
+    head = {figure.key: figure for figure in report.get_card_figures(ReportCard.HEAD)}
     assert (head["events"].before, 3500 < (head["participations"].before or 0) < 6000) == (104, True)
-    approved = app.reports.sheet(report.year - 1)
+    approved = app.reports.detail(report.year - 1)
     assert (approved.report.approved_on is not None, approved.changed) == (True, ())
     assert app.reports.write_pdf(report, io.BytesIO()) == 6

@@ -21,7 +21,7 @@ Steps = list[tuple[str, ...]]
 
 @pytest.fixture
 def steps(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Steps:
-    """A folder of its own in which nothing is prepared yet; the steps that a start would take are noted."""
+    """Point ``run`` at a fresh folder and record setup commands instead of running them."""
     taken: Steps = []
     for name in ("FOLDER", "VENV", "READY", "TRIED"):
         monkeypatch.setattr(run, name, tmp_path / "mes programmes été" / getattr(run, name).name)
@@ -32,9 +32,9 @@ def steps(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Steps:
 
 
 def _taken(steps: Steps) -> list[str]:
-    said = [" ".join(step[2:4]) if step[2] == "venv" else step[-1] for step in steps]
+    commands = [" ".join(step[2:4]) if step[2] == "venv" else step[-1] for step in steps]
     steps.clear()
-    return said
+    return commands
 
 
 def test_a_second_start_prepares_nothing(steps: Steps) -> None:
@@ -83,12 +83,12 @@ def test_an_interrupted_preparation_is_begun_again(steps: Steps, extra: str, mon
 
 
 def test_two_starts_at_once_prepare_one_after_the_other(steps: Steps, monkeypatch: pytest.MonkeyPatch) -> None:
-    is_told = threading.Event()
-    monkeypatch.setattr(run, "say", lambda sentence: is_told.set() if "en cours" in sentence else None)
+    notified = threading.Event()
+    monkeypatch.setattr(run, "say", lambda sentence: notified.set() if "en cours" in sentence else None)
     second = threading.Thread(target=run.prepare, args=("",))
     with run.alone():
         second.start()
-        assert is_told.wait(60)
+        assert notified.wait(60)
         assert steps == []
     second.join(60)
     assert _taken(steps) == ["venv --clear", "."]
@@ -117,66 +117,72 @@ def test_an_unknown_word_names_the_two_commands() -> None:
 
 
 @pytest.fixture
-def bare(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """A Debian without the libraries that Qt asks for; what would be run there is noted."""
-    said: list[str] = []
+def missing_libraries(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[str]:
+    """Simulate Debian without Qt's system libraries and record commands instead of running them."""
+    commands: list[str] = []
     plugins = tmp_path / "lib" / "python3.11" / "site-packages" / "PySide6" / "Qt" / "plugins" / "platforms"
     plugins.mkdir(parents=True)
     (plugins / "libqxcb.so").write_bytes(b"")  # no library: it cannot be loaded
 
     def note(command: list[str], **_options: Any) -> subprocess.CompletedProcess[str]:
-        said.append(" ".join(command))
+        commands.append(" ".join(command))
         return subprocess.CompletedProcess(command, 0)
 
     monkeypatch.setattr(run, "VENV", tmp_path)
     monkeypatch.setattr(run.subprocess, "run", note)
     monkeypatch.setattr(run.shutil, "which", lambda name: f"/usr/bin/{name}")
-    return said
+    return commands
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Qt asks Windows for nothing")
 def test_libraries_of_the_system_are_installed_where_that_is_allowed(
-    bare: list[str], monkeypatch: pytest.MonkeyPatch
+    missing_libraries: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 0)
     run.need_qt("offscreen")
-    assert bare == []
+    assert missing_libraries == []
     run.need_qt("xcb")
-    assert bare[0].startswith("apt-get update")
-    assert "libxcb-cursor0" in bare[1]
+    assert missing_libraries[0].startswith("apt-get update")
+    assert "libxcb-cursor0" in missing_libraries[1]
 
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Qt asks Windows for nothing")
-def test_elsewhere_the_one_line_to_type_is_told(bare: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
+def test_elsewhere_the_one_line_to_type_is_told(missing_libraries: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
     with pytest.raises(SystemExit, match=r'(?m)^    sudo sh -c "apt-get update; apt-get install .*libegl1.*"$'):
         run.need_qt("xcb")
-    assert bare == []
+    assert missing_libraries == []
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="other systems have no package of it")
 @pytest.mark.parametrize(("user", "installed"), [(0, True), (1000, False)])
 def test_the_server_of_the_tests_is_installed_or_they_go_on_without_it(
-    bare: list[str], monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], user: int, installed: bool
+    missing_libraries: list[str],
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+    user: int,
+    installed: bool,
 ) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: user)
     run.need_server()
-    assert bare == []  # it is there
+    assert missing_libraries == []  # it is there
     monkeypatch.setattr(run.shutil, "which", lambda name: None if name == "initdb" else f"/usr/bin/{name}")
     monkeypatch.setattr(run.Path, "glob", lambda *_: iter(()))
     run.need_server()
-    assert any(line.endswith(" postgresql") for line in bare) == installed
+    assert any(line.endswith(" postgresql") for line in missing_libraries) == installed
     assert ("laissés de côté" in capsys.readouterr().err) != installed
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="other systems have no package of it")
-def test_the_browser_of_the_tests_is_seen_to_in_the_same_way(bare: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
+def test_the_browser_of_the_tests_is_seen_to_in_the_same_way(
+    missing_libraries: list[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 0)
     run.need_browser()
-    assert bare == []  # it is there
+    assert missing_libraries == []  # it is there
     monkeypatch.setattr(run.shutil, "which", lambda name: None if name in run.BROWSERS else f"/usr/bin/{name}")
     run.need_browser()
-    assert bare[-1].endswith(" chromium")
+    assert missing_libraries[-1].endswith(" chromium")
 
 
 @pytest.mark.parametrize(("options", "expected"), [([], []), (["--all"], ["postgresql", "chromium"])])
@@ -191,7 +197,7 @@ def test_only_the_full_level_installs_postgresql_and_chromium(options: list[str]
 
 
 def test_a_python_without_environments_tells_its_package(
-    steps: Steps, bare: list[str], monkeypatch: pytest.MonkeyPatch
+    steps: Steps, missing_libraries: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(os, "geteuid", lambda: 1000, raising=False)
     monkeypatch.setattr(run.importlib.util, "find_spec", lambda name: None)

@@ -48,11 +48,11 @@ def test_a_check_that_fails_is_reported_and_the_others_still_run(tmp_path: Path)
 
 @pytest.mark.parametrize("error", [SystemExit, KeyboardInterrupt, GeneratorExit])
 def test_a_check_cannot_leave_the_test_early(tmp_path: Path, error: type[BaseException]) -> None:
-    def leaving(_state: dict[str, Any]) -> str:
+    def raising_step(_state: dict[str, Any]) -> str:
         raise error
 
     report = tmp_path / "report.txt"
-    assert run_self_test(str(report), (("leaving", leaving), ("fine", _fine))) == FAILED
+    assert run_self_test(str(report), (("leaving", raising_step), ("fine", _fine))) == FAILED
     assert "ok      fine" in report.read_text("utf-8")
 
 
@@ -99,7 +99,7 @@ def test_a_report_that_cannot_be_written_ends_with_a_code_of_its_own(tmp_path: P
 
 def test_it_leaves_the_settings_of_this_seat_alone(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def spoiling(_state: dict[str, Any]) -> str:
-        from secretariat.base.settings import load_settings
+        from secretariat.core.settings import load_settings
 
         load_settings().save()
         return "saved"

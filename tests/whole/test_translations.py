@@ -11,7 +11,7 @@ import pytest
 from babel.messages.catalog import Message
 from babel.messages.pofile import read_po
 
-from secretariat.base.catalogues import refresh, source_messages
+from secretariat.core.catalogues import extract_messages, update_catalogue
 
 ROOT = Path(__file__).resolve().parents[2]
 FRENCH = ROOT / "resources" / "locale" / "fr.po"
@@ -32,10 +32,10 @@ def _placeholders(text: str) -> set[str]:
 
 
 def test_every_message_of_the_sources_has_its_french_and_none_is_stale(tmp_path: Path) -> None:
-    """``python -m secretariat.base.catalogues`` writes what is missing here and takes away what is not asked for."""
+    """``python -m secretariat.core.catalogues`` writes what is missing here and takes away what is not asked for."""
     copy = tmp_path / "fr.po"
     copy.write_bytes(FRENCH.read_bytes())
-    assert not refresh(copy, source_messages(ROOT / "secretariat"))
+    assert not update_catalogue(copy, extract_messages(ROOT / "secretariat"))
     assert copy.read_bytes().splitlines()[16:] == FRENCH.read_bytes().splitlines()[16:]
     assert not any(entry.fuzzy for entry in _entries())
 

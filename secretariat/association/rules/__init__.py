@@ -1,16 +1,6 @@
-"""The association's rules: their words, what statutes may set, and what they make of a day."""
+"""Define the association's business rules: enums, statute parameters, quorum, dates and QR codes."""
 
-from secretariat.association.rules.days import (
-    Period,
-    earliest_second_date,
-    last_sending_date,
-    membership_period,
-    quorum_threshold,
-    quorum_within,
-)
-from secretariat.association.rules.parameters import PARAMETER_OF, PARAMETERS, Parameter, ParameterType
-from secretariat.association.rules.statutes import Statutes, resolve
-from secretariat.association.rules.words import (
+from secretariat.association.rules.enums import (
     ASSEMBLIES,
     MAJORITY_BASE_LABELS,
     MEETING_KIND_LABELS,
@@ -20,8 +10,8 @@ from secretariat.association.rules.words import (
     YEAR_KIND_LABELS,
     BlankProxies,
     ConveningOrgan,
-    EmptyCollege,
-    HolderLeaves,
+    EmptyCollegePolicy,
+    HolderDeparturePolicy,
     MajorityBase,
     MeetingKind,
     NoticeMode,
@@ -32,3 +22,18 @@ from secretariat.association.rules.words import (
     TieBreak,
     YearKind,
 )
+from secretariat.association.rules.quorum_and_dates import (
+    MembershipPeriod,
+    clamp_quorum,
+    compute_earliest_second_meeting_date,
+    compute_membership_period,
+    compute_quorum_threshold,
+    compute_sending_deadline,
+)
+from secretariat.association.rules.statute_parameters import (
+    PARAMETERS,
+    PARAMETERS_BY_NAME,
+    ParameterType,
+    StatuteParameterSpec,
+)
+from secretariat.association.rules.statutes import Statutes, resolve_statutes

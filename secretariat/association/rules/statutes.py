@@ -1,4 +1,4 @@
-"""The rules that hold for one meeting, and how they are found for a day."""
+"""Resolve the statute rules in force for a kind of meeting on a date."""
 
 from __future__ import annotations
 
@@ -12,14 +12,12 @@ from fractions import Fraction
 from functools import lru_cache
 from typing import Any, Protocol, TypeVar
 
-from secretariat.association.rules.days import quorum_threshold
-from secretariat.association.rules.parameters import PARAMETER_OF, PARAMETERS
-from secretariat.association.rules.words import (
+from secretariat.association.rules.enums import (
     ASSEMBLIES,
     BlankProxies,
     ConveningOrgan,
-    EmptyCollege,
-    HolderLeaves,
+    EmptyCollegePolicy,
+    HolderDeparturePolicy,
     MajorityBase,
     MeetingKind,
     NoticeMode,
@@ -27,24 +25,26 @@ from secretariat.association.rules.words import (
     ReferenceDay,
     TieBreak,
 )
-from secretariat.base.dates import add_months
+from secretariat.association.rules.quorum_and_dates import compute_quorum_threshold
+from secretariat.association.rules.statute_parameters import PARAMETERS, PARAMETERS_BY_NAME
+from secretariat.core.dates import add_months
 
-_BARE_ARTICLE = re.compile(r"\d|[IVXL]+\b")
+_ARTICLE_NUMBER = re.compile(r"\d|[IVXL]+\b")
 
 
-def article_name(typed: str) -> str:
-    """« art. 12 » for « 12 »: whoever is asked for the article types its number; other wordings as they were typed."""
-    article = typed.strip()
-    return f"art.\u00a0{article}" if _BARE_ARTICLE.match(article) else article
+def format_article(text: str) -> str:
+    """Prefix an article number with « art. »; return any other text stripped but unchanged."""
+    article = text.strip()
+    return f"art.\u00a0{article}" if _ARTICLE_NUMBER.match(article) else article
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Statutes:
-    """The rules that hold for one meeting; ``articles`` gives the article of a rule by the rule's name.
+    """Hold the statute rules that apply to one meeting; ``articles`` maps rule names to articles.
 
-    ``max_proxies`` None means as many as one likes (AG-15); ``quorum`` None means that there is none (AG-19).
-    A majority is ``majority`` of ``majority_base``, « more than » it when strict (AG-24). ``unsaid`` names the rules
-    that the association did not record: their values are those of the law (decision 046).
+    ``max_proxies`` None means no limit (AG-15); ``quorum`` None means no quorum (AG-19). A vote needs the fraction
+    ``majority`` of ``majority_base``, or more than that if strict (AG-24). ``unsaid`` names the rules that the
+    association did not record, which take their legal defaults (decision 046).
     """
 
     notice_days: int = 15
@@ -73,7 +73,7 @@ class Statutes:
     requires_attendance: bool = False
     one_vote_each: bool = False
     votes_by_college: bool = False
-    empty_college: EmptyCollege = EmptyCollege.LOST
+    empty_college: EmptyCollegePolicy = EmptyCollegePolicy.LOST
     quorum: Fraction | None = None
     quorum_is_strict: bool = False
     quorum_plus_one: bool = False
@@ -98,7 +98,7 @@ class Statutes:
     proxies_carry_over: bool = False
     proxies_pass_on: bool = False
     blank_proxies: BlankProxies = BlankProxies.VOID
-    holder_leaves: HolderLeaves = HolderLeaves.SUSPEND
+    holder_leaves: HolderDeparturePolicy = HolderDeparturePolicy.SUSPEND
     majority_base: MajorityBase = MajorityBase.EXPRESSED
     majority: Fraction | None = Fraction(1, 2)
     majority_is_strict: bool = True
@@ -138,42 +138,49 @@ class Statutes:
     articles: Mapping[str, str] = field(default_factory=dict)
     unsaid: frozenset[str] = frozenset()
 
-    def says(self, *names: str) -> bool:
-        """Whether the association recorded one of these rules; only then may a paper give it as theirs."""
+    def specifies(self, *names: str) -> bool:
+        """Return whether the association recorded any of these rules; only then may documents cite it."""
         return not self.unsaid.issuperset(names)
 
     @property
-    def says_clear_days(self) -> bool:
-        return self.notice_mode is NoticeMode.CLEAR and self.says("notice_mode")
+    def specifies_clear_days(self) -> bool:
+        return self.notice_mode is NoticeMode.CLEAR and self.specifies("notice_mode")
 
     @property
-    def counts_cautiously(self) -> bool:
-        """Days of which nothing is said are counted as clear ones, and never called so."""
-        return self.notice_mode is NoticeMode.CLEAR and not self.says("notice_mode")
+    def assumes_clear_days(self) -> bool:
+        """Return whether notice is counted in clear days only because the statutes are silent.
+
+        Documents must not call them clear days in that case.
+        """
+        return self.notice_mode is NoticeMode.CLEAR and not self.specifies("notice_mode")
 
     @property
-    def says_majority(self) -> bool:
-        return self.says("majority", "majority_base", "majority_is_strict")
+    def specifies_majority(self) -> bool:
+        return self.specifies("majority", "majority_base", "majority_is_strict")
 
-    def notice_before(self, held_on: date) -> int:
-        """The days of notice of a meeting, months being those of the calendar."""
+    def compute_notice_days(self, held_on: date) -> int:
+        """Return the days of notice for a meeting on this date, converting calendar months to days."""
         return _days_before(held_on, self.notice_days, self.notice_months)
 
-    def candidacies_before(self, held_on: date) -> int:
-        """How many days before a meeting candidacies close; none where they are taken until the vote."""
+    def compute_candidacy_closing_days(self, held_on: date) -> int:
+        """Return how many days before a meeting candidacies close; 0 if they stay open until the vote."""
         return _days_before(held_on, self.candidacies_days, self.candidacies_months)
 
-    def lets_connect(self, *, has_link: bool) -> bool:
-        """Whether somebody comes in by video: silent statutes shut nobody out of a meeting convened with a link."""
-        return self.remote_allowed or (has_link and not self.says("remote_allowed"))
+    def allows_remote_attendance(self, *, has_link: bool) -> bool:
+        """Return whether attending by video is allowed; silent statutes allow it if the meeting has a link."""
+        return self.remote_allowed or (has_link and not self.specifies("remote_allowed"))
 
-    def askers_of_secrecy(self, present: int) -> int | None:
-        """How many of those present impose a secret ballot; None where nobody does (AG-26)."""
+    def compute_secret_ballot_threshold(self, present: int) -> int | None:
+        """Return how many of the people present can demand a secret ballot, or None if nobody can (AG-26)."""
         share = self.secret_if_asked_share
-        return self.secret_if_asked_by if share is None else max(1, quorum_threshold(present, share, is_strict=False))
+        return (
+            self.secret_if_asked_by
+            if share is None
+            else max(1, compute_quorum_threshold(present, share, is_strict=False))
+        )
 
-    def on_second_call(self) -> Statutes:
-        """The rules of a second meeting: no quorum or a reduced one where they say so, else the same (AG-11)."""
+    def for_second_meeting(self) -> Statutes:
+        """Return the rules for a second meeting, with the quorum reduced or removed if so provided (AG-11)."""
         if not self.second_without_quorum and self.second_quorum is None:
             return self
         reduced = None if self.second_without_quorum else self.second_quorum
@@ -186,21 +193,21 @@ class Statutes:
             dissolution_quorum=None,
         )
 
-    def to_change_statutes(self) -> Statutes:
-        """The rules of a vote that changes the statutes."""
+    def for_statute_amendment(self) -> Statutes:
+        """Return the rules for a vote that amends the statutes."""
         if self.statutes_quorum is None:
             return self
         return self._with_quorum(self.statutes_quorum, self.statutes_quorum_plus_one, "statutes_quorum")
 
-    def to_dissolve(self) -> Statutes:
-        """The rules of a vote that dissolves the association or merges it."""
+    def for_dissolution(self) -> Statutes:
+        """Return the rules for a vote that dissolves or merges the association."""
         rules = self
         if self.dissolution_quorum is not None:
             rules = self._with_quorum(self.dissolution_quorum, self.dissolution_quorum_plus_one, "dissolution_quorum")
         if self.dissolution_majority is None:
             return rules
         return replace(
-            rules._taking("majority", "dissolution_majority"),
+            rules._with_article_of("majority", "dissolution_majority"),
             majority=self.dissolution_majority,
             majority_is_strict=self.dissolution_majority_is_strict,
             majority_base=self.dissolution_majority_base,
@@ -208,7 +215,7 @@ class Statutes:
 
     def _with_quorum(self, share: Fraction | None, is_plus_one: bool, source: str) -> Statutes:
         return replace(
-            self._taking("quorum", source),
+            self._with_article_of("quorum", source),
             quorum=share,
             quorum_is_strict=is_plus_one,
             quorum_plus_one=is_plus_one,
@@ -216,14 +223,16 @@ class Statutes:
             quorum_cap=None,
         )
 
-    def _taking(self, name: str, source: str) -> Statutes:
-        """With the article of another rule for one that it replaces."""
+    def _with_article_of(self, name: str, source: str) -> Statutes:
+        """Return a copy in which the rule ``name`` is specified and cites the article of the rule ``source``."""
         articles = {**self.articles, name: self.articles.get(source, "")}
-        return replace(self, articles=_articles(articles), unsaid=self.unsaid - {name})
+        return replace(self, articles=_format_articles(articles), unsaid=self.unsaid - {name})
 
     def to_json(self) -> dict[str, Any]:
-        """Plain values, as a meeting keeps them from its convocation on."""
-        plain: dict[str, Any] = {each.name: getattr(self, each.name) for each in fields(self)}
+        """Return the rules as JSON-compatible values, as stored with a meeting once it is convened."""
+        plain: dict[str, Any] = {
+            statute_field.name: getattr(self, statute_field.name) for statute_field in fields(self)
+        }
         plain["articles"], plain["unsaid"] = dict(self.articles), sorted(self.unsaid)
         return {
             name: str(value) if isinstance(value, (enum.StrEnum, Fraction)) else value for name, value in plain.items()
@@ -231,17 +240,21 @@ class Statutes:
 
     @classmethod
     def from_json(cls, plain: Mapping[str, Any]) -> Statutes:
-        """The rules that :meth:`to_json` wrote; of a rule that it did not know yet, nothing was said."""
+        """Rebuild the rules from :meth:`to_json` output; missing rules count as unspecified."""
         return cls._from_text(json.dumps(plain))
 
     @classmethod
     @lru_cache(32)
     def _from_text(cls, text: str) -> Statutes:
-        """A sitting reads its rules again at each arrival and each vote."""
+        """Parse the rules from JSON; cached because a live meeting reloads them at each arrival and vote."""
         plain = json.loads(text)
-        values = {name: PARAMETER_OF[name].restore(value) for name, value in plain.items() if name in PARAMETER_OF}
-        unsaid = frozenset(plain.get("unsaid", ())) | (PARAMETER_OF.keys() - values.keys())
-        return cls(**values, articles=_articles(plain.get("articles", {})), unsaid=unsaid)
+        values = {
+            name: PARAMETERS_BY_NAME[name].deserialize(value)
+            for name, value in plain.items()
+            if name in PARAMETERS_BY_NAME
+        }
+        unsaid = frozenset(plain.get("unsaid", ())) | (PARAMETERS_BY_NAME.keys() - values.keys())
+        return cls(**values, articles=_format_articles(plain.get("articles", {})), unsaid=unsaid)
 
 
 def _days_before(held_on: date, days: int, months: int) -> int:
@@ -249,7 +262,7 @@ def _days_before(held_on: date, days: int, months: int) -> int:
 
 
 class DatedParameter(Protocol):
-    """What :func:`resolve` reads of a stored parameter."""
+    """Describe the attributes of a stored rule that :func:`resolve_statutes` needs."""
 
     @property
     def meeting_kind(self) -> MeetingKind: ...
@@ -268,33 +281,36 @@ class DatedParameter(Protocol):
 _Dated = TypeVar("_Dated", bound=DatedParameter)
 
 
-def in_force(parameters: Iterable[_Dated], kind: MeetingKind, on: date) -> dict[str, _Dated]:
-    """By name, the latest of what was recorded for one kind of meeting by a day, silences included."""
-    ours = (each for each in parameters if each.meeting_kind == kind and each.effective_on <= on)
-    return {each.name: each for each in sorted(ours, key=lambda each: each.effective_on)}
+def select_rules_in_force(parameters: Iterable[_Dated], kind: MeetingKind, on: date) -> dict[str, _Dated]:
+    """Return, by name, the latest rule effective on a date for a meeting kind, silent rules included."""
+    applicable = (rule for rule in parameters if rule.meeting_kind == kind and rule.effective_on <= on)
+    return {rule.name: rule for rule in sorted(applicable, key=lambda rule: rule.effective_on)}
 
 
-def resolve(parameters: Iterable[DatedParameter], kind: MeetingKind, on: date) -> Statutes:
-    """The rules for a kind of meeting as they stood on a day.
+def resolve_statutes(parameters: Iterable[DatedParameter], kind: MeetingKind, on: date) -> Statutes:
+    """Return the statute rules in force on a date for a kind of meeting.
 
-    For each rule the latest one in force counts. What the statutes do not say of an extraordinary or mixed assembly
-    is taken from the ordinary one; what they do not say at all, from the law.
+    The latest version of each rule wins. Extraordinary and mixed assemblies inherit unspecified rules from the ordinary
+    one; all other unspecified rules take their legal defaults.
     """
     recorded = tuple(parameters)
-    found: dict[str, DatedParameter] = {}
+    rules: dict[str, DatedParameter] = {}
     for layer in dict.fromkeys((MeetingKind.ORDINARY if kind in ASSEMBLIES else kind, kind)):
-        said = {name: each for name, each in in_force(recorded, layer, on).items() if not each.is_silent}
-        found = {name: each for name, each in found.items() if PARAMETER_OF[name].goes_with not in said}
-        found |= {name: each for name, each in said.items() if name in PARAMETER_OF}
+        specified = {
+            name: rule for name, rule in select_rules_in_force(recorded, layer, on).items() if not rule.is_silent
+        }
+        rules = {name: rule for name, rule in rules.items() if PARAMETERS_BY_NAME[name].goes_with not in specified}
+        rules |= {name: rule for name, rule in specified.items() if name in PARAMETERS_BY_NAME}
     values = {
-        each.name: each.restore(found[each.name].value) if each.name in found else each.default_for(kind)
-        for each in PARAMETERS
+        spec.name: spec.deserialize(rules[spec.name].value) if spec.name in rules else spec.default_for(kind)
+        for spec in PARAMETERS
     }
-    if "remote_allowed" in found and "quorum_counts_remote" not in found:  # who may take part by video is present
+    # attending by video counts as present
+    if "remote_allowed" in rules and "quorum_counts_remote" not in rules:
         values["quorum_counts_remote"] = values["remote_allowed"]
-    articles = _articles({name: each.article for name, each in found.items()})
-    return Statutes(**values, articles=articles, unsaid=frozenset(values.keys() - found.keys()))
+    articles = _format_articles({name: rule.article for name, rule in rules.items()})
+    return Statutes(**values, articles=articles, unsaid=frozenset(values.keys() - rules.keys()))
 
 
-def _articles(typed: Mapping[str, str]) -> dict[str, str]:
-    return {name: article_name(each) for name, each in typed.items() if each.strip()}
+def _format_articles(articles: Mapping[str, str]) -> dict[str, str]:
+    return {name: format_article(article) for name, article in articles.items() if article.strip()}

@@ -1,6 +1,6 @@
-"""What each line of the bank may be, the most likely first (domain 4.9). Everything is found by a look-up.
+"""Propose ranked matches for bank lines, using index lookups only (domain 4.9).
 
-A proposal is certain when it has a proof, and nothing else that is nearly as good could be meant.
+A proposal is certain if it has a proof and no alternative scores nearly as well.
 """
 
 from __future__ import annotations
@@ -13,310 +13,434 @@ from decimal import Decimal
 from itertools import accumulate
 from operator import attrgetter
 
-from secretariat.bank.rules.credits import Credits
-from secretariat.bank.rules.kinds import Heading, MatchKind
-from secretariat.bank.rules.known import Deposit, Known, Lesson, Movement, Paid
-from secretariat.bank.rules.owing import FAR, NEAR, Owing, typed_clue, typed_share
-from secretariat.bank.rules.payers import Lead, Payers
-from secretariat.bank.rules.proposals import (
-    CERTAIN,
-    PROBABLE,
-    TWICE,
-    About,
-    Clue,
-    Proof,
-    Proposal,
-    Share,
-    classed,
-    named_clue,
+from secretariat.bank.rules.dues_matching import (
+    MAX_GAP_DAYS,
+    USUAL_GAP_DAYS,
+    DuesMatcher,
+    build_payment_date_clue,
+    build_recorded_payment_share,
 )
-from secretariat.bank.rules.texts import BOUNCED, CHEQUES, DEBITED, PAID_OUT, REFUNDED, Said, mark, numbers
-from secretariat.bank.rules.tickets import Tickets, ticket_of
-from secretariat.base.i18n import N_
-from secretariat.base.text import fold
+from secretariat.bank.rules.enums import BankCategory, MatchKind
+from secretariat.bank.rules.line_text_parsing import (
+    BOUNCE_PATTERN,
+    CHEQUE_PATTERN,
+    DIRECT_DEBIT_PATTERN,
+    PAYOUT_PATTERN,
+    REFUND_PATTERN,
+    ParsedBankLine,
+    extract_references,
+    normalize_payer_identifier,
+)
+from secretariat.bank.rules.match_proposals import (
+    CERTAIN_SCORE,
+    PAID_TWICE_MESSAGE,
+    PROBABLE_SCORE,
+    BankLineShare,
+    BankMatchProposal,
+    Clue,
+    ClueTopic,
+    MatchProof,
+    build_category_share,
+    build_name_clue,
+)
+from secretariat.bank.rules.matching_context import (
+    BankMovement,
+    MatchablePayment,
+    MatchingContext,
+    PastMatch,
+    UnmatchedDeposit,
+)
+from secretariat.bank.rules.payer_identification import MemberCandidate, PayerIndex
+from secretariat.bank.rules.refund_matching import CreditRefundMatcher
+from secretariat.bank.rules.ticket_matching import TicketMatcher, extract_ticket_number
+from secretariat.core.i18n import N_
+from secretariat.core.text_normalization import normalize
 
-_SHOWN, _FEW, _LESSONS = 5, 3, 12
-_SURE, _GOOD, _HINTED, _WEAK = 99, 90, 74, 50
-_RIVAL = 66
-"""From this score on another answer is possible: a member of the payer's group who owes just as much."""
+_MAX_PROPOSALS, _MAX_CANDIDATES, _MAX_PAST_MATCHES = 5, 3, 12
+_SURE_SCORE, _GOOD_SCORE, _HINT_SCORE, _WEAK_SCORE = 99, 90, 74, 50
+_RIVAL_SCORE = 66
+"""Minimum score of a plausible alternative, such as a member of the payer's group who owes the same amount."""
 _PAYOUT_DAYS = 45
-_TYPED_LATE = 60  # days after which cheques that went to the bank may still be typed
-_CHEQUE_FIGURES = 7
-_OTHER_CHEQUE = 35  # what is taken off a score where the text gives the number of another
+_LATE_ENTRY_DAYS = 60  # a deposit slip may be entered this long after its bank line
+_CHEQUE_DIGITS = 7
+_OTHER_CHEQUE_PENALTY = 35  # applied when the text contains a different cheque number
 _PAID_ON = attrgetter("paid_on")
 
 
-def propose(lines: Iterable[Movement], known: Known) -> dict[int, tuple[Proposal, ...]]:
-    """The proposals of each line, by its id. No two lines are certain of the same due, payment or slip."""
-    matcher = _Matcher(known)
-    return {line.id: matcher.judge(line) for line in sorted(lines, key=attrgetter("booked_on", "id"))}
+def propose_matches(
+    lines: Iterable[BankMovement], context: MatchingContext
+) -> dict[int, tuple[BankMatchProposal, ...]]:
+    """Return the ranked match proposals of each bank line, by line id.
+
+    No two lines get a certain match with the same due, payment or deposit slip.
+    """
+    matcher = _Matcher(context)
+    return {line.id: matcher.rank_proposals(line) for line in sorted(lines, key=attrgetter("booked_on", "id"))}
 
 
-def propose_for(line: Movement, party_id: int, known: Known) -> tuple[Proposal, ...]:
-    """What a line may be for the member whom the user names."""
-    return _Matcher(known).of_member(line, party_id)
+def propose_member_matches(
+    line: BankMovement, party_id: int, context: MatchingContext
+) -> tuple[BankMatchProposal, ...]:
+    """Return the match proposals for a bank line that the user attributed to a member."""
+    return _Matcher(context).rank_member_proposals(line, party_id)
 
 
-class Payouts:
-    """Tells which days of HelloAsso a transfer pays out."""
+class PayoutFinder:
+    """Find the days of HelloAsso receipts that a bank transfer pays out."""
 
     def __init__(self, online: Sequence[tuple[date, Decimal]]) -> None:
         self._days = [day for day, _amount in online]
         self._sums = [Decimal(0), *accumulate(amount for _day, amount in online)]
-        self._places = {total: at for at, total in enumerate(self._sums)}
+        self._index_by_sum = {total: index for index, total in enumerate(self._sums)}
 
-    def days(self, line: Movement) -> tuple[date, date] | None:
-        """The first and the last of the days in a row, shortly before a line, whose payments add up to it."""
+    def find_period(self, line: BankMovement) -> tuple[date, date] | None:
+        """Return the ``(first, last)`` dates of recent consecutive receipts that add up to a line, or None."""
         least = bisect_left(self._days, line.booked_on - timedelta(days=_PAYOUT_DAYS))
         for last in range(bisect_right(self._days, line.booked_on), least, -1):
-            if (first := self._places.get(self._sums[last] - line.amount, last)) < last:
+            if (first := self._index_by_sum.get(self._sums[last] - line.amount, last)) < last:
                 return self._days[first], self._days[last - 1]
         return None
 
 
 class _Matcher:
-    """Judges lines in the order of their days."""
+    """Rank the proposals of bank lines, which must be submitted in date order."""
 
-    def __init__(self, known: Known) -> None:
-        self._payers, self._open_on = Payers(known), known.open_on
-        self._owing = Owing(known, self._payers)
-        self._credits = Credits(known)
-        self._payouts = Payouts(known.online)
-        self._slips: defaultdict[Decimal, list[Deposit]] = defaultdict(list)
-        self._awaited: defaultdict[Decimal, list[Paid]] = defaultdict(list)
-        self._cheques: defaultdict[Decimal, list[Paid]] = defaultdict(list)
-        self._paid: defaultdict[tuple[object, Decimal], list[Paid]] = defaultdict(list)  # by member, and by cheque
-        self._tickets = Tickets(known.tickets, known.slips)
-        self._habits: defaultdict[tuple[str, bool], list[Lesson]] = defaultdict(list)
-        self._claimed: set[object] = set()  # by an earlier line, probably
-        self._taken: set[object] = set()  # certainly
-        for slip in known.slips:
-            self._slips[slip.total].append(slip)
-        for paid in sorted(known.payments, key=_PAID_ON):
-            if paid.is_awaited:
-                self._awaited[paid.amount].append(paid)
-            if paid.is_gone or paid.refunded == paid.amount:
+    def __init__(self, context: MatchingContext) -> None:
+        self._payers, self._open_on = PayerIndex(context), context.open_on
+        self._owing = DuesMatcher(context, self._payers)
+        self._credits = CreditRefundMatcher(context)
+        self._payouts = PayoutFinder(context.online)
+        self._deposit_slips: defaultdict[Decimal, list[UnmatchedDeposit]] = defaultdict(list)
+        self._awaited: defaultdict[Decimal, list[MatchablePayment]] = defaultdict(list)
+        self._cheques: defaultdict[Decimal, list[MatchablePayment]] = defaultdict(list)
+        self._paid: defaultdict[tuple[object, Decimal], list[MatchablePayment]] = defaultdict(
+            list
+        )  # by member, and by cheque
+        self._tickets = TicketMatcher(context.tickets, context.deposit_slips)
+        self._habits: defaultdict[tuple[str, bool], list[PastMatch]] = defaultdict(list)
+        self._claimed: set[object] = set()  # probably matched by an earlier line
+        self._taken: set[object] = set()  # certainly matched by an earlier line
+        for deposit_slip in context.deposit_slips:
+            self._deposit_slips[deposit_slip.total].append(deposit_slip)
+        for payment in sorted(context.payments, key=_PAID_ON):
+            if payment.is_awaited:
+                self._awaited[payment.amount].append(payment)
+            if payment.is_gone or payment.refunded == payment.amount:
                 continue
-            for key in (*(paid.party_ids or [None]), *filter(None, [paid.cheque_number.lstrip("0")])):
-                for amount in {paid.amount, paid.amount - paid.refunded}:
-                    self._paid[key, amount].append(paid)
-            if paid.is_cheque:
-                self._cheques[paid.amount].append(paid)
-        for lesson in known.lessons:
-            if lesson.heading is not None:
-                self._habits[Said(lesson.line).key, lesson.line.amount > 0].append(lesson)
-                self._claimed.add((mark(lesson.line.email), lesson.label))
+            for key in (*(payment.party_ids or [None]), *filter(None, [payment.cheque_number.lstrip("0")])):
+                for amount in {payment.amount, payment.amount - payment.refunded}:
+                    self._paid[key, amount].append(payment)
+            if payment.is_cheque:
+                self._cheques[payment.amount].append(payment)
+        for past_match in context.lessons:
+            if past_match.heading is not None:
+                self._habits[ParsedBankLine(past_match.line).key, past_match.line.amount > 0].append(past_match)
+                self._claimed.add((normalize_payer_identifier(past_match.line.email), past_match.label))
 
-    def judge(self, line: Movement) -> tuple[Proposal, ...]:
-        if (sold := self._tickets.take_sold(line)) is not None:
-            return (sold._replace(score=_SURE) if sold.proof else sold,)
-        said = Said(line)
-        leads = self._payers.leads(said)
-        found, places = [*self._as_before(said, leads), *self._hinted(said)], [*self._tickets.proposals(said)]
-        if line.amount > 0 and places and not line.is_online:  # a habit would name the last event, and pay no place
-            found = [each for each in found if each.shares[0].heading is not Heading.EVENT or each.score < PROBABLE]
-        found += (*places, *self._online(said))
-        if line.amount > 0 and ticket_of(line):  # no dues, unless the user names the member
-            found = [*places, *self._hinted(said)]
-        elif (heading := said.campaign_heading) is not None:
-            clue = Clue(About.TEXT, "for", N_("“{name}” is in the text"), {"name": said.campaign_type})
-            share = classed(line.amount, heading if heading.fits(line.amount) else Heading.OTHER)
-            found = [Proposal((share,), _HINTED, (clue,))]
-            found += places if places and heading is Heading.EVENT else self._as_before(said, leads)
-        elif line.amount > 0 and said.campaign_type:  # a membership, whatever the campaign is called
-            found = [*self._owing.proposals(said, leads)]
+    def rank_proposals(self, line: BankMovement) -> tuple[BankMatchProposal, ...]:
+        """Return a line's best proposals, and reserve the records of the first against later lines."""
+        if (sold := self._tickets.claim_sold_ticket(line)) is not None:
+            return (sold._replace(score=_SURE_SCORE) if sold.proof else sold,)
+        parsed = ParsedBankLine(line)
+        candidates = self._payers.find_candidates(parsed)
+        proposals, ticket_proposals = (
+            [*self._propose_from_history(parsed, candidates), *self._propose_from_keyword(parsed)],
+            [*self._tickets.propose(parsed)],
+        )
+        # past matches name an old event and pay no ticket
+        if line.amount > 0 and ticket_proposals and not line.is_online:
+            proposals = [
+                proposal
+                for proposal in proposals
+                if proposal.shares[0].heading is not BankCategory.EVENT or proposal.score < PROBABLE_SCORE
+            ]
+        proposals += (*ticket_proposals, *self._propose_fee_or_payout(parsed))
+        if line.amount > 0 and extract_ticket_number(line):  # a ticket is not dues, unless the user picks the member
+            proposals = [*ticket_proposals, *self._propose_from_keyword(parsed)]
+        elif (heading := parsed.campaign_heading) is not None:
+            clue = Clue(ClueTopic.TEXT, "for", N_("“{name}” is in the text"), {"name": parsed.campaign_type})
+            share = build_category_share(
+                line.amount, heading if heading.allows_amount(line.amount) else BankCategory.OTHER
+            )
+            proposals = [BankMatchProposal((share,), _HINT_SCORE, (clue,))]
+            proposals += (
+                ticket_proposals
+                if ticket_proposals and heading is BankCategory.EVENT
+                else self._propose_from_history(parsed, candidates)
+            )
+        elif line.amount > 0 and parsed.campaign_type:  # a membership, whatever the campaign is called
+            proposals = [*self._owing.propose(parsed, candidates)]
         elif line.amount > 0:
-            found += (*self._propose_dues(said, leads), *self._deposited(said, leads))
+            proposals += (*self._propose_dues(parsed, candidates), *self._propose_deposits(parsed, candidates))
         elif line.amount < 0:
-            found += self._gone_back(said, leads)
-        best: dict[tuple[Share, ...], Proposal] = {}
-        for each in sorted(found, key=lambda each: (-each.score, each.proof is None)):
-            if self._taken.isdisjoint(_claims(line, each)):
-                best.setdefault(each.shares, each._replace(score=min(each.score, CERTAIN - 1)))
-        ranked = list(best.values())[:_SHOWN]
+            proposals += self._propose_reversals(parsed, candidates)
+        best: dict[tuple[BankLineShare, ...], BankMatchProposal] = {}
+        for proposal in sorted(proposals, key=lambda item: (-item.score, item.proof is None)):
+            if self._taken.isdisjoint(_build_claim_keys(line, proposal)):
+                best.setdefault(proposal.shares, proposal._replace(score=min(proposal.score, CERTAIN_SCORE - 1)))
+        ranked = list(best.values())[:_MAX_PROPOSALS]
         if not ranked:
             return ()
-        first, claims = ranked[0], _claims(line, ranked[0])
+        first, claims = ranked[0], _build_claim_keys(line, ranked[0])
         if first.proof and not self._claimed.isdisjoint(claims):
-            twice = Clue(About.DATE, "against", TWICE)
+            twice = Clue(ClueTopic.DATE, "against", PAID_TWICE_MESSAGE)
             ranked[0] = first._replace(clues=(*first.clues[:3], twice))
         elif first.proof and not any(_is_rival(first, other) for other in ranked[1:]):
-            ranked[0] = first._replace(score=_SURE)
+            ranked[0] = first._replace(score=_SURE_SCORE)
             self._owing.settle(first.shares[0])
-            self._taken.update(claims if first.proof is not Proof.TICKET else ())
-        if first.score >= _RIVAL:
+            self._taken.update(claims if first.proof is not MatchProof.TICKET else ())
+        if first.score >= _RIVAL_SCORE:
             self._claimed.update(claims)
         return tuple(ranked)
 
-    def of_member(self, line: Movement, party_id: int) -> tuple[Proposal, ...]:
+    def rank_member_proposals(self, line: BankMovement, party_id: int) -> tuple[BankMatchProposal, ...]:
+        """Return a line's best proposals for the member chosen by the user."""
         if party_id not in self._payers.members:
             return ()
-        said = Said(line)
-        lead = next((each for each in self._payers.leads(said) if each.party_id == party_id), Lead(party_id))
-        lead.is_chosen, lead.score = True, _GOOD
-        found = self._owing.proposals(said, [lead]) if line.amount > 0 else self._gone_back(said, [lead])
-        theirs = (each for each in found if each.clues[0] == lead.clues[0])
-        return tuple(sorted(theirs, key=lambda each: -each.score)[:_SHOWN])
+        parsed = ParsedBankLine(line)
+        candidate = next(
+            (other for other in self._payers.find_candidates(parsed) if other.party_id == party_id),
+            MemberCandidate(party_id),
+        )
+        candidate.is_chosen, candidate.score = True, _GOOD_SCORE
+        proposals = (
+            self._owing.propose(parsed, [candidate])
+            if line.amount > 0
+            else self._propose_reversals(parsed, [candidate])
+        )
+        member_proposals = (proposal for proposal in proposals if proposal.clues[0] == candidate.clues[0])
+        return tuple(sorted(member_proposals, key=lambda proposal: -proposal.score)[:_MAX_PROPOSALS])
 
-    def _propose_dues(self, said: Said, leads: Sequence[Lead]) -> Iterator[Proposal]:
+    def _propose_dues(
+        self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
+    ) -> Iterator[BankMatchProposal]:
         """Yield the dues that a line may pay, ranked below the gift when its label mentions only a gift."""
-        donor_ids = {lead.party_id for lead in leads if said.is_gift_only(lead.naming)}
-        for proposal in self._owing.proposals(said, leads):
-            # A payment that was typed keeps its rank, or the money would be counted twice.
+        donor_ids = {candidate.party_id for candidate in candidates if parsed.is_gift_only(candidate.name_match)}
+        for proposal in self._owing.propose(parsed, candidates):
+            # A payment entered by hand keeps its rank, or the money would be counted twice.
             if proposal.shares[0].party_id in donor_ids and proposal.shares[0].payment_id is None:
-                yield proposal._replace(score=proposal.score * _RIVAL // _SURE)
+                yield proposal._replace(score=proposal.score * _RIVAL_SCORE // _SURE_SCORE)
             else:
                 yield proposal
 
-    def _as_before(self, said: Said, leads: Sequence[Lead]) -> Iterator[Proposal]:
-        """The same text was classed before: proposed, and certain once that was done alike in two months."""
-        amount = said.line.amount
-        lessons = self._habits.get((said.key, amount > 0), [])[-_LESSONS:] if said.key else []
-        if not lessons or (last := lessons[-1]).heading is None:
+    def _propose_from_history(
+        self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
+    ) -> Iterator[BankMatchProposal]:
+        """Propose the category last given to the same text; certain if it was used consistently in two months."""
+        amount = parsed.line.amount
+        past_matches = self._habits.get((parsed.key, amount > 0), [])[-_MAX_PAST_MATCHES:] if parsed.key else []
+        if not past_matches or (last := past_matches[-1]).heading is None:
             return
-        if last.heading is Heading.TRANSFER and amount > 0 and not said.line.is_online and PAID_OUT.search(said.folded):
-            return  # no habit: each of these transfers has payments of its own, to be found or asked for
-        is_members = any(lead.is_payer or lead.quoted for lead in leads)
-        # A shop sells all kinds of things: only what is taken by itself may vary.
-        leeway = abs(amount) / 4 if DEBITED.search(said.folded) or last.heading is Heading.FEES else 0
-        is_habit = (
-            len({(each.heading, each.label) for each in lessons}) == 1
-            and len({each.line.booked_on.replace(day=1) for each in lessons}) > 1
-            and any(abs(amount - each.line.amount) <= leeway for each in lessons)
-            and not is_members
+        if (
+            last.heading is BankCategory.TRANSFER
+            and amount > 0
+            and not parsed.line.is_online
+            and PAYOUT_PATTERN.search(parsed.folded)
+        ):
+            return  # each payout must be checked against its own HelloAsso payments
+        is_from_member = any(candidate.is_payer or candidate.quoted for candidate in candidates)
+        # Only direct debits and fees may vary in amount: purchases from one shop can be for anything.
+        leeway = (
+            abs(amount) / 4 if DIRECT_DEBIT_PATTERN.search(parsed.folded) or last.heading is BankCategory.FEES else 0
         )
-        clue = Clue(About.TEXT, "for", N_("the same was classed so on {day}"), {"day": last.line.booked_on})
-        share, score = classed(amount, last.heading, last.label), _HINTED if is_members else _GOOD
-        yield Proposal((share,), score, (clue,), Proof.HABIT if is_habit else None)
+        is_habit = (
+            len({(match.heading, match.label) for match in past_matches}) == 1
+            and len({match.line.booked_on.replace(day=1) for match in past_matches}) > 1
+            and any(abs(amount - match.line.amount) <= leeway for match in past_matches)
+            and not is_from_member
+        )
+        clue = Clue(ClueTopic.TEXT, "for", N_("the same was classed so on {day}"), {"day": last.line.booked_on})
+        share, score = (
+            build_category_share(amount, last.heading, last.label),
+            _HINT_SCORE if is_from_member else _GOOD_SCORE,
+        )
+        yield BankMatchProposal((share,), score, (clue,), MatchProof.HABIT if is_habit else None)
 
-    def _hinted(self, said: Said) -> Iterator[Proposal]:
-        if said.hint is not None:
-            heading, word = said.hint
-            clue = Clue(About.TEXT, "open", N_("“{name}” is in the text"), {"name": word.upper()})
-            yield Proposal((classed(said.line.amount, heading),), _HINTED - 4, (clue,))
+    def _propose_from_keyword(self, parsed: ParsedBankLine) -> Iterator[BankMatchProposal]:
+        if parsed.hint is not None:
+            heading, word = parsed.hint
+            clue = Clue(ClueTopic.TEXT, "open", N_("“{name}” is in the text"), {"name": word.upper()})
+            yield BankMatchProposal((build_category_share(parsed.line.amount, heading),), _HINT_SCORE - 4, (clue,))
 
-    def _deposited(self, said: Said, leads: Sequence[Lead]) -> Iterator[Proposal]:
-        """A slip of that total; or a payment of that amount, of those days, where the line names nobody."""
-        line, is_cheques = said.line, bool(CHEQUES.search(said.folded))
-        same = self._slips.get(line.amount, ())
-        slips = [each for each in same if -NEAR <= (line.booked_on - each.deposited_on).days <= FAR]
-        slips = slips or [each for each in same if 0 < (each.deposited_on - line.booked_on).days <= _TYPED_LATE]
-        slips.sort(key=lambda each: abs(line.booked_on - each.deposited_on))
-        for rank, slip in enumerate(slips[:_FEW]):
-            is_quoted = not set(numbers(fold(slip.number))).isdisjoint(said.numbers)
-            short = slip.number.rpartition("-")[2].lstrip("0")
-            is_named = is_quoted or (is_cheques and f"bordereau {short} " in " ".join((*_figures(said), "")))
-            clues = (
-                Clue(About.AMOUNT, "for", N_("the total of the slip of {day}"), {"day": slip.deposited_on}),
-                Clue(About.REFERENCE, "for", N_("{number} is in the text"), {"number": slip.number})
-                if is_named
-                else Clue(About.REFERENCE, "open", N_("none in the text")),
+    def _propose_deposits(
+        self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
+    ) -> Iterator[BankMatchProposal]:
+        """Propose deposit slips with the line's total and, if it names no member, payments of a nearby date."""
+        line, is_cheques = parsed.line, bool(CHEQUE_PATTERN.search(parsed.folded))
+        same_total = self._deposit_slips.get(line.amount, ())
+        deposit_slips = [
+            deposit
+            for deposit in same_total
+            if -USUAL_GAP_DAYS <= (line.booked_on - deposit.deposited_on).days <= MAX_GAP_DAYS
+        ]
+        deposit_slips = deposit_slips or [
+            deposit for deposit in same_total if 0 < (deposit.deposited_on - line.booked_on).days <= _LATE_ENTRY_DAYS
+        ]
+        deposit_slips.sort(key=lambda deposit: abs(line.booked_on - deposit.deposited_on))
+        for rank, deposit_slip in enumerate(deposit_slips[:_MAX_CANDIDATES]):
+            is_quoted = not set(extract_references(normalize(deposit_slip.number))).isdisjoint(parsed.references)
+            short = deposit_slip.number.rpartition("-")[2].lstrip("0")
+            is_named = is_quoted or (
+                is_cheques and f"bordereau {short} " in " ".join((*_strip_leading_zeros(parsed), ""))
             )
-            share = Share(MatchKind.SLIP, line.amount, slip_id=slip.id, number=slip.number)
-            score = CERTAIN if is_named else (_GOOD if is_cheques else _WEAK) - rank
-            yield Proposal((share,), score, clues, Proof.NUMBER if is_named else None)
-        if not (said.hint or line.is_online or any(lead.is_payer or lead.naming for lead in leads)):
-            stranger = Clue(About.NAME, "against", N_("the text names somebody else"))
-            others = (stranger,) if said.payer_key and not is_cheques else ()
-            near = _between(self._awaited.get(line.amount, []), line.booked_on, NEAR, NEAR)
-            for paid in near:
-                score = (PROBABLE if len(near) == 1 else _HINTED) if is_cheques and paid.is_cheque else _WEAK
-                dated = typed_clue(paid, line, self._open_on)
-                if said.names(paid.name):
-                    yield Proposal((typed_share(paid),), max(score, PROBABLE), (named_clue(paid.name), dated))
+            clues = (
+                Clue(ClueTopic.AMOUNT, "for", N_("the total of the slip of {day}"), {"day": deposit_slip.deposited_on}),
+                Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the text"), {"number": deposit_slip.number})
+                if is_named
+                else Clue(ClueTopic.REFERENCE, "open", N_("none in the text")),
+            )
+            share = BankLineShare(MatchKind.SLIP, line.amount, slip_id=deposit_slip.id, number=deposit_slip.number)
+            score = CERTAIN_SCORE if is_named else (_GOOD_SCORE if is_cheques else _WEAK_SCORE) - rank
+            yield BankMatchProposal((share,), score, clues, MatchProof.NUMBER if is_named else None)
+        if not (
+            parsed.hint or line.is_online or any(candidate.is_payer or candidate.name_match for candidate in candidates)
+        ):
+            stranger = Clue(ClueTopic.NAME, "against", N_("the text names somebody else"))
+            others = (stranger,) if parsed.payer_key and not is_cheques else ()
+            near = _find_payments_near(
+                self._awaited.get(line.amount, []), line.booked_on, USUAL_GAP_DAYS, USUAL_GAP_DAYS
+            )
+            for payment in near:
+                score = (
+                    (PROBABLE_SCORE if len(near) == 1 else _HINT_SCORE)
+                    if is_cheques and payment.is_cheque
+                    else _WEAK_SCORE
+                )
+                dated = build_payment_date_clue(payment, line, self._open_on)
+                if parsed.mentions(payment.name):
+                    yield BankMatchProposal(
+                        (build_recorded_payment_share(payment),),
+                        max(score, PROBABLE_SCORE),
+                        (build_name_clue(payment.name), dated),
+                    )
                 else:
-                    yield Proposal((typed_share(paid),), score, (*others, dated))
+                    yield BankMatchProposal((build_recorded_payment_share(payment),), score, (*others, dated))
 
-    def _online(self, said: Said) -> Iterator[Proposal]:
-        """The fee of a payment at HelloAsso, or what HelloAsso pays out."""
-        line = said.line
+    def _propose_fee_or_payout(self, parsed: ParsedBankLine) -> Iterator[BankMatchProposal]:
+        """Propose a HelloAsso fee or a HelloAsso payout."""
+        line = parsed.line
         if line.is_online and line.amount < 0 and not line.email:
-            clue = Clue(About.AMOUNT, "for", N_("kept of a payment before it was paid out"))
-            yield Proposal((classed(line.amount, Heading.FEES),), CERTAIN, (clue,), Proof.FEE)
-        if line.amount > 0 and not line.is_online and PAID_OUT.search(said.folded):
-            share = classed(line.amount, Heading.TRANSFER, "HelloAsso")
-            if days := self._payouts.days(line):
+            clue = Clue(ClueTopic.AMOUNT, "for", N_("kept of a payment before it was paid out"))
+            yield BankMatchProposal(
+                (build_category_share(line.amount, BankCategory.FEES),), CERTAIN_SCORE, (clue,), MatchProof.FEE
+            )
+        if line.amount > 0 and not line.is_online and PAYOUT_PATTERN.search(parsed.folded):
+            share = build_category_share(line.amount, BankCategory.TRANSFER, "HelloAsso")
+            if days := self._payouts.find_period(line):
                 message, values = N_("the payments from {first} to {last}"), {"first": days[0], "last": days[1]}
-                yield Proposal((share,), CERTAIN, (Clue(About.AMOUNT, "for", message, values),), Proof.PAYOUT)
+                yield BankMatchProposal(
+                    (share,), CERTAIN_SCORE, (Clue(ClueTopic.AMOUNT, "for", message, values),), MatchProof.PAYOUT
+                )
             else:
-                clue = Clue(About.AMOUNT, "against", N_("no payments of HelloAsso add up to it: import them"))
-                yield Proposal((share,), CERTAIN if said.hint else _HINTED, (clue,))
+                clue = Clue(ClueTopic.AMOUNT, "against", N_("no payments of HelloAsso add up to it: import them"))
+                yield BankMatchProposal((share,), CERTAIN_SCORE if parsed.hint else _HINT_SCORE, (clue,))
 
-    def _gone_back(self, said: Said, leads: Sequence[Lead]) -> Iterator[Proposal]:
-        """A payment that the bank took back, or money that was given back: never certain."""
-        line, is_bounce = said.line, bool(BOUNCED.search(said.folded))
-        found: list[tuple[Paid, int, tuple[Clue, ...]]] = []
-        for word in _figures(said) if is_bounce else ():
-            clue = Clue(About.REFERENCE, "for", N_("{number} is in the text"), {"number": word})
-            found += ((paid, CERTAIN, (clue,)) for paid in self._paid.get((word, -line.amount), ()))
-        less = 0 if is_bounce or REFUNDED.search(said.folded) else NEAR
-        for lead in leads:
-            theirs = self._paid.get((lead.party_id, -line.amount), [])[: -_FEW - 1 : -1]
-            theirs.sort(key=lambda paid: not (paid.is_cheque if is_bounce else paid.is_spare))
-            if not (is_bounce or any(paid.is_spare for paid in theirs)):  # a whole payment too many is given back whole
-                yield from self._credits.proposals(line, lead)
-            found += ((paid, lead.score - less - rank, lead.clues) for rank, paid in enumerate(theirs))
-        if not any(lead.is_payer for lead in leads):
-            theirs = [paid for paid in self._paid.get((None, -line.amount), [])[-_SHOWN:] if said.names(paid.name)]
-            found += ((paid, PROBABLE + 2, (named_clue(paid.name),)) for paid in theirs)
-            yield from () if is_bounce else self._credits.of_strangers(said)
+    def _propose_reversals(
+        self, parsed: ParsedBankLine, candidates: Sequence[MemberCandidate]
+    ) -> Iterator[BankMatchProposal]:
+        """Propose bounced payments and refunds. These proposals are never certain."""
+        line, is_bounce = parsed.line, bool(BOUNCE_PATTERN.search(parsed.folded))
+        scored_payments: list[tuple[MatchablePayment, int, tuple[Clue, ...]]] = []
+        for word in _strip_leading_zeros(parsed) if is_bounce else ():
+            clue = Clue(ClueTopic.REFERENCE, "for", N_("{number} is in the text"), {"number": word})
+            scored_payments += (
+                (payment, CERTAIN_SCORE, (clue,)) for payment in self._paid.get((word, -line.amount), ())
+            )
+        penalty = 0 if is_bounce or REFUND_PATTERN.search(parsed.folded) else USUAL_GAP_DAYS
+        for candidate in candidates:
+            payments = self._paid.get((candidate.party_id, -line.amount), [])[: -_MAX_CANDIDATES - 1 : -1]
+            payments.sort(key=lambda payment: not (payment.is_cheque if is_bounce else payment.is_spare))
+            # a surplus payment is refunded whole
+            if not (is_bounce or any(payment.is_spare for payment in payments)):
+                yield from self._credits.propose(line, candidate)
+            scored_payments += (
+                (payment, candidate.score - penalty - rank, candidate.clues) for rank, payment in enumerate(payments)
+            )
+        if not any(candidate.is_payer for candidate in candidates):
+            payments = [
+                payment
+                for payment in self._paid.get((None, -line.amount), [])[-_MAX_PROPOSALS:]
+                if parsed.mentions(payment.name)
+            ]
+            scored_payments += ((payment, PROBABLE_SCORE + 2, (build_name_clue(payment.name),)) for payment in payments)
+            yield from () if is_bounce else self._credits.propose_for_non_members(parsed)
         if is_bounce:
-            last = _between(self._cheques.get(-line.amount, []), line.booked_on, FAR, 0)
-            found += ((paid, PROBABLE if len(last) == 1 else _WEAK, ()) for paid in last)
-        cheques = {word.lstrip("0") for word in said.words if word.isdecimal() and len(word) == _CHEQUE_FIGURES}
-        for paid, score, clues in found:
-            if is_bounce and cheques and paid.cheque_number and paid.cheque_number.lstrip("0") not in cheques:
+            last = _find_payments_near(self._cheques.get(-line.amount, []), line.booked_on, MAX_GAP_DAYS, 0)
+            scored_payments += ((payment, PROBABLE_SCORE if len(last) == 1 else _WEAK_SCORE, ()) for payment in last)
+        cheques = {word.lstrip("0") for word in parsed.words if word.isdecimal() and len(word) == _CHEQUE_DIGITS}
+        for payment, score, clues in scored_payments:
+            if is_bounce and cheques and payment.cheque_number and payment.cheque_number.lstrip("0") not in cheques:
                 message = N_("its cheque is no. {number}")
-                other = Clue(About.REFERENCE, "against", message, {"number": paid.cheque_number})
-                score, clues = score - _OTHER_CHEQUE, (*clues[:2], other)
-            if paid.paid_on <= max(line.booked_on, self._open_on):
-                yield _going_back(line, paid, MatchKind.BOUNCE if is_bounce else MatchKind.REFUND, score, clues)
+                other = Clue(ClueTopic.REFERENCE, "against", message, {"number": payment.cheque_number})
+                score, clues = score - _OTHER_CHEQUE_PENALTY, (*clues[:2], other)
+            if payment.paid_on <= max(line.booked_on, self._open_on):
+                yield _build_reversal_proposal(
+                    line, payment, MatchKind.BOUNCE if is_bounce else MatchKind.REFUND, score, clues
+                )
 
 
-def _going_back(line: Movement, paid: Paid, kind: MatchKind, score: int, clues: Sequence[Clue]) -> Proposal:
-    """What was refunded of a payment does not go back again: if the bank takes that too, it is lost until repaid."""
-    share = Share(kind, paid.refunded - paid.amount, payment_id=paid.id, name=paid.name, number=paid.number)
+def _build_reversal_proposal(
+    line: BankMovement, payment: MatchablePayment, kind: MatchKind, score: int, clues: Sequence[Clue]
+) -> BankMatchProposal:
+    """Build the proposal that a payment bounced or was refunded.
+
+    An amount already refunded is not reversed twice: if the bank debits it too, it becomes an expense.
+    """
+    share = BankLineShare(
+        kind, payment.refunded - payment.amount, payment_id=payment.id, name=payment.name, number=payment.number
+    )
     if lost := line.amount - share.amount:
         message = N_("{amount} of it had been refunded: noted as an expense, to be asked back")
-        clue = Clue(About.AMOUNT, "open", message, {"amount": paid.refunded})
-        return Proposal((share, classed(lost, Heading.OTHER, f"{paid.name} {paid.number}")), score, (*clues, clue))
-    message = N_("what is left of the payment of {day}") if paid.refunded else N_("that of the payment of {day}")
-    return Proposal((share,), score, (*clues, Clue(About.AMOUNT, "for", message, {"day": paid.paid_on})))
+        clue = Clue(ClueTopic.AMOUNT, "open", message, {"amount": payment.refunded})
+        return BankMatchProposal(
+            (share, build_category_share(lost, BankCategory.OTHER, f"{payment.name} {payment.number}")),
+            score,
+            (*clues, clue),
+        )
+    message = N_("what is left of the payment of {day}") if payment.refunded else N_("that of the payment of {day}")
+    return BankMatchProposal(
+        (share,), score, (*clues, Clue(ClueTopic.AMOUNT, "for", message, {"day": payment.paid_on}))
+    )
 
 
-def _figures(said: Said) -> list[str]:
-    """The words of a line, numbers without the zeros before them."""
-    return [word.lstrip("0") for word in said.words]
+def _strip_leading_zeros(parsed: ParsedBankLine) -> list[str]:
+    """Return the words of a line without leading zeros."""
+    return [word.lstrip("0") for word in parsed.words]
 
 
-def _between(payments: Sequence[Paid], day: date, before: int, after: int) -> list[Paid]:
-    """The last few of the payments, which are in order, around a day; the latest first."""
+def _find_payments_near(
+    payments: Sequence[MatchablePayment], day: date, before: int, after: int
+) -> list[MatchablePayment]:
+    """Return the last few payments around a date, latest first. ``payments`` must be sorted by date."""
     first = bisect_left(payments, day - timedelta(days=before), key=_PAID_ON)
     last = bisect_right(payments, day + timedelta(days=after), key=_PAID_ON)
-    return list(reversed(payments[max(first, last - _FEW) : last]))
+    return list(reversed(payments[max(first, last - _MAX_CANDIDATES) : last]))
 
 
-def _claims(line: Movement, proposal: Proposal) -> list[object]:
-    """What only one line can be."""
-    if proposal.proof is Proof.TICKET:
-        return [(mark(line.email), proposal.shares[0].label)]
+def _build_claim_keys(line: BankMovement, proposal: BankMatchProposal) -> list[object]:
+    """Return keys for the records in a proposal that only one bank line can match."""
+    if proposal.proof is MatchProof.TICKET:
+        return [(normalize_payer_identifier(line.email), proposal.shares[0].label)]
     return [
-        (each.kind, each.party_id, each.due_id, each.payment_id, each.slip_id, each.refund_id)
-        for each in proposal.shares
-        if each.left == 0 or each.payment_id or each.slip_id or each.refund_id
+        (share.kind, share.party_id, share.due_id, share.payment_id, share.slip_id, share.refund_id)
+        for share in proposal.shares
+        if share.left == 0 or share.payment_id or share.slip_id or share.refund_id
     ]
 
 
-def _is_rival(first: Proposal, other: Proposal) -> bool:
-    """Whether another answer is possible too. A payment that was typed before always is: nothing is recorded twice."""
+def _is_rival(first: BankMatchProposal, other: BankMatchProposal) -> bool:
+    """Return whether ``other`` is plausible enough to make ``first`` uncertain.
+
+    A payment entered by hand counts as plausible, so that nothing is recorded twice.
+    """
     share = other.shares[0]
-    if first.proof is Proof.NUMBER:
+    if first.proof is MatchProof.NUMBER:
         return other.proof is not None
-    if share.kind is MatchKind.CLASSED and other.score < PROBABLE:  # a word in the text, no more
+    if share.kind is MatchKind.CLASSED and other.score < PROBABLE_SCORE:  # only a keyword supports it
         return False
-    if share.payment_id is not None and other.score > _WEAK:
+    if share.payment_id is not None and other.score > _WEAK_SCORE:
         return True
     is_same_member = share.party_id is not None and share.party_id == first.shares[0].party_id
-    if first.proof is Proof.REFERENCE and (is_same_member or other.score < PROBABLE):
+    if first.proof is MatchProof.REFERENCE and (is_same_member or other.score < PROBABLE_SCORE):
         return False
-    return other.score >= _RIVAL
+    return other.score >= _RIVAL_SCORE

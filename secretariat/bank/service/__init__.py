@@ -1,4 +1,4 @@
-"""The accounts and their statements; each call that brings one in is one action."""
+"""Import and remove bank statements; each import is one action."""
 
 from __future__ import annotations
 
@@ -7,57 +7,57 @@ from datetime import date, timedelta
 from decimal import Decimal
 from pathlib import Path
 
-from secretariat.association.actions import reading
-from secretariat.bank import reads
-from secretariat.bank.reads.matching import waiting_days
-from secretariat.bank.records import BankStatement
-from secretariat.bank.rows import AccountFinding, TakenFile
-from secretariat.bank.service.files import keep_shared, remove_file
-from secretariat.bank.service.matches import MatchActions
-from secretariat.bank.transfer import Arrival, Unanswered
-from secretariat.base.errors import Cancelled
-from secretariat.base.i18n import N_
-from secretariat.base.progress import Progress
-from secretariat.interchange.foreign import open_statement
-from secretariat.store.undo import UndoLog
+from secretariat.association.actions import query_method
+from secretariat.bank import queries
+from secretariat.bank.importing import StatementImporter, UnansweredImportQuestionError
+from secretariat.bank.models import BankStatement
+from secretariat.bank.queries.matching import load_unmatched_dates
+from secretariat.bank.rows import AccountFinding, BankImportResult
+from secretariat.bank.service.reconciliation import MatchActions
+from secretariat.bank.service.statement_removal import check_no_shared_lines, delete_statement
+from secretariat.core.errors import OperationCancelledError
+from secretariat.core.i18n import N_
+from secretariat.core.progress import Progress
+from secretariat.db.undo import UndoLog
+from secretariat.formats.sandboxed_readers import open_statement
 
-_STALE = timedelta(days=548)  # the accounts of a year are closed within six months of its end
+_MAX_PLAUSIBLE_AGE = timedelta(days=548)  # the accounts of a year are closed within six months of its end
 
 
-class _OnlyTried(Cancelled):
-    """All that was written is taken back: the user only wanted to know."""
+class _DryRunRollbackError(OperationCancelledError):
+    """Raised to roll back the transaction of a dry run."""
 
 
 class BankService(MatchActions):
-    """Reads bank statements, and payments of HelloAsso, keeps each of their lines once, and what it is."""
+    """Import bank statements and HelloAsso payments without duplicates, and match their lines."""
 
-    accounts = reading(reads.accounts)
-    statements = reading(reads.statements)
-    lines = reading(reads.lines)
-    waiting_days = reading(waiting_days)
+    accounts = query_method(queries.load_bank_accounts)
+    statements = query_method(queries.load_bank_statements)
+    lines = query_method(queries.load_bank_lines)
+    unmatched_dates = query_method(load_unmatched_dates)
 
     def register_counters(self, log: UndoLog) -> None:
-        """No undoing takes a line away that another file holds too."""
+        """Register the undo handlers, and a guard against undoing lines that another file also contains."""
         super().register_counters(log)
-        log.guard(keep_shared)
+        log.add_guard(check_no_shared_lines)
 
     def remove_statement(self, statement_id: int) -> None:
-        """Take back what one file told of an account; lines that another file holds too stay.
+        """Delete a bank statement and its lines, except those that another file also contains.
 
-        Raises ``StillExplained``, and ``Locked`` for lines of a locked period.
+        Raises ``LineStillMatchedError``, or ``UserError`` for lines in a locked period.
         """
         with self._store.write("") as unit:
             statement = unit.get(BankStatement, statement_id)
             unit.label(N_("Bank statement “{file}” removed"), file=statement.file_name)
-            remove_file(unit, statement)
+            delete_statement(unit, statement)
 
-    def missing(self) -> tuple[AccountFinding, ...]:
-        """The days and the money that no file told."""
+    def statement_issues(self) -> tuple[AccountFinding, ...]:
+        """Return the gaps and inconsistencies in the statements of all accounts."""
         with self._store.read() as unit:
-            return tuple(reads.missing(unit.session))
+            return tuple(queries.iter_statement_issues(unit.session))
 
     def set_balance(self, statement_id: int, closing: Decimal) -> None:
-        """Note the balance at the end of a statement whose file told none."""
+        """Set the closing balance of a statement whose file had none."""
         with self._store.write(N_("Balance of the statement typed")) as unit:
             statement = unit.get(BankStatement, statement_id)
             statement.closing, statement.closing_on = closing, statement.last_on
@@ -72,40 +72,44 @@ class BankService(MatchActions):
         adds_account: bool = False,
         dry_run: bool = False,
         progress: Progress | None = None,
-    ) -> TakenFile:
-        """Take what is new in a file: all of it or nothing; a dry run only tells what it would bring.
+    ) -> BankImportResult:
+        """Import the new lines of a bank file, all or none; a dry run only reports the result.
 
-        Raises :class:`Unanswered`, ``WhichAccount``, ``Untrue``, ``UnreadableFile``, ``EnvironmentFault`` and
-        ``Cancelled``.
+        Raises ``UnansweredImportQuestionError`` or ``AmbiguousAccountError`` if the user must decide something,
+        ``UserError`` for an unreadable or inconsistent file, and ``InfrastructureError``. Can be cancelled through
+        ``progress``.
         """
-        from secretariat.interchange.tables import read_bytes
+        from secretariat.formats.table_reader import read_import_file
 
         progress = progress or Progress()
         name = file_name or (source.name if isinstance(source, Path) else "?")
         with self._store.read() as unit:
-            remembered = reads.answers(unit.session)
-        content = read_bytes(source, progress) if isinstance(source, Path) else source
+            remembered = queries.load_layout_answers(unit.session)
+        content = read_import_file(source, progress) if isinstance(source, Path) else source
         file = open_statement(content, file_name=name, answers=answers, remembered=remembered, progress=progress)
         if file.question is not None:
-            raise Unanswered(file.question)
+            raise UnansweredImportQuestionError(file.question)
         try:
             with self._store.write(N_("Bank statement “{file}” imported"), file=name) as write:
-                arrival = Arrival(write, file, name, account_id=account_id, adds=adds_account)
-                taken = arrival.take(progress, (answers or {}).get("twins", ""))
-                arrival.keep(content)
-                arrival.remember(answers or {})
+                importer = StatementImporter(write, file, name, account_id=account_id, may_add_account=adds_account)
+                results = importer.import_lines(progress, (answers or {}).get("twins", ""))
+                importer.store_original(content)
+                importer.remember_answers(answers or {})
                 write.session.flush()
-                found, long_ago = tuple(reads.missing(write.session)), write.now.date() - _STALE
+                findings, long_ago = (
+                    tuple(queries.iter_statement_issues(write.session)),
+                    write.now.date() - _MAX_PLAUSIBLE_AGE,
+                )
                 if dry_run:
-                    raise _OnlyTried
-        except _OnlyTried:
+                    raise _DryRunRollbackError
+        except _DryRunRollbackError:
             pass
-        last_on = max((each.last_on for each in taken if each.last_on and each.added_count), default=date.max)
-        return TakenFile(
+        last_on = max((result.last_on for result in results if result.last_on and result.added_count), default=date.max)
+        return BankImportResult(
             file_name=name,
-            statements=taken,
+            statements=results,
             is_doubled=file.is_doubled,
             is_written=not dry_run,
-            findings=found,
+            findings=findings,
             stale_on=last_on if last_on < long_ago else None,
         )

@@ -1,4 +1,4 @@
-"""What may be asked of dues; each request checks and spells its own fields."""
+"""Define the commands on dues, payments and invoices; each validates and normalises its fields."""
 
 from __future__ import annotations
 
@@ -8,25 +8,25 @@ from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
-from secretariat.base.errors import Invalid, Refusal
-from secretariat.base.fields import FieldCheck
-from secretariat.base.i18n import N_
+from secretariat.core.dataclass_fields import FieldValidator
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_
 from secretariat.dues.commands.scales import CorrectCalls as CorrectCalls
 from secretariat.dues.commands.scales import DeleteScale as DeleteScale
-from secretariat.dues.commands.scales import NoteHeadcounts as NoteHeadcounts
+from secretariat.dues.commands.scales import LinkScaleResolution as LinkScaleResolution
+from secretariat.dues.commands.scales import RecordHeadcounts as RecordHeadcounts
 from secretariat.dues.commands.scales import SaveScale as SaveScale
-from secretariat.dues.commands.scales import TieScale as TieScale
-from secretariat.dues.commands.scales import TryScale as TryScale
-from secretariat.dues.rules import Ending, LineKind, PaymentMethod, Prorata
-from secretariat.dues.rules.instalments import Part
-from secretariat.dues.rules.invoices import Taxation
+from secretariat.dues.commands.scales import SimulateScale as SimulateScale
+from secretariat.dues.rules import DueLineKind, PaymentMethod, PaymentReversal, Prorata
+from secretariat.dues.rules.instalments import ScheduledInstalment
+from secretariat.dues.rules.invoice_tax import Taxation
 
-_REASON_WANTED = N_("Say why in a few words: the reason is kept in the history.")
+_REASON_REQUIRED = N_("Say why in a few words: the reason is kept in the history.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CallDues:
-    """Call the dues of one membership year from all active members. Raises ``Invalid``."""
+    """Call the dues of one membership year from all active members. Raises ``ValidationError``."""
 
     year: int
     label: str = ""
@@ -38,38 +38,38 @@ class CallDues:
     prorata: Prorata = Prorata.NONE
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.squeeze("label")
-        check.word("prorata", Prorata)
+        check = FieldValidator(self)
+        check.collapse_spaces("label")
+        check.parse_choice("prorata", Prorata)
         if self.ends_on <= self.starts_on:
-            check.refuse("ends_on", N_("The year ends before it starts: correct one of the two days."))
+            check.add_error("ends_on", N_("The year ends before it starts: correct one of the two days."))
         if self.due_on < self.called_on:
-            check.refuse("due_on", N_("The due date comes before the call: choose a later day."))
+            check.add_error("due_on", N_("The due date comes before the call: choose a later day."))
         check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class CallMissing:
-    """Add to a campaign the members it has not called yet: who joined since, whose headcount was missing."""
+class CallMissingDues:
+    """Add to a campaign the members not called yet, such as new members or those whose headcount was missing."""
 
     campaign_id: int
     called_on: date
     due_on: date
 
     def __post_init__(self) -> None:
-        _check_term(self.called_on, self.due_on)
+        _check_due_date(self.called_on, self.due_on)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordPayment:
-    """Money received from a member, or from a ``payer`` whom the file does not know. Raises ``Invalid``.
+    """Record money received from a member, or from a ``payer`` who is not in the database.
 
-    ``allocation`` gives amounts by due id, also of other members; without it the payer's oldest dues are paid first.
-    What exceeds the dues is refused unless ``keep_credit``: it then waits for the member's next dues. The same amount
-    of the same day is refused unless it ``is_another`` payment; so is what a kept cheque pays already, and a payment
-    typed while the member ``owed`` something else. The same cheque of the same bank is always refused. An ``operation``
-    is recorded once, however often it is asked for. A cheque with a later day in ``deposit_from`` is kept until its
-    slip.
+    ``allocation`` gives amounts by due id, possibly of other members; by default the payer's oldest dues are paid
+    first. An excess is rejected unless ``keep_credit`` keeps it for the member's next dues.
+    Unless ``is_another`` is set, probable duplicates are rejected: the same amount on the same date, dues already
+    covered by a held cheque, or a balance that no longer equals ``owed``. The same cheque of the same bank is always
+    rejected. ``operation`` is an idempotency key. A cheque with a future ``deposit_from`` is held until it is put on a
+    deposit slip. Raises ``ValidationError``.
     """
 
     party_id: int | None = None
@@ -89,28 +89,28 @@ class RecordPayment:
     is_another: bool = False
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.squeeze_all()
-        check.read("cheque_number", _cheque_number)
-        check.word("method", PaymentMethod)
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        check.parse("cheque_number", _normalize_cheque_number)
+        check.parse_choice("method", PaymentMethod)
         if self.amount <= 0:
-            check.refuse("amount", N_("Type the amount received."))
+            check.add_error("amount", N_("Type the amount received."))
         if self.party_id is None and not self.payer:
-            check.refuse("party_id", N_("Choose who pays."))
+            check.add_error("party_id", N_("Choose who pays."))
         if self.deposit_from is not None and self.method is not PaymentMethod.CHEQUE:
-            check.refuse("deposit_from", N_("Only a cheque is kept until another day."))
+            check.add_error("deposit_from", N_("Only a cheque is kept until another day."))
         check.finish()
 
 
-def _cheque_number(typed: str) -> str:
-    """« n° 12 345 » is 12345: the same cheque is known however it is typed."""
-    found = re.fullmatch(r"(?:n[°ºo]?\.?)?\s*([\d\s]+)", typed, re.IGNORECASE)
-    return "".join(found[1].split()) if found else typed
+def _normalize_cheque_number(text: str) -> str:
+    """Strip the prefix and spaces of a cheque number (« n° 12 345 » gives 12345), so that duplicates are detected."""
+    match = re.fullmatch(r"(?:n[°ºo]?\.?)?\s*([\d\s]+)", text, re.IGNORECASE)
+    return "".join(match[1].split()) if match else text
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CorrectPayment:
-    """Write a ``payment`` over the one that was mistyped."""
+    """Overwrite a mistyped payment with the values of ``payment``."""
 
     id: int
     version: int
@@ -118,8 +118,8 @@ class CorrectPayment:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class SharePayment:
-    """Let what a payment holds as credit go to dues, of whomever they are: amounts by due id."""
+class AllocatePaymentCredit:
+    """Allocate the credit of a payment to dues of any member; ``allocation`` gives amounts by due id."""
 
     id: int
     version: int
@@ -128,7 +128,7 @@ class SharePayment:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AssignPayment:
-    """Put a payment under the member whose it is."""
+    """Assign a payment to a member."""
 
     id: int
     version: int
@@ -137,7 +137,7 @@ class AssignPayment:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BankCheque:
-    """Note that a cheque was brought to the bank without a slip of ours."""
+    """Record that a cheque was deposited without a deposit slip from this program."""
 
     id: int
     version: int
@@ -146,17 +146,17 @@ class BankCheque:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CancelPayment:
-    """Cancel a payment with its reason: it keeps its number and pays nothing any more.
+    """Cancel a payment with a reason; it keeps its number but no longer pays any due.
 
-    ``ended_on`` is the day on which the money went back, as the bank says it; today unless told. ``ending`` says
-    how it did. Without either it was a mistake, which counts for no day that is open.
+    ``ended_on`` is the bank date on which the money went back (default: today) and ``ending`` how it did. Without
+    either, the payment was an entry mistake and counts on no date outside locked periods.
     """
 
     id: int
     version: int
     reason: str
     ended_on: date | None = None
-    ending: Ending | None = None
+    ending: PaymentReversal | None = None
 
     def __post_init__(self) -> None:
         _check_reason(self)
@@ -164,7 +164,7 @@ class CancelPayment:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RefundCredit:
-    """Note that credit of the payment of ``id`` was paid back, on a day and by a means. Raises ``Invalid``."""
+    """Record a refund of credit from the payment ``id``. Raises ``ValidationError``."""
 
     id: int
     version: int
@@ -174,7 +174,7 @@ class RefundCredit:
 
     def __post_init__(self) -> None:
         if self.amount <= 0:
-            raise Invalid({"amount": Refusal(N_("Type the amount that was paid back, for example 280."))})
+            raise ValidationError({"amount": UserError(N_("Type the amount that was paid back, for example 280."))})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -191,7 +191,7 @@ class CancelDue:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AdjustDue:
-    """Change what one member owes, with its reason: a reduction, or a waiver. What was paid above may be kept."""
+    """Change the amount of a due, with a reason; ``keep_credit`` keeps any overpayment as credit."""
 
     id: int
     version: int
@@ -200,49 +200,50 @@ class AdjustDue:
     keep_credit: bool = False
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.squeeze("reason")
-        check.require("reason", _REASON_WANTED)
+        check = FieldValidator(self)
+        check.collapse_spaces("reason")
+        check.require("reason", _REASON_REQUIRED)
         if self.amount < 0:
-            check.refuse("amount", N_("An amount of dues cannot be negative: type 0 for no dues."))
+            check.add_error("amount", N_("An amount of dues cannot be negative: type 0 for no dues."))
         check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class AddLines:
-    """Add to a due, or take off it, with the reason: an amount for each kind of line, what is taken off included.
+class AddDueLines:
+    """Add fees or reductions to a due, with a reason.
 
-    ``vat_rate`` adds the tax on all that the due then amounts to.
+    ``amounts`` has one positive amount per kind of line, reductions included. ``vat_rate`` adds tax on the resulting
+    total.
     """
 
     id: int
     version: int
-    amounts: Mapping[LineKind, Decimal] = field(default_factory=dict)
+    amounts: Mapping[DueLineKind, Decimal] = field(default_factory=dict)
     vat_rate: Decimal | None = None
     reason: str = ""
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.squeeze("reason")
+        check = FieldValidator(self)
+        check.collapse_spaces("reason")
         if not self.amounts and self.vat_rate is None:
-            check.refuse("amounts", N_("Say what is added or taken off."))
+            check.add_error("amounts", N_("Say what is added or taken off."))
         if any(amount <= 0 for amount in self.amounts.values()) or (self.vat_rate is not None and self.vat_rate <= 0):
-            check.refuse("amounts", N_("Type an amount above zero: a reduction is taken off by itself."))
+            check.add_error("amounts", N_("Type an amount above zero: a reduction is taken off by itself."))
         check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AgreeInstalments:
-    """Let what is left of a due be paid in parts, each by its day; none at all asks for the whole again."""
+    """Split the balance of a due into instalments; empty ``parts`` removes the instalment plan."""
 
     id: int
     version: int
-    parts: tuple[Part, ...] = ()
+    parts: tuple[ScheduledInstalment, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class FollowDue:
-    """Note a dispute, the day promised or that of a direct debit; nothing is reminded meanwhile (COT-8)."""
+class SetDueFollowUp:
+    """Record a dispute, a promised payment date or a direct debit date, which suspends reminders (COT-8)."""
 
     id: int
     version: int
@@ -252,23 +253,23 @@ class FollowDue:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class NoteExchange:
-    """Keep one line of what was said with a member who owes; a day promised holds for all that is late."""
+class RecordDebtorNote:
+    """Record a note of a conversation with a debtor; ``promised_on`` applies to all overdue dues."""
 
     party_id: int
     text: str
     promised_on: date | None = None
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.squeeze("text")
+        check = FieldValidator(self)
+        check.collapse_spaces("text")
         check.require("text")
         check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CloseCampaign:
-    """Close a year: nobody is called any more; what is unpaid stays owed and can still be paid."""
+    """Close a campaign to further calls; unpaid dues remain owed and can still be paid."""
 
     id: int
     version: int
@@ -276,7 +277,7 @@ class CloseCampaign:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MarkCallsSent:
-    """Note the day on which the calls were sent: from then on the campaign is no longer undone."""
+    """Record the date on which the calls were sent; the campaign can then no longer be undone."""
 
     id: int
     version: int
@@ -285,16 +286,16 @@ class MarkCallsSent:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class IssueInvoices:
-    """Give each of these dues its invoice; ``order_reference`` is what the member wants to read on it."""
+    """Issue one invoice per due; ``order_reference`` is the member's own reference to print on it."""
 
     due_ids: tuple[int, ...]
     taxation: Taxation
     order_reference: str = ""
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.squeeze("order_reference")
-        check.word("taxation", Taxation)
+        check = FieldValidator(self)
+        check.collapse_spaces("order_reference")
+        check.parse_choice("taxation", Taxation)
         check.finish()
 
 
@@ -310,12 +311,12 @@ class CreditInvoice:
 
 
 def _check_reason(request: CancelPayment | CancelDue | CreditInvoice) -> None:
-    check = FieldCheck(request)
-    check.squeeze("reason")
-    check.require("reason", _REASON_WANTED)
+    check = FieldValidator(request)
+    check.collapse_spaces("reason")
+    check.require("reason", _REASON_REQUIRED)
     check.finish()
 
 
-def _check_term(called_on: date, due_on: date) -> None:
+def _check_due_date(called_on: date, due_on: date) -> None:
     if due_on < called_on:
-        raise Invalid({"due_on": Refusal(N_("The due date comes before the call: choose a later day."))})
+        raise ValidationError({"due_on": UserError(N_("The due date comes before the call: choose a later day."))})

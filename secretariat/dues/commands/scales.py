@@ -1,4 +1,4 @@
-"""What may be asked of scales and headcounts; each request checks and spells its own fields."""
+"""Define the commands on dues scales and headcounts; each validates and normalises its fields."""
 
 from __future__ import annotations
 
@@ -7,22 +7,21 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from secretariat.base.fields import FieldCheck
-from secretariat.base.i18n import N_
+from secretariat.core.dataclass_fields import FieldValidator
+from secretariat.core.i18n import N_
 from secretariat.dues.rules import Prorata
-from secretariat.dues.rules.reductions import PARAMETERS, Reduction
-from secretariat.dues.rules.scales import ScaleLineRow, bracket_faults
+from secretariat.dues.rules.reductions import REDUCTION_PARAMETERS, Reduction
+from secretariat.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
 from secretariat.members.commands import SetHeadcount
 
-PERCENT_WANTED = N_("Type a whole percentage from 1 to 100, for example 50.")
+INVALID_PERCENT_MESSAGE = N_("Type a whole percentage from 1 to 100, for example 50.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveScale:
-    """Add a scale, or change the one of ``id``; ``lines`` keep the order of the form.
+    """Add a scale, or update the scale ``id``; ``lines`` are in the order of the form.
 
-    Raises ``Invalid``; the refusal of the third line stands under ``lines.2``, of the first rule under
-    ``reductions.0``.
+    Raises ``ValidationError`` with keys such as ``lines.2`` (third line) or ``reductions.0`` (first rule).
     """
 
     id: int | None = None
@@ -35,32 +34,32 @@ class SaveScale:
     resolution_id: int | None = None
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.squeeze("name")
+        check = FieldValidator(self)
+        check.collapse_spaces("name")
         check.require("name", N_("Give the scale a name, for example “Scale 2027”."))
-        check.word("prorata", Prorata)
+        check.parse_choice("prorata", Prorata)
         if not self.lines:
-            check.refuse("lines", N_("Add at least one amount to the scale."))
-        for index, fault in bracket_faults(self.lines).items():
-            check.refuse(f"lines.{index}", fault.message, **fault.values)
+            check.add_error("lines", N_("Add at least one amount to the scale."))
+        for index, error in find_bracket_errors(self.lines).items():
+            check.add_error(f"lines.{index}", error.message, **error.values)
         for index, line in enumerate(self.lines):
             if line.amount < 0:
-                check.refuse(f"lines.{index}", N_("An amount of dues cannot be negative: type 0 for no dues."))
+                check.add_error(f"lines.{index}", N_("An amount of dues cannot be negative: type 0 for no dues."))
         seen = set()
         for index, rule in enumerate(self.reductions):
             if not 0 < rule.percent <= 100:
-                check.refuse(f"reductions.{index}", PERCENT_WANTED)
-            elif rule.parameter not in PARAMETERS[rule.kind]:
-                check.refuse(f"reductions.{index}", N_("Choose one of the listed values."))
+                check.add_error(f"reductions.{index}", INVALID_PERCENT_MESSAGE)
+            elif rule.parameter not in REDUCTION_PARAMETERS[rule.kind]:
+                check.add_error(f"reductions.{index}", N_("Choose one of the listed values."))
             elif (rule.kind, rule.parameter) in seen:
-                check.refuse(f"reductions.{index}", N_("This rule is there already: remove one of the two."))
+                check.add_error(f"reductions.{index}", N_("This rule is there already: remove one of the two."))
             seen.add((rule.kind, rule.parameter))
         check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class TryScale:
-    """A scale as it is being typed, its brackets without fault; ``id`` is the one that it would replace."""
+class SimulateScale:
+    """Hold an unsaved scale, with valid brackets, for a forecast; ``id`` is the scale that it would replace."""
 
     id: int | None = None
     effective_on: date
@@ -69,27 +68,28 @@ class TryScale:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class TieScale:
-    """Say by which resolution a scale is voted, or by none."""
+class LinkScaleResolution:
+    """Link a scale to the resolution that adopts it, or unlink it with None."""
 
     id: int
     resolution_id: int | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class NoteHeadcounts:
-    """How many employees members declared, by party. Raises ``Invalid``."""
+class RecordHeadcounts:
+    """Record the numbers of employees declared by members, by party id. Raises ``ValidationError``."""
 
     counts: Mapping[int, int]
 
     def __post_init__(self) -> None:
         for party_id, count in self.counts.items():
-            SetHeadcount(party_id=party_id, count=count, counted_on=date.min)  # what a headcount may be is said there
+            # built only to validate the count
+            SetHeadcount(party_id=party_id, count=count, counted_on=date.min)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CorrectCalls:
-    """Bring dues to the bracket of the headcount declared; ``changes`` are what was shown for each, by due id."""
+    """Move dues to the bracket of the declared headcount; ``changes`` are the previewed differences by due id."""
 
     changes: Mapping[int, Decimal]
 

@@ -1,4 +1,4 @@
-"""What screens, lists and papers receive about dues: frozen rows, ready to be shown."""
+"""Define the frozen rows of dues, campaigns and payments used by screens, lists and documents."""
 
 from __future__ import annotations
 
@@ -8,29 +8,29 @@ from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 
-from secretariat.base.errors import Refusal
-from secretariat.base.i18n import pgettext
-from secretariat.dues.rules import ZERO, Charge, Ending, LineKind, PaymentMethod, Prorata, Standing
-from secretariat.dues.rules.instalments import Part
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import pgettext
+from secretariat.dues.rules import ZERO, Charge, DueLineKind, DuesStatus, PaymentMethod, PaymentReversal, Prorata
+from secretariat.dues.rules.instalments import ScheduledInstalment
 from secretariat.dues.rules.reductions import Reduction
-from secretariat.dues.rules.scales import ScaleLineRow
-from secretariat.members.rows import Reader
+from secretariat.dues.rules.scale_brackets import ScaleLineRow
+from secretariat.members.rows import MemberAddressee
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DueChange:
-    """What a due was raised or lowered by, and since when."""
+    """Hold a dated increase or decrease of a due."""
 
-    kind: LineKind
+    kind: DueLineKind
     amount: Decimal
     reason: str
     noted_on: date
-    former_headcount: int | None = None  # where another one was declared
+    former_headcount: int | None = None  # set for a headcount correction
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DueRow:
-    """One due of a campaign as the list of dues shows it on a day."""
+    """Hold a due with its balance and status as of a date."""
 
     id: int
     version: int
@@ -48,60 +48,60 @@ class DueRow:
     called: Decimal
     paid: Decimal
     balance: Decimal
-    overdue: Decimal  # the part of the balance whose day has passed
+    overdue: Decimal  # the part of the balance past its due date
     starts_on: date
     ends_on: date
     called_on: date
     due_on: date  # of the next instalment, where some were agreed
-    instalments: tuple[Part, ...]
-    standing: Standing
+    instalments: tuple[ScheduledInstalment, ...]
+    standing: DuesStatus
     last_paid_on: date | None
     last_sent_on: date | None
     reminded_on: date | None
     promised_on: date | None
-    debited_on: date | None  # a direct debit is planned for then
+    debited_on: date | None  # date of a planned direct debit
     is_disputed: bool
-    kept_until: date | None  # a cheque for it is kept until then
+    kept_until: date | None  # deposit date of a held cheque for this due
     has_left: bool
     is_cancelled: bool
     lines: tuple[DueChange, ...]
     reason: str
     search_key: str
-    invoice: str = ""  # the number of the one that stands
+    invoice: str = ""  # number of the uncancelled invoice
     reduction_percent: int | None = None
 
     @property
     def reduction(self) -> str:
-        """The name of the rule that lowered it when it was called, if one did."""
+        """Return the name of the reduction rule applied when the due was called; empty if none."""
         return self.lines[0].reason if self.reduction_percent and self.lines else ""
 
     @property
     def corrections(self) -> tuple[DueChange, ...]:
-        """What other headcounts changed of it."""
+        """Return the adjustments caused by headcount corrections."""
         return tuple(line for line in self.lines if line.former_headcount is not None)
 
-    def asked_now(self) -> DueRow:
-        """The same without what has its day still to come, as a reminder asks for it."""
+    def limit_to_overdue(self) -> DueRow:
+        """Return a copy of the due without the amounts not yet payable, for use in a reminder."""
         return replace(self, called=self.called - self.balance + self.overdue, balance=self.overdue)
 
 
-def state_word(row: DueRow) -> str:
-    """« En retard », « Réglée », « Annulée »…"""
+def format_due_status(row: DueRow) -> str:
+    """Return the translated status of a due, such as « En retard », « Réglée » or « Annulée »."""
     if row.is_cancelled:
         return pgettext("dues", "Cancelled")
     return {
-        Standing.UP_TO_DATE: pgettext("dues", "Paid"),
-        Standing.PARTLY: pgettext("dues", "Partly paid"),
-        Standing.DUE: pgettext("dues", "To come"),
-        Standing.LATE: pgettext("dues", "Late"),
-        Standing.EXEMPT: pgettext("dues", "Exempt"),
-        Standing.NOT_CALLED: pgettext("dues", "Not called"),
+        DuesStatus.UP_TO_DATE: pgettext("dues", "Paid"),
+        DuesStatus.PARTLY: pgettext("dues", "Partly paid"),
+        DuesStatus.DUE: pgettext("dues", "To come"),
+        DuesStatus.LATE: pgettext("dues", "Late"),
+        DuesStatus.EXEMPT: pgettext("dues", "Exempt"),
+        DuesStatus.NOT_CALLED: pgettext("dues", "Not called"),
     }[row.standing]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CampaignRow:
-    """One campaign, for lists and choices."""
+    """Hold a dues campaign for lists and selectors."""
 
     id: int
     version: int
@@ -122,61 +122,62 @@ class CampaignRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Figure:
-    """An amount and the number of dues it comes from."""
+class DuesTotal:
+    """Hold a total amount and the number of dues in it."""
 
     amount: Decimal = ZERO
     count: int = 0
 
-    def exchanged(self, gone: Figure, come: Figure) -> Figure:
-        """This figure without some of its dues, and with others."""
-        return Figure(amount=self.amount - gone.amount + come.amount, count=self.count - gone.count + come.count)
+    def apply_change(self, removed: DuesTotal, added: DuesTotal) -> DuesTotal:
+        """Return a new total with ``removed`` subtracted and ``added`` added."""
+        return DuesTotal(
+            amount=self.amount - removed.amount + added.amount, count=self.count - removed.count + added.count
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CampaignFigures:
-    """What a campaign has called, what came in, what is to come and what is late on a day.
+    """Hold a campaign's called, collected, upcoming and overdue totals as of a date.
 
     ``collected.count`` counts the dues paid in full; ``partly_count`` those paid in part, late or not.
     """
 
-    called: Figure
-    collected: Figure
-    to_come: Figure
-    late: Figure
+    called: DuesTotal
+    collected: DuesTotal
+    to_come: DuesTotal
+    late: DuesTotal
     partly_count: int
 
-    def exchanged(self, gone: CampaignFigures, come: CampaignFigures) -> CampaignFigures:
-        """These figures without some of their dues, and with others."""
+    def apply_change(self, removed: CampaignFigures, added: CampaignFigures) -> CampaignFigures:
+        """Return new campaign totals with ``removed`` subtracted and ``added`` added."""
         return CampaignFigures(
-            called=self.called.exchanged(gone.called, come.called),
-            collected=self.collected.exchanged(gone.collected, come.collected),
-            to_come=self.to_come.exchanged(gone.to_come, come.to_come),
-            late=self.late.exchanged(gone.late, come.late),
-            partly_count=self.partly_count - gone.partly_count + come.partly_count,
+            called=self.called.apply_change(removed.called, added.called),
+            collected=self.collected.apply_change(removed.collected, added.collected),
+            to_come=self.to_come.apply_change(removed.to_come, added.to_come),
+            late=self.late.apply_change(removed.late, added.late),
+            partly_count=self.partly_count - removed.partly_count + added.partly_count,
         )
 
     @property
     def share(self) -> Fraction:
-        """The part that came in, in whole hundredths rounded down: « 100 % » once everything has."""
-        whole = Fraction(self.collected.amount) / Fraction(self.called.amount) if self.called.amount else Fraction(1)
-        return Fraction(int(whole * 100), 100)
+        """Return the collected fraction, rounded down to a whole percent so that 100 % means fully paid."""
+        ratio = Fraction(self.collected.amount) / Fraction(self.called.amount) if self.called.amount else Fraction(1)
+        return Fraction(int(ratio * 100), 100)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class LateYear:
-    """What is late of one year's dues, reminded or not: who gets a letter is said by the ``DebtsSheet``."""
+class OverdueYear:
+    """Hold the overdue total of one year, reminded or not; see ``DebtsDetail`` for the debtors to remind."""
 
     year: int
-    figure: Figure
+    figure: DuesTotal
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class CampaignSheet:
-    """Everything the campaign's screen shows on a day; ``campaign`` is nothing before the first one.
+class CampaignDetail:
+    """Hold the data of the campaign screen as of a date; ``campaign`` is None if there is none.
 
-    ``late`` is what is owed of every year, the latest first: calling another year settles nothing. It adds up the dues
-    ``overdue``.
+    ``late`` totals the ``overdue`` dues of every year, latest first, since a new campaign does not clear old debts.
     """
 
     campaign: CampaignRow | None
@@ -188,13 +189,13 @@ class CampaignSheet:
     has_members: bool
     currency: str
     on: date
-    late: tuple[LateYear, ...] = ()
+    late: tuple[OverdueYear, ...] = ()
     overdue: tuple[DueRow, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RefundRow:
-    """Credit that was paid back."""
+    """Hold a refund of a payment's credit."""
 
     id: int
     refunded_on: date
@@ -204,11 +205,11 @@ class RefundRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaymentRow:
-    """One payment as the list of payments shows it; a cancelled one stays with its number."""
+    """Hold a payment for the payment list; a cancelled payment stays listed with its number."""
 
     id: int
     version: int
-    party_id: int | None  # nobody whom the file knows
+    party_id: int | None  # None if the payer is not in the database
     member_number: str
     name: str
     sort_key: str
@@ -227,36 +228,36 @@ class PaymentRow:
     cancel_reason: str
     search_key: str
     slip_id: int | None = None
-    slip: str = ""  # its number
-    ending: Ending | None = None
+    deposit_slip: str = ""  # number of the deposit slip
+    ending: PaymentReversal | None = None
     refunds: tuple[RefundRow, ...] = ()
-    is_waiting: bool = False  # a cheque that could go to the bank, and is on no slip
+    is_waiting: bool = False  # a cheque ready for deposit and on no slip yet
 
     @property
     def received(self) -> Decimal:
-        """What the association has of it: nothing of a cheque that is kept, nor of what was cancelled or refunded."""
+        """Return the amount net of refunds; zero for a cancelled payment or a held cheque."""
         if self.cancelled_on or self.kept_until:
             return ZERO
-        return self.amount - sum(each.amount for each in self.refunds) if self.refunds else self.amount
+        return self.amount - sum(refund.amount for refund in self.refunds) if self.refunds else self.amount
 
     @property
     def is_received(self) -> bool:
-        """Whether it has anything of it."""
+        """Return whether the net amount received is not zero."""
         return bool(self.received)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Payer:
-    """A member who paid, or for whom somebody did: the payments and the dues that they went to, the oldest first."""
+    """Hold a member who paid or was paid for, with the payments and their dues, oldest first."""
 
-    reader: Reader
+    reader: MemberAddressee
     payments: tuple[PaymentRow, ...]
     dues: tuple[DueRow, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class OpenDue:
-    """A due that still owes something, offered to a payment."""
+    """Hold an unpaid due to which a payment can be allocated."""
 
     charge: Charge
     reference: str
@@ -265,9 +266,9 @@ class OpenDue:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaymentDraft:
-    """What the entry of a payment starts from: the member, what is owed, oldest first, and the banks met before.
+    """Hold the initial data of the payment form: member, open dues (oldest first) and known banks.
 
-    ``expected`` is the amount that is proposed, as in a pile.
+    ``expected`` is the suggested amount, as in batch entry.
     """
 
     party_id: int
@@ -283,8 +284,7 @@ class PaymentDraft:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PayerRow:
-    """A member who may pay, or who left and may still owe, for the field that chooses one; ``people`` are those of an
-    organisation."""
+    """Hold a current or former member for the payer selector; ``people`` are an organisation's contacts."""
 
     party_id: int
     number: str
@@ -311,33 +311,33 @@ class ScaleRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class LeftOut:
-    """An active member whom a campaign cannot call, with what to do about it."""
+class UncallableMember:
+    """Hold an active member whose dues cannot be computed, with the error to fix."""
 
     party_id: int
     membership_id: int
     number: str
     name: str
-    problem: Refusal
+    problem: UserError
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CampaignPreview:
-    """What a campaign would call: nothing is written. ``by_category`` maps its name to count and amount."""
+    """Hold the totals that a campaign would call; ``by_category`` is keyed by category name."""
 
     count: int
     total: Decimal
     exempt_count: int
     reduced_count: int
-    left_out: tuple[LeftOut, ...]
-    by_category: Mapping[str, Figure] = field(default_factory=dict)
-    reductions: Figure = Figure()  # what rules take off; the other amounts are without it
+    left_out: tuple[UncallableMember, ...]
+    by_category: Mapping[str, DuesTotal] = field(default_factory=dict)
+    reductions: DuesTotal = DuesTotal()  # already deducted from the other amounts
     currency: str = "EUR"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CampaignDraft:
-    """What a new campaign starts from; ``scale_id`` is nothing while there is no scale."""
+    """Hold the default values of a new campaign; ``scale_id`` is None if there is no scale."""
 
     year: int
     label: str

@@ -1,4 +1,4 @@
-"""A member who owes, as reminders judge it."""
+"""Describe a debtor with the data that decides whether a reminder is sent."""
 
 from __future__ import annotations
 
@@ -8,13 +8,20 @@ from decimal import Decimal
 
 from secretariat.dues.rows import DueRow
 from secretariat.dues.rules import ZERO, PaymentMethod
-from secretariat.dues.rules.reminders import PATIENCE, Cycle, Held, Written, left_out, reminders_of
-from secretariat.members.rows import Reader
+from secretariat.dues.rules.reminders import (
+    REMINDER_GRACE_PERIOD,
+    PastReminder,
+    ReminderHold,
+    ReminderSchedule,
+    find_reminder_hold,
+    list_reminder_dates,
+)
+from secretariat.members.rows import MemberAddressee
 
 
 @dataclass(frozen=True, slots=True)
-class Bounce:
-    """A payment for a due that came back unpaid ``on`` a day."""
+class BouncedPayment:
+    """Hold a payment for a due that came back unpaid on the date ``on``."""
 
     due_id: int
     on: date
@@ -25,29 +32,29 @@ class Bounce:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Debtor:
-    """A member who is written to about dues: those owed, the oldest first, and the reminders made before.
+    """Hold a recipient of dues letters, with the unpaid dues (oldest first) and earlier reminders.
 
-    ``left_on`` is the day on which the membership ended, if it did; ``at_bank_on`` that of a bank line which waits, and
+    ``left_on`` is the end date of the membership, if any. ``at_bank_on`` is the date of an unmatched bank line that
     probably pays these dues.
     """
 
-    reader: Reader
+    reader: MemberAddressee
     dues: tuple[DueRow, ...]
-    cycle: Cycle
+    cycle: ReminderSchedule
     left_on: date | None = None
-    written: tuple[Written, ...] = ()
+    reminder_history: tuple[PastReminder, ...] = ()
     at_bank_on: date | None = None
-    bounces: tuple[Bounce, ...] = ()
+    bounces: tuple[BouncedPayment, ...] = ()
 
     @property
-    def bounce(self) -> Bounce | None:
-        """The last payment of these dues that came back."""
-        theirs = (each for each in self.bounces if any(due.id == each.due_id for due in self.dues))
-        return max(theirs, key=lambda each: each.on, default=None)
+    def bounce(self) -> BouncedPayment | None:
+        """Return the latest bounced payment for the debtor's dues, or None."""
+        relevant = (bounce for bounce in self.bounces if any(due.id == bounce.due_id for due in self.dues))
+        return max(relevant, key=lambda bounce: bounce.on, default=None)
 
     @property
     def debited_on(self) -> date | None:
-        """The day of the last direct debit that is planned, unless the bank has rejected it."""
+        """Return the date of the latest planned direct debit; None if there is none or it bounced."""
         day = max((due.debited_on for due in self.dues if due.debited_on), default=None)
         return None if day and self.bounce and self.bounce.on >= day else day
 
@@ -57,14 +64,17 @@ class Debtor:
 
     @property
     def since(self) -> date:
-        """The first day that one of these dues was to be paid by; that of an instalment, where some were agreed."""
+        """Return the earliest due date of the debtor's dues, taking instalments into account."""
         return min(due.due_on for due in self.dues)
 
-    def held(self, on: date, *, is_notice: bool) -> Held | None:
-        """Why no reminder of these dues, which are late, is written on a day, or no formal notice."""
-        return left_out(
+    def find_hold(self, on: date, *, is_notice: bool) -> ReminderHold | None:
+        """Return the reason not to send a reminder or formal notice on a date, or None to send it.
+
+        The debtor's dues are assumed to be overdue.
+        """
+        return find_reminder_hold(
             self.since,
-            self.written,
+            self.reminder_history,
             on,
             self.cycle,
             is_notice=is_notice,
@@ -76,10 +86,13 @@ class Debtor:
             left_on=self.left_on,
         )
 
-    def next_on(self, *, is_notice: bool) -> date | None:
-        """The first day on which that letter is written, unless something else than time holds it back."""
+    def compute_next_letter_date(self, *, is_notice: bool) -> date | None:
+        """Return the first date on which the reminder or formal notice can be sent.
+
+        Returns None if something other than a waiting period blocks the letter.
+        """
         promised = (due.promised_on + timedelta(days=1) for due in self.dues if due.promised_on)
-        awaited = [self.debited_on + PATIENCE] if self.debited_on else []
-        steps = (each + self.cycle.every for each in reminders_of(self.written, self.since))
+        awaited = [self.debited_on + REMINDER_GRACE_PERIOD] if self.debited_on else []
+        steps = (sent_on + self.cycle.every for sent_on in list_reminder_dates(self.reminder_history, self.since))
         day = max([self.since + self.cycle.after, *promised, *awaited, *steps])
-        return None if self.held(day, is_notice=is_notice) else day
+        return None if self.find_hold(day, is_notice=is_notice) else day

@@ -1,4 +1,4 @@
-"""The headcounts of the latest campaign, and what they do to its calls."""
+"""Define the rows for the headcounts declared in the latest campaign and their effect on dues."""
 
 from __future__ import annotations
 
@@ -7,22 +7,22 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 
-from secretariat.base.money import currency
-from secretariat.dues.rows import CampaignRow, Figure
+from secretariat.core.money import get_currency
+from secretariat.dues.rows import CampaignRow, DuesTotal
 from secretariat.dues.rules import ZERO
-from secretariat.dues.rules.headcounts import CORRECTED_TOGETHER, Basis, Outcome
-from secretariat.dues.rules.scales import ScaleLineRow, line_for
+from secretariat.dues.rules.headcount_corrections import BULK_CORRECTABLE, DueBasis, HeadcountOutcome
+from secretariat.dues.rules.scale_brackets import ScaleLineRow, find_scale_line
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class HeadcountRow:
-    """One member whose due depends on its headcount; or, without ``basis``, a line of a file that is of nobody yet.
+class DueHeadcountRow:
+    """Hold a member whose due depends on its headcount or, without ``basis``, an unmatched imported line.
 
-    ``known`` and ``former_bracket`` are those of the call, ``price`` is what the due comes to once it is corrected by
-    ``change``, of which ``tax`` is tax.
+    ``known`` and ``former_bracket`` are the headcount and bracket used in the call. ``price`` is the amount of the due
+    after applying ``change``, which includes ``tax``.
     """
 
-    id: int  # of its party
+    id: int  # party id
     due_id: int = 0
     number: str = ""
     name: str
@@ -37,16 +37,16 @@ class HeadcountRow:
     price: Decimal | None = None
     change: Decimal = ZERO
     tax: Decimal = ZERO
-    outcome: Outcome
-    basis: Basis | None = None
+    outcome: HeadcountOutcome
+    basis: DueBasis | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class HeadcountSheet:
-    """Everything that « Effectifs » shows; ``campaign`` is nothing before the first one.
+class HeadcountDetail:
+    """Hold the data of the « Effectifs » screen; ``campaign`` is None if there is none.
 
-    Headcounts of ``counted_on`` or later are answers. Calls are corrected while the year ``is_open``: not closed, nor
-    over. ``called`` is the figure of the campaign's card, ``lines`` are those of its scale by category.
+    Headcounts dated ``counted_on`` or later count as answers. Calls can be corrected while ``is_open``: the year is
+    neither closed nor over. ``called`` is the campaign total and ``lines`` its scale lines by category id.
     """
 
     campaign: CampaignRow | None
@@ -55,22 +55,23 @@ class HeadcountSheet:
     lines: Mapping[int, tuple[ScaleLineRow, ...]]
     currency: str
     called: Decimal = ZERO
-    rows: tuple[HeadcountRow, ...] = ()
+    rows: tuple[DueHeadcountRow, ...] = ()
 
     @property
-    def to_correct(self) -> tuple[HeadcountRow, ...]:
-        return tuple(row for row in self.rows if row.outcome in CORRECTED_TOGETHER)
+    def to_correct(self) -> tuple[DueHeadcountRow, ...]:
+        """Return the rows whose dues can be corrected in bulk for a new headcount."""
+        return tuple(row for row in self.rows if row.outcome in BULK_CORRECTABLE)
 
-    def at(self, row: HeadcountRow, declared: int) -> HeadcountRow:
-        """What a row is once a headcount is declared."""
+    def apply_headcount(self, row: DueHeadcountRow, declared: int) -> DueHeadcountRow:
+        """Return a copy of the row with bracket, price and outcome recomputed for a declared headcount."""
         basis = row.basis
         assert basis is not None
-        line = line_for(self.lines[row.category_id], declared, "")
-        change, tax = basis.change_to(line.amount, currency(self.currency))
+        line = find_scale_line(self.lines[row.category_id], declared, "")
+        change, tax = basis.compute_change(line.amount, get_currency(self.currency))
         if line.amount == basis.full_amount:
-            outcome = Outcome.SAME
+            outcome = HeadcountOutcome.SAME
         else:
-            outcome = basis.outcome(change + tax) if self.is_open else Outcome.NEXT_CALL
+            outcome = basis.classify_change(change + tax) if self.is_open else HeadcountOutcome.NEXT_CALL
         return replace(
             row,
             declared=declared,
@@ -85,17 +86,17 @@ class HeadcountSheet:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class HeadcountTally:
-    """How many dues of the latest campaign depend on a headcount, for how many none was given, and what changes."""
+    """Count the dues that depend on a headcount, those without an answer, and those to correct."""
 
     asked_count: int = 0
     silent_count: int = 0
-    to_correct: Figure = field(default_factory=Figure)
+    to_correct: DuesTotal = field(default_factory=DuesTotal)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Answers:
-    """What a sheet of answers says: headcounts by party, and the lines that somebody has to look at."""
+class HeadcountAnswers:
+    """Hold imported headcounts by party id, and the lines that need manual review."""
 
     counts: Mapping[int, int]
-    unknown: tuple[HeadcountRow, ...]
+    unknown: tuple[DueHeadcountRow, ...]
     warnings: tuple[str, ...] = ()

@@ -1,4 +1,4 @@
-"""What screens and papers receive of invoices and credit notes."""
+"""Define the rows of invoices and credit notes used by screens and documents."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from decimal import Decimal
 from typing import Any
 
 from secretariat.association.rules import Territory
-from secretariat.dues.rules.invoices import Taxation
+from secretariat.dues.rules.invoice_tax import Taxation
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -31,18 +31,19 @@ class InvoiceRow:
     order_reference: str
     reason: str
     cancels: str
-    cancelled_issue_on: date | None  # the day of the invoice that it cancels
+    cancelled_issue_on: date | None  # issue date of the invoice that this credit note cancels
     cancelled_by: str
     traders: tuple[Mapping[str, Any], ...] = field(default=(), hash=False)  # seller and buyer, where VAT is charged
-    received: tuple[Decimal, date | None] | None = None  # when it was issued, and on which day last; not kept at first
+    # (paid at issue, last payment date); None on older invoices
+    received: tuple[Decimal, date | None] | None = None
 
     @property
     def total(self) -> Decimal:
         return self.net + self.tax
 
     @property
-    def stands(self) -> bool:
-        """An invoice that no credit note cancelled."""
+    def is_active(self) -> bool:
+        """Return whether this is an invoice that no credit note has cancelled."""
         return not (self.cancels or self.cancelled_by)
 
 

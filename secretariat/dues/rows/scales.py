@@ -1,4 +1,4 @@
-"""The screen of the scales, and what stands beside one: what it would bring, or what it brought."""
+"""Define the data of the dues scale screen, with forecast and past income."""
 
 from __future__ import annotations
 
@@ -6,14 +6,14 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from secretariat.association.rules import Period, YearKind, membership_period
+from secretariat.association.rules import MembershipPeriod, YearKind, compute_membership_period
 from secretariat.dues.rows import ScaleRow
-from secretariat.dues.rules.forecast import Forecast
+from secretariat.dues.rules.scale_forecast import Forecast
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CategoryChoice:
-    """A category of members, with how many are active in it."""
+    """Hold a member category with its number of active members."""
 
     id: int
     name: str
@@ -22,8 +22,8 @@ class CategoryChoice:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ScaleSheet:
-    """Everything the scale's screen shows."""
+class ScaleDetail:
+    """Hold the data of the dues scale screen."""
 
     scales: tuple[ScaleRow, ...]
     categories: tuple[CategoryChoice, ...]
@@ -31,14 +31,14 @@ class ScaleSheet:
     year_kind: YearKind
     year_start_month: int
 
-    def period(self, on: date) -> Period:
-        """The membership year that holds a day."""
-        return membership_period(self.year_kind, self.year_start_month, on)
+    def get_membership_year(self, on: date) -> MembershipPeriod:
+        """Return the membership year that contains a date."""
+        return compute_membership_period(self.year_kind, self.year_start_month, on)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class YearResult:
-    """What the ``count`` dues of a year amounted to, and what had come in."""
+class DuesYearResult:
+    """Hold the number of dues of a year and the amounts called and received."""
 
     label: str
     count: int
@@ -47,19 +47,22 @@ class YearResult:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ForecastSheet:
-    """``served`` are the years called with this scale, as of today; ``past`` the last two that are over, as of their
-    last day. ``silent_count`` members did not give their headcount again for the latest campaign; ``called_before``
-    is what was really called in the year that it is held against, if that was."""
+class ForecastDetail:
+    """Hold the forecast of a scale with the results of actual campaigns.
+
+    ``served`` are the years called with this scale, as of today; ``past`` the last two finished years, as of their last
+    day. ``silent_count`` members did not renew their headcount for the latest campaign. ``called_before`` is the amount
+    actually called in the comparison year, if any.
+    """
 
     forecast: Forecast
-    served: tuple[YearResult, ...]
-    past: tuple[YearResult, ...]
+    served: tuple[DuesYearResult, ...]
+    past: tuple[DuesYearResult, ...]
     silent_count: int
     called_before: Decimal | None = None
     currency: str
 
     @property
-    def shares(self) -> tuple[Decimal, ...]:
-        """The part that came in, of each past year."""
+    def collection_rates(self) -> tuple[Decimal, ...]:
+        """Return the fraction of called dues that was collected in each past year."""
         return tuple(year.received / year.called for year in self.past)

@@ -1,4 +1,4 @@
-"""Reductions by rule: who is entitled to which, and the strongest alone applies (COT-2)."""
+"""Decide which dues reductions a member is entitled to; only the largest applies (COT-2)."""
 
 from __future__ import annotations
 
@@ -8,36 +8,36 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from secretariat.base.dates import add_months
-from secretariat.base.formats import percent
-from secretariat.base.i18n import _, ngettext
+from secretariat.core.dates import add_months
+from secretariat.core.formatting import format_percent
+from secretariat.core.i18n import _, ngettext
 from secretariat.dues.rules import ZERO
 
 
 class ReductionKind(enum.StrEnum):
-    """What entitles to a reduction; all but the first year have a number, the ``parameter`` of their rule."""
+    """Ground for a dues reduction; all kinds except ``FIRST_YEAR`` use the rule's ``parameter`` n."""
 
-    YOUNG = "young"  # founded less than so many years before the year begins
+    YOUNG = "young"  # founded less than n years before the year begins
     GROUP = "group"  # the n-th company of its group to have joined, or a later one
     FIRST_YEAR = "first_year"
-    AHEAD = "ahead"  # paid beforehand, by a payment that covers so many years
+    AHEAD = "ahead"  # paid in advance by a payment that covers n years
 
 
-PARAMETERS: Mapping[ReductionKind, Sequence[int]] = {
+REDUCTION_PARAMETERS: Mapping[ReductionKind, Sequence[int]] = {
     ReductionKind.YOUNG: (1, 2, 3, 4, 5),
     ReductionKind.GROUP: (2, 3, 4),
     ReductionKind.FIRST_YEAR: (1,),
     ReductionKind.AHEAD: (2, 3),
 }
-"""The numbers that each kind of rule may have."""
+"""Allowed parameter values for each kind of reduction."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Circumstances:
-    """What the rules look at in a member.
+class ReductionCriteria:
+    """Hold the member data that reduction rules test.
 
-    ``first_joined_on`` is the day of its first membership, ``group_rank`` counts from 1 in the order of joining,
-    ``credit`` is what it paid beforehand and ``advance`` the largest payment that this comes from.
+    ``first_joined_on`` is the date of the first membership. ``group_rank`` counts from 1 in order of joining.
+    ``credit`` is the amount prepaid and ``advance`` the largest payment that contributes to it.
     """
 
     founded_on: date | None = None
@@ -50,7 +50,7 @@ class Circumstances:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Reduction:
-    """One rule of a scale, of ``percent`` hundredths; one that is not applied is only kept in sight."""
+    """Hold a percentage reduction rule of a scale; a rule that is not applied is only displayed."""
 
     kind: ReductionKind
     parameter: int = 1
@@ -59,11 +59,14 @@ class Reduction:
 
     @property
     def name(self) -> str:
-        """« Créée il y a moins de 3 ans, −50 % », as calls and invoices say it."""
-        return f"{rule_name(self.kind, self.parameter)}, {percent(Decimal(-self.percent) / 100)}"
+        """Return the label for calls and invoices, such as « Créée il y a moins de 3 ans, −50 % »."""
+        return f"{format_reduction_rule(self.kind, self.parameter)}, {format_percent(Decimal(-self.percent) / 100)}"
 
-    def is_for(self, member: Circumstances, starts_on: date, amount: Decimal) -> bool:
-        """Whether a member is entitled to it in the year that begins on a day, of which the scale asks ``amount``."""
+    def applies_to(self, member: ReductionCriteria, starts_on: date, amount: Decimal) -> bool:
+        """Return whether a member qualifies for this reduction in the year starting on ``starts_on``.
+
+        ``amount`` is the scale amount before reduction.
+        """
         match self.kind:
             case ReductionKind.YOUNG:
                 return member.founded_on is not None and member.founded_on > add_months(starts_on, -12 * self.parameter)
@@ -72,12 +75,12 @@ class Reduction:
             case ReductionKind.FIRST_YEAR:
                 return member.first_joined_on is not None and member.first_joined_on >= starts_on
             case ReductionKind.AHEAD:
-                price = less(amount, self.percent)
+                price = apply_discount(amount, self.percent)
                 return member.credit > 0 and member.credit >= price and member.advance >= price * self.parameter
 
 
-def rule_name(kind: ReductionKind, count: int) -> str:
-    """« 2e société d’un groupe »."""
+def format_reduction_rule(kind: ReductionKind, count: int) -> str:
+    """Format the condition of a reduction rule, such as « 2e société d’un groupe »."""
     match kind:
         case ReductionKind.YOUNG:
             return ngettext("Founded less than {count} year ago", "Founded less than {count} years ago", count)
@@ -89,28 +92,31 @@ def rule_name(kind: ReductionKind, count: int) -> str:
             return _("{count} years paid beforehand", count=count)
 
 
-def less(amount: Decimal, hundredths: int | None) -> Decimal:
-    """An amount with so many hundredths taken off; not rounded: that is done once, after the prorata."""
-    return amount * (100 - hundredths) / 100 if hundredths else amount
+def apply_discount(amount: Decimal, percentage: int | None) -> Decimal:
+    """Subtract a percentage from an amount, without rounding; rounding happens once, after the prorata."""
+    return amount * (100 - percentage) / 100 if percentage else amount
 
 
-def strongest(rules: Iterable[Reduction], member: Circumstances, starts_on: date, amount: Decimal) -> Reduction | None:
-    """The one rule that applies to a member, if any; of two as strong, the first."""
-    entitled = (rule for rule in rules if rule.is_applied and rule.is_for(member, starts_on, amount))
+def find_best_reduction(
+    rules: Iterable[Reduction], member: ReductionCriteria, starts_on: date, amount: Decimal
+) -> Reduction | None:
+    """Return the largest active reduction for which a member qualifies (the first on a tie), or None."""
+    entitled = (rule for rule in rules if rule.is_applied and rule.applies_to(member, starts_on, amount))
     return max(entitled, key=lambda rule: rule.percent, default=None)
 
 
-def group_ranks(members: Iterable[int], parents: Mapping[int, int]) -> dict[int, int]:
-    """Of each member, given in the order of joining, how many of its group joined until then, itself included.
+def compute_group_ranks(members: Iterable[int], parents: Mapping[int, int]) -> dict[int, int]:
+    """Return each member's 1-based rank of joining within its group of companies, by party id.
 
-    A group is all that hangs on the same head, by ``parents``, whether that is a member or not.
+    ``members`` must be in order of joining. A group is all parties with the same top parent in ``parents``, whether or
+    not that parent is a member.
     """
     counts: dict[int, int] = {}
     ranks = {}
     for member in members:
-        line = [member]
-        while (parent := parents.get(line[-1])) is not None and parent not in line:
-            line.append(parent)
-        head = line[-1] if parent is None else min(line[line.index(parent) :])  # some own each other
+        chain = [member]
+        while (parent := parents.get(chain[-1])) is not None and parent not in chain:
+            chain.append(parent)
+        head = chain[-1] if parent is None else min(chain[chain.index(parent) :])  # ownership can be circular
         ranks[member] = counts[head] = counts.get(head, 0) + 1
     return ranks

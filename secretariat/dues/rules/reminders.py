@@ -1,4 +1,4 @@
-"""Who is reminded of what is owed, when, and how firmly (COT-8)."""
+"""Decide which debtors get a reminder, when, and at which level (COT-8)."""
 
 from __future__ import annotations
 
@@ -7,19 +7,19 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Self
 
-from secretariat.base.formats import date_text
-from secretariat.base.i18n import N_, Labelled, Reason, _
-from secretariat.mailing.rules import ASKING_AGAIN
+from secretariat.core.formatting import format_date
+from secretariat.core.i18n import N_, Reason, TextChoices, _
+from secretariat.mailing.rules import REMINDER_MAILING_KINDS
 
-CALL, (REMINDER, NOTICE) = "dues_call", ASKING_AGAIN
-"""What mailings about dues are called in the outbox."""
+CALL, (REMINDER, NOTICE) = "dues_call", REMINDER_MAILING_KINDS
+"""Kinds of the dues mailings in the outbox."""
 
-PATIENCE = timedelta(days=15)
-"""Nobody is written to again sooner; an answer, or a direct debit, is awaited that long."""
+REMINDER_GRACE_PERIOD = timedelta(days=15)
+"""Minimum interval between two letters, and the time allowed for an answer or a direct debit."""
 
 
-class Level(Labelled):
-    """How firm a letter is: one step further after each that reached the member."""
+class ReminderLevel(TextChoices):
+    """Firmness of a reminder, raised by one step after each delivered letter."""
 
     FIRST = "first", N_("First reminder")
     SECOND = "second", N_("Second reminder")
@@ -28,21 +28,24 @@ class Level(Labelled):
 
 
 @dataclass(frozen=True, slots=True)
-class Cycle:
-    """The first reminder comes that long ``after`` the day of a due, and a firmer letter ``every`` so often: ``count``
-    reminders, three at most, then the formal notice."""
+class ReminderSchedule:
+    """Hold the timing of dues reminders.
+
+    ``after`` is the delay from the due date to the first reminder, ``every`` the interval between letters, and
+    ``count`` the number of reminders (three at most) before the formal notice.
+    """
 
     after: timedelta
     every: timedelta
     count: int
 
-    def level(self, reminded: int) -> Level:
-        """That of the letter which follows so many."""
-        return tuple(Level)[reminded] if reminded < self.count else Level.NOTICE
+    def get_next_level(self, sent_count: int) -> ReminderLevel:
+        """Return the level of the letter that follows ``sent_count`` reminders."""
+        return tuple(ReminderLevel)[sent_count] if sent_count < self.count else ReminderLevel.NOTICE
 
 
-class Hold(Labelled):
-    """Why who owes gets no letter today; ``brief`` says it in a column, with its ``{day}``."""
+class ReminderHoldReason(TextChoices):
+    """Reason why a debtor gets no letter today; ``brief`` is the short column text and may contain ``{day}``."""
 
     brief: str
 
@@ -73,15 +76,15 @@ class Hold(Labelled):
 
 
 @dataclass(frozen=True, slots=True)
-class Held:
-    """A hold, with the day that it speaks of."""
+class ReminderHold:
+    """Pair a reason for withholding a reminder with the date to which it refers."""
 
-    hold: Hold
+    hold: ReminderHoldReason
     day: date | None = None
 
     @property
     def reason(self) -> Reason:
-        return self.hold.label, {"date": date_text(self.day)} if self.day else {}
+        return self.hold.label, {"date": format_date(self.day)} if self.day else {}
 
     @property
     def text(self) -> str:
@@ -89,24 +92,24 @@ class Held:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Written:
-    """A letter about what a member owes: the day it was made, and the one on which it left, if it did."""
+class PastReminder:
+    """Hold the creation date of a reminder or formal notice, and its sending date if it was sent."""
 
-    made_on: date
+    created_on: date
     sent_on: date | None
     is_notice: bool = False
 
 
-def reminders_of(written: Collection[Written], since: date) -> tuple[date, ...]:
-    """When the reminders of what is late ``since`` a day left, the first one first."""
-    return tuple(sorted(each.sent_on for each in written if each.sent_on and each.sent_on > since))
+def list_reminder_dates(history: Collection[PastReminder], since: date) -> tuple[date, ...]:
+    """Return the sorted dates of the reminders sent after the due date ``since``."""
+    return tuple(sorted(letter.sent_on for letter in history if letter.sent_on and letter.sent_on > since))
 
 
-def left_out(
+def find_reminder_hold(
     since: date | None,
-    written: Collection[Written],
+    history: Collection[PastReminder],
     on: date,
-    cycle: Cycle,
+    cycle: ReminderSchedule,
     *,
     is_notice: bool = False,
     is_disputed: bool = False,
@@ -115,44 +118,51 @@ def left_out(
     kept_until: date | None = None,
     at_bank_on: date | None = None,
     left_on: date | None = None,
-) -> Held | None:
-    """Why who is late ``since`` a day is not written to, the first reason that holds; nothing for who gets the letter.
+) -> ReminderHold | None:
+    """Return the first reason not to send a debtor a reminder on a date, or None to send it.
 
-    ``promised_on`` is the last day promised for any of what is late, ``kept_until`` that of a cheque for it,
-    ``at_bank_on`` that of a bank line which probably pays it. A direct debit is awaited as long after
-    ``debited_on`` as any payment after its day: the statement comes later.
+    Args:
+        since: Due date of the oldest overdue amount; None if nothing is overdue.
+        promised_on: Latest promised payment date.
+        debited_on: Date of a planned direct debit; a grace period follows because the statement comes later.
+        kept_until: Deposit date of a held cheque.
+        at_bank_on: Date of a bank line that probably pays the debt.
     """
     if since is None:
-        return Held(Hold.NOT_LATE)
+        return ReminderHold(ReminderHoldReason.NOT_LATE)
     if left_on is not None:
-        return Held(Hold.LEFT, left_on)
+        return ReminderHold(ReminderHoldReason.LEFT, left_on)
     if at_bank_on is not None:
-        return Held(Hold.AT_BANK, at_bank_on)
+        return ReminderHold(ReminderHoldReason.AT_BANK, at_bank_on)
     if is_disputed:
-        return Held(Hold.DISPUTED)
+        return ReminderHold(ReminderHoldReason.DISPUTED)
     if promised_on is not None and promised_on >= on:
-        return Held(Hold.PROMISED, promised_on)
-    if debited_on is not None and on < debited_on + PATIENCE:
-        return Held(Hold.DEBIT, debited_on)
+        return ReminderHold(ReminderHoldReason.PROMISED, promised_on)
+    if debited_on is not None and on < debited_on + REMINDER_GRACE_PERIOD:
+        return ReminderHold(ReminderHoldReason.DEBIT, debited_on)
     if kept_until is not None:
-        return Held(Hold.CHEQUE, kept_until)
-    return _too_soon(since, [each for each in written if (each.sent_on or each.made_on) > since], on, cycle, is_notice)
+        return ReminderHold(ReminderHoldReason.CHEQUE, kept_until)
+    return _find_schedule_hold(
+        since, [letter for letter in history if (letter.sent_on or letter.created_on) > since], on, cycle, is_notice
+    )
 
 
-def _too_soon(since: date, written: Collection[Written], on: date, cycle: Cycle, is_notice: bool) -> Held | None:
-    if any(each.sent_on is None for each in written):
-        return Held(Hold.UNSENT, max(each.made_on for each in written))
-    sent = reminders_of(written, since)
-    if sent and on < sent[-1] + PATIENCE:
-        return Held(Hold.REMINDED, sent[-1])
+def _find_schedule_hold(
+    since: date, history: Collection[PastReminder], on: date, cycle: ReminderSchedule, is_notice: bool
+) -> ReminderHold | None:
+    if any(letter.sent_on is None for letter in history):
+        return ReminderHold(ReminderHoldReason.UNSENT, max(letter.created_on for letter in history))
+    sent = list_reminder_dates(history, since)
+    if sent and on < sent[-1] + REMINDER_GRACE_PERIOD:
+        return ReminderHold(ReminderHoldReason.REMINDED, sent[-1])
     if on < since + cycle.after:
-        return Held(Hold.RECENT, since)
-    if any(each.is_notice for each in written):
-        return Held(Hold.NOTICE_GIVEN, sent[-1])
-    if is_notice and cycle.level(len(sent)) is not Level.NOTICE:
-        return Held(Hold.REMINDERS_FIRST)
-    if not is_notice and cycle.level(len(sent)) is Level.NOTICE:
-        return Held(Hold.NOTICE_NEXT)
+        return ReminderHold(ReminderHoldReason.RECENT, since)
+    if any(letter.is_notice for letter in history):
+        return ReminderHold(ReminderHoldReason.NOTICE_GIVEN, sent[-1])
+    if is_notice and cycle.get_next_level(len(sent)) is not ReminderLevel.NOTICE:
+        return ReminderHold(ReminderHoldReason.REMINDERS_FIRST)
+    if not is_notice and cycle.get_next_level(len(sent)) is ReminderLevel.NOTICE:
+        return ReminderHold(ReminderHoldReason.NOTICE_NEXT)
     if sent and on < sent[-1] + cycle.every:
-        return Held(Hold.NEXT, sent[-1] + cycle.every)
+        return ReminderHold(ReminderHoldReason.NEXT, sent[-1] + cycle.every)
     return None

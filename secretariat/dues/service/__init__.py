@@ -1,22 +1,25 @@
-"""The actions of dues: scales, campaigns, invoices, payments."""
+"""Assemble the dues service from the actions on scales, campaigns, invoices and payments."""
 
-from secretariat.dues.service.assigning import AssigningActions
+from secretariat.db.undo import UndoLog
 from secretariat.dues.service.campaigns import CampaignActions
 from secretariat.dues.service.headcounts import HeadcountActions
-from secretariat.dues.service.invoices import INVOICES_COUNTER, InvoiceActions, keep_numbered
+from secretariat.dues.service.invoices import INVOICES_COUNTER, InvoiceActions, check_invoices_preserved
+from secretariat.dues.service.member_dues import DueActions
+from secretariat.dues.service.payment_assignment import PaymentAssignmentActions
 from secretariat.dues.service.refunds import RefundActions
 from secretariat.dues.service.scales import ScaleActions
-from secretariat.dues.service.single import DueActions
-from secretariat.store.undo import UndoLog
 
 
 class DuesService(
-    CampaignActions, DueActions, HeadcountActions, InvoiceActions, RefundActions, AssigningActions, ScaleActions
+    CampaignActions, DueActions, HeadcountActions, InvoiceActions, RefundActions, PaymentAssignmentActions, ScaleActions
 ):
-    """Calls dues, receives payments and keeps scales; each public method is one action or one read."""
+    """Call dues, record payments and manage scales; each public method is one action or one query."""
 
     def register_counters(self, log: UndoLog) -> None:
-        """What has a number is never erased: undoing cancels a payment, and credits an invoice."""
+        """Register the undo handlers that cancel a payment or credit an invoice.
+
+        Numbered records are never deleted.
+        """
         super().register_counters(log)
-        log.register(INVOICES_COUNTER, self._counter_invoices)
-        log.guard(keep_numbered)
+        log.register(INVOICES_COUNTER, self._undo_invoices)
+        log.add_guard(check_invoices_preserved)

@@ -1,64 +1,67 @@
-"""Keeping the scales of dues."""
+"""Save, delete and simulate dues scales."""
 
 from __future__ import annotations
 
 from sqlalchemy import select
 
-from secretariat.association.actions import Actions, reading
-from secretariat.base.errors import Invalid, Refusal
-from secretariat.base.i18n import N_
-from secretariat.base.money import Currency, check_amount
-from secretariat.dues import reads
-from secretariat.dues.commands import DeleteScale, SaveScale, TieScale, TryScale
-from secretariat.dues.reads.forecast import forecast_sheet
-from secretariat.dues.reads.scales import currency_of
-from secretariat.dues.records import Campaign, Scale, ScaleLine, ScaleReduction
-from secretariat.dues.rows.scales import ForecastSheet
-from secretariat.store.units import WriteUnit
+from secretariat.association.actions import BaseService, query_method
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_
+from secretariat.core.money import Currency, check_amount
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.dues import queries
+from secretariat.dues.commands import DeleteScale, LinkScaleResolution, SaveScale, SimulateScale
+from secretariat.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
+from secretariat.dues.queries.scale_forecast import load_forecast_detail
+from secretariat.dues.queries.scales import load_currency
+from secretariat.dues.rows.scales import ForecastDetail
 
 
-class ScaleInUse(Refusal):
-    """The scale served for a campaign: its amounts are what was voted and called."""
+class ScaleInUseError(UserError):
+    """Raised when changing a scale that a campaign has used; the voted amounts must be preserved."""
 
 
-class ScaleActions(Actions):
-    """The scales: amounts by category and headcount, voted for the years from a day on."""
+class ScaleActions(BaseService):
+    """Manage the dues scales, which give amounts by category and headcount from a date on."""
 
-    scale_sheet = reading(reads.scale_sheet)
+    scale_detail = query_method(queries.load_scale_detail)
 
-    def try_scale(self, command: TryScale) -> ForecastSheet:
-        """What a scale would bring and who would pay more, with the members of today; nothing is written."""
+    def simulate_scale(self, command: SimulateScale) -> ForecastDetail:
+        """Forecast the income of a scale and its effect on each current member, without saving."""
         with self._store.read() as unit:
-            return forecast_sheet(unit.session, command, self._today(unit))
+            return load_forecast_detail(unit.session, command, self._today(unit))
 
     def save_scale(self, command: SaveScale) -> int:
-        """Add or change a scale; its id. Raises ``ScaleInUse`` and ``Invalid`` (fractions of a franc)."""
+        """Add or update a dues scale and return its id.
+
+        Raises ``ScaleInUseError``, or ``ValidationError`` for fractions of a franc.
+        """
         label = N_("Scale {name} saved") if command.id else N_("Scale {name} added")
         with self._store.write(label, name=command.name) as unit:
-            _check_amounts(command, currency_of(unit.session))
+            _check_amounts(command, load_currency(unit.session))
             if command.id is not None:
-                _refuse_if_used(unit, unit.get(Scale, command.id))
+                _check_unused(unit, unit.get(Scale, command.id))
             scale = unit.save(Scale, command.id, command)
             if command.id is not None:
                 _remove_lines(unit, scale.id)
                 unit.touch(scale)
             for line in command.lines:
-                unit.add(ScaleLine(scale_id=scale.id, **ScaleLine.told_by(line)))
+                unit.add(ScaleLine(scale_id=scale.id, **ScaleLine.column_values(line)))
             for rule in command.reductions:
-                unit.add(ScaleReduction(scale_id=scale.id, **ScaleReduction.told_by(rule)))
+                unit.add(ScaleReduction(scale_id=scale.id, **ScaleReduction.column_values(rule)))
             return scale.id
 
-    def tie_scale(self, command: TieScale) -> None:
-        """Say by which resolution a scale is voted, also one that has served. Raises ``NotFound``."""
+    def link_scale_resolution(self, command: LinkScaleResolution) -> None:
+        """Link a dues scale, even one already used, to the resolution that adopts it."""
         with self._store.write(N_("Vote of the scale noted")) as unit:
             unit.load(Scale, command.id).resolution_id = command.resolution_id
 
     def delete_scale(self, command: DeleteScale) -> None:
-        """Remove a scale. Raises ``ScaleInUse``."""
+        """Delete a dues scale. Raises ``ScaleInUseError`` if a campaign has used it."""
         with self._store.write(N_("Scale deleted")) as unit:
             scale = unit.load(Scale, command.id, command.version)
             unit.label(N_("Scale {name} deleted"), name=scale.name)
-            _refuse_if_used(unit, scale)
+            _check_unused(unit, scale)
             _remove_lines(unit, scale.id)
             unit.delete(scale)
 
@@ -69,10 +72,10 @@ def _remove_lines(unit: WriteUnit, scale_id: int) -> None:
             unit.delete(line)
 
 
-def _refuse_if_used(unit: WriteUnit, scale: Scale) -> None:
+def _check_unused(unit: WriteUnit, scale: Scale) -> None:
     year = unit.session.scalar(select(Campaign.year).where(Campaign.scale_id == scale.id).limit(1))
     if year is not None:
-        raise ScaleInUse(
+        raise ScaleInUseError(
             N_("The scale “{name}” was used to call the dues of {year}: duplicate it to change its amounts."),
             name=scale.name,
             year=str(year),
@@ -80,11 +83,11 @@ def _refuse_if_used(unit: WriteUnit, scale: Scale) -> None:
 
 
 def _check_amounts(command: SaveScale, currency: Currency) -> None:
-    errors: dict[str, Refusal] = {}
+    errors: dict[str, UserError] = {}
     for index, line in enumerate(command.lines):
         try:
             check_amount(line.amount, currency)
-        except Refusal as refusal:
-            errors[f"lines.{index}"] = refusal
+        except UserError as error:
+            errors[f"lines.{index}"] = error
     if errors:
-        raise Invalid(errors)
+        raise ValidationError(errors)

@@ -1,4 +1,4 @@
-"""What may be asked of events: requests that refuse by themselves what makes no sense."""
+"""Define the self-validating commands on events and registrations."""
 
 from __future__ import annotations
 
@@ -6,19 +6,19 @@ from dataclasses import dataclass
 from datetime import date, datetime, time
 from decimal import Decimal
 
-from secretariat.base.errors import Invalid, Refusal
-from secretariat.base.fields import FieldCheck
-from secretariat.base.i18n import N_
-from secretariat.base.identifiers import WrongIdentifier, check_email
+from secretariat.core.dataclass_fields import FieldValidator
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_
+from secretariat.core.identifier_validation import InvalidIdentifierError, check_email
 from secretariat.events.rules import EventKind, EventMode, EventState, RegistrationState
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class EventDetails:
-    """What an event is: dates and hours are those of the clock on the wall, prices are per person.
+class EventFields:
+    """Hold the editable fields of an event; dates and times are local, prices are per person.
 
-    ``capacity`` is nothing when places are not limited. ``kind_id`` names a kind of the association's own, and then
-    decides on ``kind``; ``body_id`` is the club or commission that it belongs to. Raises ``Invalid`` by field name.
+    ``capacity`` is None if unlimited. ``kind_id`` names a custom kind and then overrides ``kind``. ``body_id`` is the
+    organising club or committee. Raises ``ValidationError`` by field name.
     """
 
     title: str
@@ -42,30 +42,30 @@ class EventDetails:
     description: str = ""
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
+        check = FieldValidator(self)
         check.require("title", N_("Give the event a title."))
         if datetime.combine(self.ends_on, self.ends) <= datetime.combine(self.starts_on, self.starts):
             field = "ends" if self.ends_on == self.starts_on else "ends_on"
-            check.refuse(field, N_("The end comes before the start: check the dates and the hours."))
+            check.add_error(field, N_("The end comes before the start: check the dates and the hours."))
         if self.capacity is not None and self.capacity < 1:
-            check.refuse("capacity", N_("Type at least one place, or leave the field empty for no limit."))
+            check.add_error("capacity", N_("Type at least one place, or leave the field empty for no limit."))
         for name, price in (("member_price", self.member_price), ("guest_price", self.guest_price)):
             if price < 0:
-                check.refuse(name, N_("A price cannot be negative."))
-        check.years()
+                check.add_error(name, N_("A price cannot be negative."))
+        check.check_years()
         check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class CreateEvent(EventDetails):
-    """Add an event; a draft is not announced and counts nowhere."""
+class CreateEvent(EventFields):
+    """Add an event; a draft is neither announced nor counted in statistics."""
 
     is_draft: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class EditEvent(EventDetails):
-    """Change an event as it was shown (``version``)."""
+class EditEvent(EventFields):
+    """Update an event, provided that it is still at ``version``."""
 
     event_id: int
     version: int
@@ -73,7 +73,7 @@ class EditEvent(EventDetails):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PostponeEvent:
-    """Move an event to new hours; without a date it waits for one and no longer counts in its year."""
+    """Reschedule an event; without a new date it is postponed indefinitely and not counted in its year."""
 
     event_id: int
     version: int
@@ -83,20 +83,22 @@ class PostponeEvent:
     ends: time | None = None
 
     def __post_init__(self) -> None:
-        given = (self.starts_on, self.starts, self.ends_on, self.ends)
-        if all(value is None for value in given):
+        values = (self.starts_on, self.starts, self.ends_on, self.ends)
+        if all(value is None for value in values):
             return
         if self.starts_on is None or self.starts is None or self.ends_on is None or self.ends is None:
-            raise Invalid({"starts_on": Refusal(N_("Give the new date and hours, or none of them."))})
-        check = FieldCheck(self)
-        check.years()
+            raise ValidationError({"starts_on": UserError(N_("Give the new date and hours, or none of them."))})
+        check = FieldValidator(self)
+        check.check_years()
         check.finish()
         if datetime.combine(self.ends_on, self.ends) <= datetime.combine(self.starts_on, self.starts):
-            raise Invalid({"ends": Refusal(N_("The end comes before the start: check the dates and the hours."))})
+            raise ValidationError(
+                {"ends": UserError(N_("The end comes before the start: check the dates and the hours."))}
+            )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Register:
+class RegisterParticipant:
     """Register a person of the directory (``person_id``, with the organisation represented), or a guest by name."""
 
     event_id: int
@@ -109,19 +111,21 @@ class Register:
 
     def __post_init__(self) -> None:
         if self.person_id is None and not self.name.strip():
-            raise Invalid({"name": Refusal(N_("Give the name of the person."))})
-        if self.person_id is None and not any(sign.isalpha() for sign in self.name):
-            raise Invalid({"name": Refusal(N_("“{text}” is no name: type that of the person."), text=self.name)})
+            raise ValidationError({"name": UserError(N_("Give the name of the person."))})
+        if self.person_id is None and not any(char.isalpha() for char in self.name):
+            raise ValidationError(
+                {"name": UserError(N_("“{text}” is no name: type that of the person."), text=self.name)}
+            )
         if self.email.strip():
             try:
                 check_email(self.email)
-            except WrongIdentifier as refusal:
-                raise Invalid({"email": refusal}) from refusal
+            except InvalidIdentifierError as error:
+                raise ValidationError({"email": error}) from error
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BulkRegistration:
-    """A registration made elsewhere, taken over as it stands; its price may have been ``paid_on`` a day, by card."""
+    """Hold a registration imported as is; ``paid_on`` is the date on which it was paid by card, if any."""
 
     name: str
     person_id: int | None = None
@@ -137,9 +141,9 @@ class BulkRegistration:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BulkEvent:
-    """An event with its registrations, taken over as it stands; ``uid`` is made from the rest when empty."""
+    """Hold an event and its registrations imported as is; an empty ``uid`` is derived from the other fields."""
 
-    details: EventDetails
+    details: EventFields
     state: EventState = EventState.OPEN
     registrations: tuple[BulkRegistration, ...] = ()
     uid: str = ""

@@ -1,28 +1,28 @@
-"""What may be asked of the half-days of an event."""
+"""Define the command that saves a half-day session of an event."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date, time
 
-from secretariat.base.fields import FieldCheck
-from secretariat.base.i18n import N_
-from secretariat.events.rules.half_days import Hours
+from secretariat.core.dataclass_fields import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.events.rules.half_days import HalfDayHours
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveHalfDay:
-    """Add a half-day to an event, or give other hours to the one that it ``replaces``. Raises ``Invalid``."""
+    """Add a half-day to an event, or change the hours of the one that it ``replaces``. Raises ``ValidationError``."""
 
     event_id: int
     starts_on: date
     starts: time
     ends: time
-    replaces: Hours | None = None
+    replaces: HalfDayHours | None = None
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
+        check = FieldValidator(self)
         if self.ends <= self.starts:
-            check.refuse("ends", N_("The end comes before the start: check the dates and the hours."))
-        check.years()
+            check.add_error("ends", N_("The end comes before the start: check the dates and the hours."))
+        check.check_years()
         check.finish()

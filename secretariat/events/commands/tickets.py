@@ -1,4 +1,4 @@
-"""What may be asked about places: a list taken in, a registration corrected, money noted, tariffs and options."""
+"""Define the commands to import participants, edit registrations, record payments and set ticket types."""
 
 from __future__ import annotations
 
@@ -8,41 +8,41 @@ from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
-from secretariat.base.fields import FieldCheck
-from secretariat.base.i18n import N_
-from secretariat.base.identifiers import check_email
-from secretariat.base.text import bare, squeeze
+from secretariat.core.dataclass_fields import FieldValidator
+from secretariat.core.i18n import N_
+from secretariat.core.identifier_validation import check_email
+from secretariat.core.text_normalization import collapse_spaces, name_key
 from secretariat.dues.rules import PaymentMethod
-from secretariat.events.rules.lists.columns import Held
-from secretariat.events.rules.lists.steps import Answers
-from secretariat.events.rules.tickets import Offer
-from secretariat.interchange.shapes import Table
+from secretariat.events.rules.participant_import.column_detection import ParticipantColumn
+from secretariat.events.rules.participant_import.import_plan import ParticipantImportAnswers
+from secretariat.events.rules.ticket_pricing import TicketType
+from secretariat.formats.table_types import ParsedTable
 
 _NEGATIVE = N_("A price cannot be negative.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ListFile:
-    """A file of participants as it was read, and what each of its columns holds; ``is_told`` by its headers."""
+class ParticipantFile:
+    """Hold a parsed participants file and the role of each column; ``has_known_headers`` if the headers gave them."""
 
     name: str
-    table: Table = field(repr=False)
-    held: tuple[Held, ...]
-    is_told: bool = True
+    table: ParsedTable = field(repr=False)
+    held: tuple[ParticipantColumn, ...]
+    has_known_headers: bool = True
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class TakeList:
-    """Register the people of a file, of a pasted text, or of both; what is still to be chosen is left out."""
+class ImportParticipants:
+    """Register the people of a file, a pasted text or both; lines that still need a decision are skipped."""
 
     event_id: int
-    file: ListFile | None = None
+    file: ParticipantFile | None = None
     text: str = ""
-    answers: Answers = field(default_factory=Answers)
+    answers: ParticipantImportAnswers = field(default_factory=ParticipantImportAnswers)
 
 
-class Renaming(enum.StrEnum):
-    """Why the name of a person of the directory changes on a list."""
+class RenameReason(enum.StrEnum):
+    """Reason for changing the name on the registration of a person from the directory."""
 
     MISSPELT = "misspelt"
     REPLACED = "replaced"
@@ -50,15 +50,15 @@ class Renaming(enum.StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EditRegistration:
-    """Change a registration as it was shown (``version``); without a ``price`` it is what the event asks of them.
+    """Update a registration that is still at ``version``; without ``price``, the event's price applies.
 
-    ``options`` are answers by question; empty ones are dropped. Raises ``Invalid`` by field name.
+    ``options`` are answers by question; empty ones are dropped. Raises ``ValidationError`` by field name.
     """
 
     registration_id: int
     version: int
     name: str
-    renaming: Renaming | None = None
+    renaming: RenameReason | None = None
     organisation_name: str = ""
     email: str = ""
     tariff: str = ""
@@ -67,23 +67,28 @@ class EditRegistration:
     note: str = ""
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        check.squeeze_all()
-        if not any(sign.isalpha() for sign in self.name):
-            check.refuse("name", N_("Give the name of the person."))
-        check.read("email", check_email)
+        check = FieldValidator(self)
+        check.collapse_all_spaces()
+        if not any(char.isalpha() for char in self.name):
+            check.add_error("name", N_("Give the name of the person."))
+        check.parse("email", check_email)
         if self.price is not None and self.price < 0:
-            check.refuse("price", _NEGATIVE)
-        answered = {squeeze(asked): squeeze(answer) for asked, answer in self.options.items() if answer.strip()}
+            check.add_error("price", _NEGATIVE)
+        answered = {
+            collapse_spaces(question): collapse_spaces(answer)
+            for question, answer in self.options.items()
+            if answer.strip()
+        }
         object.__setattr__(self, "options", answered)
         check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class NotePayment:
-    """Note money that came for a place, or that was given back (``is_refund``). Raises ``Invalid`` by field name.
+class RecordTicketPayment:
+    """Record a payment for a registration, or a refund if ``is_refund``.
 
-    ``paid`` is what the place had received when it was shown. What looks noted is refused unless it ``is_another``.
+    ``paid`` is the total received as last displayed. A probable duplicate is rejected unless ``is_another`` is set.
+    Raises ``ValidationError`` by field name.
     """
 
     registration_id: int
@@ -95,34 +100,36 @@ class NotePayment:
     is_another: bool = False
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
+        check = FieldValidator(self)
         if self.amount <= 0:
-            check.refuse("amount", N_("Type an amount above zero."))
-        check.word("method", PaymentMethod)
-        check.years()
+            check.add_error("amount", N_("Type an amount above zero."))
+        check.parse_choice("method", PaymentMethod)
+        check.check_years()
         check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class SetOffers:
-    """Give an event its tariffs and options, and say for all events whether members who are late pay as guests.
+class SetTicketTypes:
+    """Set an event's tariffs and options, and whether members with overdue dues pay guest prices at all events.
 
-    Raises ``Invalid`` under ``name_0``, ``price_0``…, by the rank of the offer.
+    Raises ``ValidationError`` with keys such as ``name_0`` and ``price_0``, by index of the ticket type.
     """
 
     event_id: int
-    offers: tuple[Offer, ...]
+    ticket_types: tuple[TicketType, ...]
     late_pay_as_guests: bool
-    over: tuple[tuple[Offer, ...], bool] | None = None  # both, as they were shown
+    previous: tuple[tuple[TicketType, ...], bool] | None = None  # both values as last displayed
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
-        names = [bare(each.name) for each in self.offers]
-        for at, offer in enumerate(self.offers):
-            if not names[at] and offer.price:
-                check.refuse(f"name_{at}", N_("Say what this price is for."))
-            elif names[at] and names[at] in names[:at]:
-                check.refuse(f"name_{at}", N_("“{name}” is there already: choose another name."), name=offer.name)
-            if offer.price < 0:
-                check.refuse(f"price_{at}", _NEGATIVE)
+        check = FieldValidator(self)
+        names = [name_key(ticket_type.name) for ticket_type in self.ticket_types]
+        for index, ticket_type in enumerate(self.ticket_types):
+            if not names[index] and ticket_type.price:
+                check.add_error(f"name_{index}", N_("Say what this price is for."))
+            elif names[index] and names[index] in names[:index]:
+                check.add_error(
+                    f"name_{index}", N_("“{name}” is there already: choose another name."), name=ticket_type.name
+                )
+            if ticket_type.price < 0:
+                check.add_error(f"price_{index}", _NEGATIVE)
         check.finish()

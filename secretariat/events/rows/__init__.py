@@ -1,4 +1,4 @@
-"""What screens, papers and commands receive of events."""
+"""Define the frozen rows of events used by screens, documents and commands."""
 
 from __future__ import annotations
 
@@ -7,23 +7,29 @@ from datetime import date, datetime
 from decimal import Decimal
 
 from secretariat.association.rules import Territory
-from secretariat.base.text import search_key
+from secretariat.core.text_normalization import search_key
 from secretariat.events.rules import (
-    CHARGED,
+    CHARGED_STATES,
     EventGroup,
     EventKind,
     EventMode,
     EventState,
     EventStatus,
     RegistrationState,
-    group_of,
+    get_event_group,
 )
-from secretariat.events.rules.tickets import ZERO, Money, Offer, Prices, RegistrationChannel
+from secretariat.events.rules.ticket_pricing import (
+    ZERO,
+    EventPrices,
+    RegistrationChannel,
+    TicketPaymentEntry,
+    TicketType,
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RegistrationCounts:
-    """How many persons: ``registered`` are those present, expected, excused or absent; ``taken`` those with a place."""
+    """Count an event's registrations by state."""
 
     present: int = 0
     expected: int = 0
@@ -33,18 +39,20 @@ class RegistrationCounts:
 
     @property
     def registered(self) -> int:
+        """Return the number of participants who are present, expected, excused or absent."""
         return self.present + self.expected + self.excused + self.absent
 
     @property
     def taken(self) -> int:
+        """Return the number of places occupied by present or expected participants."""
         return self.present + self.expected
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EventRow:
-    """An event in a list or in the month; both instants are aware and in the event's own zone.
+    """Hold an event for lists and the calendar; datetimes are aware and in the event's time zone.
 
-    ``kind_name`` is the association's word for its kind, ``body`` the name of its club or commission.
+    ``kind_name`` is the association's name for the kind, ``body`` the name of the club or committee.
     """
 
     id: int
@@ -68,7 +76,7 @@ class EventRow:
 
     @property
     def group(self) -> EventGroup:
-        return group_of(self.kind)
+        return get_event_group(self.kind)
 
     @property
     def starts_on(self) -> date:
@@ -80,7 +88,7 @@ class EventRow:
 
     @property
     def free_count(self) -> int | None:
-        """Places left, or nothing when they are not limited."""
+        """Return the number of places left, or None if unlimited."""
         return None if self.capacity is None else max(0, self.capacity - self.counts.taken)
 
     @property
@@ -90,9 +98,9 @@ class EventRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RegistrationRow:
-    """One person at an event; instants are aware and in the event's zone.
+    """Hold one participant of an event; datetimes are aware and in the event's time zone.
 
-    ``options`` are questions and answers. ``left`` is still to pay, or to give back when it is negative.
+    ``options`` are (question, answer) pairs. ``left`` is the amount to pay, or to refund if negative.
     """
 
     id: int
@@ -117,14 +125,14 @@ class RegistrationRow:
     ticket: str = ""
     tariff: str = ""
     options: tuple[tuple[str, str], ...] = ()
-    moneys: tuple[Money, ...] = ()
+    payments: tuple[TicketPaymentEntry, ...] = ()
     paid: Decimal = ZERO
     left: Decimal = ZERO
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class EventSheet:
-    """Everything about one event: its row, its texts, its prices in ``currency`` and its people."""
+class EventDetail:
+    """Hold an event with its texts, prices in ``currency`` and registrations."""
 
     row: EventRow
     uid: str
@@ -138,31 +146,31 @@ class EventSheet:
     currency: str
     description: str
     registrations: tuple[RegistrationRow, ...]
-    offers: tuple[Offer, ...] = ()
+    ticket_types: tuple[TicketType, ...] = ()
 
     @property
-    def prices(self) -> Prices:
-        return Prices(self.member_price, self.guest_price, self.offers)
+    def prices(self) -> EventPrices:
+        return EventPrices(self.member_price, self.guest_price, self.ticket_types)
 
     @property
-    def follows_money(self) -> bool:
-        """Whether what is left to pay means something: not once an event is over of which no payment was noted."""
-        return self.row.status is not EventStatus.HELD or any(row.moneys for row in self.registrations)
+    def tracks_payments(self) -> bool:
+        """Return whether balances are meaningful; false for a finished event without any recorded payment."""
+        return self.row.status is not EventStatus.HELD or any(row.payments for row in self.registrations)
 
     @property
-    def charged(self) -> tuple[RegistrationRow, ...]:
-        """Those who owe their price: they had a place and did not give it back."""
-        return tuple(row for row in self.registrations if row.price and row.state in CHARGED)
+    def charged_registrations(self) -> tuple[RegistrationRow, ...]:
+        """Return the registrations that owe their price because they kept their place."""
+        return tuple(row for row in self.registrations if row.price and row.state in CHARGED_STATES)
 
     @property
     def check_in_since(self) -> datetime | None:
-        """When the first person arrived."""
+        """Return the arrival time of the first participant, or None."""
         return min((row.arrived_at for row in self.registrations if row.arrived_at is not None), default=None)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EventDefaults:
-    """What a new event starts from: the association's zone, currency, territory and day of today."""
+    """Hold the defaults for a new event: time zone, currency, territory and today's date."""
 
     time_zone: str
     currency: str
@@ -171,9 +179,12 @@ class EventDefaults:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class PersonChoice:
-    """Somebody of the directory who may be registered, and whom they represent; a member organisation of which
-    nobody is known comes without ``person_id``, under its own name. ``is_near``: nobody has the name that was typed."""
+class ParticipantSuggestion:
+    """Hold a person of the directory who can be registered, and the organisation represented.
+
+    A member organisation without contacts appears under its own name, without ``person_id``. ``is_near`` marks a fuzzy
+    match.
+    """
 
     person_id: int | None
     name: str
@@ -184,18 +195,18 @@ class PersonChoice:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Bearer:
-    """Whom a card or a member number names: ``people`` may come for it, ``registration_ids`` are on the list."""
+class EventCardHolder:
+    """Identify the holder of a card or member number, with its possible attendees and existing registrations."""
 
     name: str
     organisation_name: str
     registration_ids: tuple[int, ...]
-    people: tuple[PersonChoice, ...]
+    people: tuple[ParticipantSuggestion, ...]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Promoted:
-    """Somebody of the waiting list who received a place, and how to tell them."""
+class PromotedParticipant:
+    """Hold the contact details of a person moved from the waiting list to a place."""
 
     registration_id: int
     name: str
@@ -204,23 +215,23 @@ class Promoted:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Placed:
-    """What an action at the desk led to: the person's state, with the rank on the waiting list, and who moved up.
+class RegistrationResult:
+    """Hold the result of a registration change: new state, waiting list rank and promoted people.
 
-    A member who ``is_late`` with dues pays as a guest.
+    A member who ``is_late`` with dues pays the guest price.
     """
 
     name: str
     state: RegistrationState
     rank: int = 0
-    promoted: tuple[Promoted, ...] = ()
+    promoted: tuple[PromotedParticipant, ...] = ()
     is_member: bool = False
     is_late: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Comer:
-    """Somebody who was present at ``count`` of some events."""
+class AttendeeCount:
+    """Hold a person and the number of events attended."""
 
     person_id: int | None
     name: str
@@ -230,7 +241,7 @@ class Comer:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class YearCounts:
-    """The events of a calendar year that count: ``total`` held or planned, of which ``held`` are over."""
+    """Count a calendar year's events: ``total`` held or planned, of which ``held`` are over."""
 
     year: int
     total: int
@@ -238,11 +249,11 @@ class YearCounts:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class CheckIn:
-    """What a check-in gave: who, from where, and the local hour; none for who is noted after the event.
+class EventCheckInResult:
+    """Hold the result of a check-in; ``arrived_at`` is local time, or None if recorded after the event.
 
-    Who ``had_waited`` was on the waiting list, and had no place. ``version`` is that of the registration now.
-    ``left`` is still to pay.
+    ``had_waited`` means that the person was on the waiting list. ``version`` is the registration's new version and
+    ``left`` the amount still to pay.
     """
 
     registration_id: int

@@ -1,4 +1,4 @@
-"""What screens and papers receive of the half-days of an event."""
+"""Hold the half-days of an event and their attendance, for screens and documents."""
 
 from __future__ import annotations
 
@@ -6,20 +6,20 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from secretariat.events.rows import EventRow, RegistrationRow
-from secretariat.events.rules.half_days import Hours
+from secretariat.events.rules.half_days import HalfDayHours
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class HalfDaysSheet:
-    """The half-days of an event in order, and who was there for which.
+class HalfDaysDetail:
+    """Hold the half-days of an event, in order, and the attendance at each.
 
-    They are only those that it is likely to have until it ``is_recorded``; ``begun`` are those that have begun.
-    ``people`` have or had a place; ``attended`` gives, by the id of each of them, the half-days attended, in order.
+    The half-days are only a guess until ``is_recorded``. ``people`` are the registrations that have or had a place;
+    ``attended`` maps their ids to the half-days attended, in order.
     """
 
     event: EventRow
-    half_days: tuple[Hours, ...]
-    begun: tuple[Hours, ...]
+    half_days: tuple[HalfDayHours, ...]
+    begun: tuple[HalfDayHours, ...]
     is_recorded: bool
     people: tuple[RegistrationRow, ...]
-    attended: Mapping[int, tuple[Hours, ...]]
+    attended: Mapping[int, tuple[HalfDayHours, ...]]

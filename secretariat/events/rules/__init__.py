@@ -1,4 +1,4 @@
-"""The words of events and what follows from them: places, waiting list, state on the day (domain 10.3)."""
+"""Define the event enums and the rules on capacity, waiting list and status (domain 10.3)."""
 
 from __future__ import annotations
 
@@ -7,11 +7,11 @@ from collections.abc import Iterable
 from datetime import UTC, date, datetime, time
 from zoneinfo import ZoneInfo
 
-from secretariat.base.errors import Refusal
-from secretariat.base.i18n import N_, Labelled
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, TextChoices
 
 
-class EventKind(Labelled):
+class EventKind(TextChoices):
     BREAKFAST = "breakfast", N_("Breakfast")
     AFTERWORK = "afterwork", N_("After-work")
     CONFERENCE = "conference", N_("Conference")
@@ -41,7 +41,7 @@ class EventMode(enum.StrEnum):
 
 
 class EventState(enum.StrEnum):
-    """What was decided about an event; full, running and held by the clock are :class:`EventStatus`."""
+    """List the states that a user sets on an event; see ``EventStatus`` for the computed ones."""
 
     DRAFT = "draft"
     OPEN = "open"
@@ -52,7 +52,7 @@ class EventState(enum.StrEnum):
 
 
 class EventStatus(enum.StrEnum):
-    """What an event is at one instant, seen from its state, its hours and its places."""
+    """List the statuses of an event at a given time, computed from its state, hours and capacity."""
 
     DRAFT = "draft"
     OPEN = "open"
@@ -64,7 +64,7 @@ class EventStatus(enum.StrEnum):
     CANCELLED = "cancelled"
 
 
-class RegistrationState(Labelled):
+class RegistrationState(TextChoices):
     REGISTERED = "registered", N_("Registered")
     WAITING = "waiting", N_("On the waiting list")
     CONFIRMED = "confirmed", N_("Confirmed")
@@ -74,14 +74,14 @@ class RegistrationState(Labelled):
     EXCUSED = "excused", N_("Excused")
 
 
-class ImpossibleTime(Refusal):
-    """The clocks jump over this hour on this day."""
+class NonexistentTimeError(UserError):
+    """Raised for a local time that is skipped when the clocks go forward."""
 
 
-# Who takes one of the places (domain 10.3).
-TAKES_A_PLACE = frozenset({RegistrationState.REGISTERED, RegistrationState.CONFIRMED, RegistrationState.PRESENT})
-# Who had a place and did not give it back in time owes its price.
-CHARGED = TAKES_A_PLACE | {RegistrationState.ABSENT}
+# States that count against the capacity (domain 10.3).
+OCCUPYING_STATES = frozenset({RegistrationState.REGISTERED, RegistrationState.CONFIRMED, RegistrationState.PRESENT})
+# A participant who did not cancel in time still owes the price.
+CHARGED_STATES = OCCUPYING_STATES | {RegistrationState.ABSENT}
 EXPECTED = frozenset({RegistrationState.REGISTERED, RegistrationState.CONFIRMED})
 # Never counted among the events of a year: not certain, given up, or waiting for a new date.
 NOT_COUNTED = frozenset({EventState.DRAFT, EventState.CANCELLED, EventState.POSTPONED})
@@ -95,7 +95,7 @@ _GROUPS = {
     EventKind.FAIR: EventGroup.CLUB,
     EventKind.COMMISSION: EventGroup.BODY,
 }
-_FIXED = {
+_STATUS_BY_STATE = {
     EventState.DRAFT: EventStatus.DRAFT,
     EventState.HELD: EventStatus.HELD,
     EventState.POSTPONED: EventStatus.POSTPONED,
@@ -103,39 +103,42 @@ _FIXED = {
 }
 
 
-def group_of(kind: EventKind) -> EventGroup:
-    """The family a kind belongs to; what has no family of its own is a gathering."""
+def get_event_group(kind: EventKind) -> EventGroup:
+    """Return the family of an event kind, ``GATHERING`` by default."""
     return _GROUPS.get(kind, EventGroup.GATHERING)
 
 
-def instant(on: date, at: time, zone: str) -> datetime:
-    """The instant (UTC) of a local date and hour in an IANA zone.
+def local_time_to_utc(on: date, local_time: time, zone: str) -> datetime:
+    """Convert a local date and time in an IANA zone to a UTC datetime.
 
-    An hour that comes twice when the clocks go back is the first of the two; one that they jump over is
-    refused with :class:`ImpossibleTime`.
+    A time that occurs twice when the clocks go back is read as the first. Raises ``NonexistentTimeError`` for a time
+    that the clocks skip.
     """
-    local = datetime.combine(on, at, tzinfo=ZoneInfo(zone))
-    found = local.astimezone(UTC)
-    if found.astimezone(local.tzinfo).replace(tzinfo=None) != local.replace(tzinfo=None):
-        raise ImpossibleTime(
+    local = datetime.combine(on, local_time, tzinfo=ZoneInfo(zone))
+    utc_time = local.astimezone(UTC)
+    if utc_time.astimezone(local.tzinfo).replace(tzinfo=None) != local.replace(tzinfo=None):
+        raise NonexistentTimeError(
             N_("On that day the clocks go forward over this hour: choose an hour before or after."),
         )
-    return found
+    return utc_time
 
 
-def free_places(capacity: int | None, states: Iterable[RegistrationState]) -> int | None:
-    """How many places are left, never below zero; nothing when the number of places is not limited."""
+def count_free_places(capacity: int | None, states: Iterable[RegistrationState]) -> int | None:
+    """Count the places left at an event, never below zero; None if the capacity is unlimited."""
     if capacity is None:
         return None
-    return max(0, capacity - sum(state in TAKES_A_PLACE for state in states))
+    return max(0, capacity - sum(state in OCCUPYING_STATES for state in states))
 
 
-def gives_places(state: EventState, starts_at: datetime, now: datetime) -> bool:
-    """Whether a place that is freed goes to who waits: once an event has begun, nobody would be told in time."""
+def can_promote_waiting(state: EventState, starts_at: datetime, now: datetime) -> bool:
+    """Return whether a freed place goes to the waiting list.
+
+    It does not once the event has started, because nobody could be notified in time.
+    """
     return state is EventState.POSTPONED or (state is not EventState.CANCELLED and now < starts_at)
 
 
-def status_at(
+def compute_event_status(
     now: datetime,
     *,
     state: EventState,
@@ -144,9 +147,9 @@ def status_at(
     capacity: int | None,
     taken_count: int,
 ) -> EventStatus:
-    """What an event is at ``now``: a decision (draft, cancelled…) first, then the hour, then the places."""
-    if state in _FIXED:
-        return _FIXED[state]
+    """Compute an event's status at ``now`` from its state, then its hours, then its capacity."""
+    if state in _STATUS_BY_STATE:
+        return _STATUS_BY_STATE[state]
     if now >= ends_at:
         return EventStatus.HELD
     if now >= starts_at:

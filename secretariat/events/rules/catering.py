@@ -1,14 +1,14 @@
-"""What a caterer is told: how many come and what they asked for, and nothing else that a form asked them."""
+"""Count the participants' options and food requests for the caterer, leaving out other form answers."""
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 
-from secretariat.base.text import bare, words
-from secretariat.events.rules.tickets import Offer, is_taken
+from secretariat.core.text_normalization import name_key, split_words
+from secretariat.events.rules.ticket_pricing import TicketType, is_affirmative_answer
 
-_FOOD = (
+_FOOD_PREFIXES = (
     "repas",
     "dejeun",
     "diner",
@@ -31,25 +31,44 @@ _FOOD = (
 )
 
 
-def questions(offers: Iterable[Offer], answers: Iterable[Mapping[str, str]]) -> list[str]:
-    """The options of an event, then all else that its people answered; each once, however it is written."""
-    found: dict[str, str] = {}
-    for asked in (*(each.name for each in offers if not each.is_tariff), *(key for each in answers for key in each)):
-        found.setdefault(bare(asked), asked)
-    return list(found.values())
+def list_form_questions(ticket_types: Iterable[TicketType], answers: Iterable[Mapping[str, str]]) -> list[str]:
+    """List an event's options, then the other questions answered, merging spelling variants."""
+    questions_by_key: dict[str, str] = {}
+    for question in (
+        *(ticket_type.name for ticket_type in ticket_types if not ticket_type.is_tariff),
+        *(key for person_answers in answers for key in person_answers),
+    ):
+        questions_by_key.setdefault(name_key(question), question)
+    return list(questions_by_key.values())
 
 
-def answer_to(question: str, answers: Mapping[str, str]) -> str:
-    """What somebody answered, or an empty text."""
-    return next((answer for asked, answer in answers.items() if bare(asked) == bare(question)), "")
+def find_form_answer(question: str, answers: Mapping[str, str]) -> str:
+    """Return a participant's answer to a question, or an empty string."""
+    return next(
+        (answer for answered_question, answer in answers.items() if name_key(answered_question) == name_key(question)),
+        "",
+    )
 
 
-def wishes(offers: Sequence[Offer], answers: Sequence[Mapping[str, str]]) -> dict[str, list[tuple[str, int]]]:
-    """For each option of an event and each question on food: what is asked for, and how often, the commonest first."""
-    own, found = questions(offers, ()), {}
-    for question in questions(offers, answers):
-        if question in own or any(word.startswith(_FOOD) for word in (*words(question), bare(question))):
-            said = [answer for each in answers if is_taken(answer := answer_to(question, each))]
-            written = {bare(answer): answer for answer in reversed(said)}
-            found[question] = [(written[key], count) for key, count in Counter(map(bare, said)).most_common()]
-    return found
+def count_catering_requests(
+    ticket_types: Sequence[TicketType], answers: Sequence[Mapping[str, str]]
+) -> dict[str, list[tuple[str, int]]]:
+    """Count the answers to each event option and food question, ignoring negative answers.
+
+    Returns {question: [(answer, count), …]}, most frequent answer first.
+    """
+    option_names, counts = list_form_questions(ticket_types, ()), {}
+    for question in list_form_questions(ticket_types, answers):
+        if question in option_names or any(
+            word.startswith(_FOOD_PREFIXES) for word in (*split_words(question), name_key(question))
+        ):
+            requests = [
+                answer
+                for person_answers in answers
+                if is_affirmative_answer(answer := find_form_answer(question, person_answers))
+            ]
+            spellings = {name_key(answer): answer for answer in reversed(requests)}
+            counts[question] = [
+                (spellings[key], count) for key, count in Counter(map(name_key, requests)).most_common()
+            ]
+    return counts

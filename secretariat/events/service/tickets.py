@@ -1,4 +1,4 @@
-"""Places at an event: who holds them, what they cost, and what was paid (decision 055)."""
+"""Manage the holder, price and payments of event registrations (decision 055)."""
 
 from __future__ import annotations
 
@@ -6,194 +6,230 @@ from decimal import Decimal
 
 from sqlalchemy import select
 
-from secretariat.association.actions import reading
-from secretariat.association.records import Association
-from secretariat.base.errors import Invalid, Refusal, SamePayment
-from secretariat.base.formats import money, short_date
-from secretariat.base.i18n import N_
-from secretariat.base.money import check_amount, currency
-from secretariat.base.text import as_name, bare, squeeze
-from secretariat.events import reads
-from secretariat.events.commands.tickets import EditRegistration, NotePayment, Renaming, SetOffers
-from secretariat.events.reads import places
-from secretariat.events.reads.lists import directory
-from secretariat.events.reads.tickets import footing_of, late_pay_as_guests, prices_of
-from secretariat.events.records import Event, EventOption, Registration, RegistrationPayment
+from secretariat.association.actions import query_method
+from secretariat.association.models import Association
+from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
+from secretariat.core.formatting import format_money, format_short_date
+from secretariat.core.i18n import N_
+from secretariat.core.money import check_amount, get_currency
+from secretariat.core.text_normalization import capitalize_name, collapse_spaces, name_key
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.db.version_conflicts import check_value_unchanged
+from secretariat.events import queries
+from secretariat.events.commands.tickets import EditRegistration, RecordTicketPayment, RenameReason, SetTicketTypes
+from secretariat.events.models import Event, EventOption, Registration, RegistrationPayment
+from secretariat.events.queries import registration_balances
+from secretariat.events.queries.participant_import import load_directory_index
+from secretariat.events.queries.tickets import late_pay_as_guests, load_event_prices, load_registration_price_category
 from secretariat.events.rows import RegistrationRow
-from secretariat.events.rules.lists.lines import ListLine
-from secretariat.events.rules.lists.recognising import Sort, recognise
-from secretariat.events.rules.tickets import ZERO, Money, paid_of
-from secretariat.events.service.desk import AlreadyRegistered, locked, twin
-from secretariat.events.service.lists import ListActions
-from secretariat.members.changes.names import call, renamed
-from secretariat.members.records import Party
-from secretariat.members.rules.names import split_full_name
-from secretariat.store.following import refuse_overtaken
-from secretariat.store.units import WriteUnit
+from secretariat.events.rules.participant_import.participant_line import ParticipantLine
+from secretariat.events.rules.participant_import.person_matching import ParticipantCandidateKind, match_participants
+from secretariat.events.rules.ticket_pricing import ZERO, TicketPaymentEntry, sum_ticket_payments
+from secretariat.events.service.participant_import import ParticipantImportActions
+from secretariat.events.service.registration_checkin import (
+    AlreadyRegisteredError,
+    find_duplicate_registration,
+    lock_event,
+)
+from secretariat.members.models import Party
+from secretariat.members.mutations.party_names import record_rename, update_party_names
+from secretariat.members.rules.name_parsing import split_full_name
 
 
-class NothingToKeep(Refusal):
-    """Nothing is to be given back for a place."""
+class NoOverpaymentError(UserError):
+    """Raised when keeping an overpayment although no refund is due."""
 
 
-class TicketsService(ListActions):
-    """Lists that come in, corrections of a registration, tariffs, options and payments."""
+class TicketsService(ParticipantImportActions):
+    """Import participants, correct registrations, and manage tariffs, options and ticket payments."""
 
-    late_pay_as_guests = reading(late_pay_as_guests)
-    to_give_back = reading(places.to_give_back)
-    owed_places = reading(places.owed_places)
-    cheques_unseen = reading(places.cheques_unseen)
+    late_pay_as_guests = query_method(late_pay_as_guests)
+    refunds_due = query_method(registration_balances.load_registrations_to_refund)
+    unpaid_registrations = query_method(registration_balances.load_unpaid_registrations)
+    cheques_unseen = query_method(registration_balances.load_unbanked_ticket_cheques)
 
     def edit_registration(self, command: EditRegistration) -> None:
-        """Correct who holds a place and what it costs. A name that is put right is looked for in the directory again.
+        """Correct the holder and price of a registration; a changed name is matched again.
 
-        Of a person of the directory it must be said whether the name was misspelt, which corrects their record too, or
-        somebody else comes. Raises ``Invalid``.
+        For a person of the directory, the command must state whether the name was misspelt, which also corrects their
+        record, or another person attends. Raises ``ValidationError``.
         """
-        with self._store.write(N_("Registration of {name} changed"), name=as_name(command.name)) as unit:
-            event = locked(unit, unit.get(Registration, command.registration_id).event_id)
+        with self._store.write(N_("Registration of {name} changed"), name=capitalize_name(command.name)) as unit:
+            event = lock_event(unit, unit.get(Registration, command.registration_id).event_id)
             row = unit.edit(Registration, command.registration_id, command.version)
             email = command.email
-            if (bare(command.name), command.organisation_name) != (row.folded_name, row.organisation_name):
-                email = _identify(unit, row, command)
-            elif command.name != row.name and row.person_id and command.renaming is Renaming.MISSPELT:
-                _rename(unit, row, command.name)
-            row.name, row.folded_name, row.email = as_name(command.name), bare(command.name), email
+            if (name_key(command.name), command.organisation_name) != (row.folded_name, row.organisation_name):
+                email = _relink_registration(unit, row, command)
+            elif command.name != row.name and row.person_id and command.renaming is RenameReason.MISSPELT:
+                _rename_person(unit, row, command.name)
+            row.name, row.folded_name, row.email = capitalize_name(command.name), name_key(command.name), email
             row.tariff, row.options, row.note = command.tariff, dict(command.options) or None, command.note
             if command.price is None:
-                prices = prices_of(unit.session, event)
-                place = prices.of_place(footing_of(unit.session, row, event, prices), command.tariff)
-                row.price = place + prices.of_options(command.options)
+                prices = load_event_prices(unit.session, event)
+                base_price = prices.get_base_price(
+                    load_registration_price_category(unit.session, row, event, prices), command.tariff
+                )
+                row.price = base_price + prices.compute_options_price(command.options)
             else:
-                row.price = _amount(unit, "price", command.price)
+                row.price = _validate_amount(unit, "price", command.price)
 
-    def note_payment(self, command: NotePayment) -> None:
-        """Note money that came for a place, or went back. It is no payment of dues, and in no account.
+    def record_payment(self, command: RecordTicketPayment) -> None:
+        """Record a payment or refund for a registration; it is not a dues payment and is in no account.
 
-        Raises ``Invalid`` for a day to come, and for more given back than was paid; ``SamePayment``.
+        Raises ``ValidationError`` for a future date or a refund above the amount paid, and a ``UserError`` for a likely
+        duplicate.
         """
         with self._store.write("") as unit:
-            row, amount = _place(unit, command.registration_id), _amount(unit, "amount", command.amount)
-            code = reads.zone_and_currency(unit.session)[1]
+            row, amount = (
+                _lock_registration(unit, command.registration_id),
+                _validate_amount(unit, "amount", command.amount),
+            )
+            code = queries.load_zone_and_currency(unit.session)[1]
             if command.paid_on > self._today(unit):
-                raise Invalid({"paid_on": Refusal(N_("This day is still to come: note the money once it has moved."))})
+                raise ValidationError(
+                    {"paid_on": UserError(N_("This day is still to come: note the money once it has moved."))}
+                )
             if command.is_refund and amount > row.paid:
-                said = N_("Only {amount} was paid: no more is given back.")
-                raise Invalid({"amount": Refusal(said, amount=money(row.paid, code))})
-            new = Money(-amount if command.is_refund else amount, command.paid_on, command.method, id=0)
+                message = N_("Only {amount} was paid: no more is given back.")
+                raise ValidationError({"amount": UserError(message, amount=format_money(row.paid, code))})
+            new = TicketPaymentEntry(-amount if command.is_refund else amount, command.paid_on, command.method, id=0)
             if not command.is_another:
-                _refuse_same(row, new, command.paid, code)
-            said = N_("{amount} given back to {name}") if command.is_refund else N_("{amount} received from {name}")
-            unit.label(said, amount=money(amount, code), name=row.name)
+                _check_not_duplicate(row, new, command.paid, code)
+            message = N_("{amount} given back to {name}") if command.is_refund else N_("{amount} received from {name}")
+            unit.label(message, amount=format_money(amount, code), name=row.name)
             unit.save(RegistrationPayment, None, command, amount=new.amount)
 
-    def forget_payment(self, payment_id: int) -> None:
-        """Take away what was noted by mistake. Raises ``NotFound``."""
+    def delete_payment(self, payment_id: int) -> None:
+        """Delete a ticket payment recorded by mistake. Raises ``NotFoundError``."""
         with self._store.write("") as unit:
             payment = unit.get(RegistrationPayment, payment_id)
             unit.label(N_("Payment of {name} taken away"), name=unit.get(Registration, payment.registration_id).name)
             unit.delete(payment)
 
     def keep_overpaid(self, registration_id: int) -> None:
-        """Note that the association keeps what it would have to give back. Raises :class:`NothingToKeep`."""
+        """Record that the association keeps a registration's overpayment instead of refunding it.
+
+        Raises ``NoOverpaymentError`` if there is none.
+        """
         with self._store.write("") as unit:
-            row = _place(unit, registration_id)
+            row = _lock_registration(unit, registration_id)
             if row.left >= 0:
-                raise NothingToKeep(N_("Nothing is to be given back to {name}."), name=row.name)
-            shown = money(-row.left, reads.zone_and_currency(unit.session)[1])
-            unit.label(N_("{amount} of {name} kept by the association"), amount=shown, name=row.name)
+                raise NoOverpaymentError(N_("Nothing is to be given back to {name}."), name=row.name)
+            amount_text = format_money(-row.left, queries.load_zone_and_currency(unit.session)[1])
+            unit.label(N_("{amount} of {name} kept by the association"), amount=amount_text, name=row.name)
             unit.get(Registration, row.id).kept -= row.left
 
-    def set_offers(self, command: SetOffers) -> None:
-        """Give an event its tariffs and options; those who are registered keep their price. Raises ``Invalid``."""
+    def set_ticket_types(self, command: SetTicketTypes) -> None:
+        """Replace an event's tariffs and options; existing registrations keep their price.
+
+        Raises ``ValidationError`` for an invalid price.
+        """
         with self._store.write("") as unit:
-            event = locked(unit, command.event_id)
-            refuse_overtaken(command.over, (prices_of(unit.session, event).offers, late_pay_as_guests(unit.session)))
+            event = lock_event(unit, command.event_id)
+            check_value_unchanged(
+                command.previous,
+                (load_event_prices(unit.session, event).ticket_types, late_pay_as_guests(unit.session)),
+            )
             unit.label(N_("Tariffs and options of “{title}” changed"), title=event.title)
-            offers = [
-                offer._replace(name=squeeze(offer.name), price=_amount(unit, f"price_{at}", offer.price))
-                for at, offer in enumerate(command.offers)
-                if offer.name.strip()
+            ticket_types = [
+                ticket_type._replace(
+                    name=collapse_spaces(ticket_type.name),
+                    price=_validate_amount(unit, f"price_{index}", ticket_type.price),
+                )
+                for index, ticket_type in enumerate(command.ticket_types)
+                if ticket_type.name.strip()
             ]
-            own = select(EventOption).filter_by(event_id=event.id).order_by(EventOption.id)
-            rows = list(unit.session.scalars(own))
-            for row in rows[len(offers) :]:
+            query = select(EventOption).filter_by(event_id=event.id).order_by(EventOption.id)
+            rows = list(unit.session.scalars(query))
+            for row in rows[len(ticket_types) :]:
                 unit.delete(row)
-            for at, offer in enumerate(offers):
-                row = rows[at] if at < len(rows) else EventOption(event_id=event.id)
-                row.name, row.price, row.is_tariff = offer
+            for index, ticket_type in enumerate(ticket_types):
+                row = rows[index] if index < len(rows) else EventOption(event_id=event.id)
+                row.name, row.price, row.is_tariff = ticket_type
                 unit.add(row)
             for association in unit.session.scalars(select(Association)):
                 association.late_pay_as_guests = command.late_pay_as_guests
 
 
-def _place(unit: WriteUnit, registration_id: int) -> RegistrationRow:
-    event = locked(unit, unit.get(Registration, registration_id).event_id)
-    return next(row for row in reads.registration_rows(unit.session, event.id) if row.id == registration_id)
+def _lock_registration(unit: WriteUnit, registration_id: int) -> RegistrationRow:
+    event = lock_event(unit, unit.get(Registration, registration_id).event_id)
+    return next(row for row in queries.load_registration_rows(unit.session, event.id) if row.id == registration_id)
 
 
-def _refuse_same(row: RegistrationRow, new: Money, shown: Decimal | None, code: str) -> None:
-    """The same sum on the same day or beyond what is left, and any sum once the place is no longer as ``shown``."""
-    if paid_of((*row.moneys, new)) == row.paid:  # a line of the bank stands for it
+def _check_not_duplicate(
+    row: RegistrationRow, new: TicketPaymentEntry, displayed_paid: Decimal | None, code: str
+) -> None:
+    """Reject a repeated amount that has the same date or exceeds the balance.
+
+    Also reject any amount if the total paid is no longer ``displayed_paid``.
+    """
+    # a bank line covers the payment, so the total does not change
+    if sum_ticket_payments((*row.payments, new)) == row.paid:
         return
     is_beyond = not min(ZERO, row.left) <= new.amount <= max(ZERO, row.left)
-    for each in row.moneys:
-        if each.amount == new.amount and (each.on == new.on or is_beyond):
-            said = N_("{amount} from {name} are noted already, received on {date}.")
-            back = N_("{amount} were given back to {name} already, on {date}.")
-            raise SamePayment(
-                said if new.amount > 0 else back,
-                amount=money(abs(new.amount), code),
+    for payment in row.payments:
+        if payment.amount == new.amount and (payment.on == new.on or is_beyond):
+            message = N_("{amount} from {name} are noted already, received on {date}.")
+            refund_message = N_("{amount} were given back to {name} already, on {date}.")
+            raise DuplicatePaymentError(
+                message if new.amount > 0 else refund_message,
+                amount=format_money(abs(new.amount), code),
                 name=row.name,
-                date=short_date(each.on),
+                date=format_short_date(payment.on),
             )
-    if shown not in (None, row.paid):
-        raise SamePayment(
+    if displayed_paid not in (None, row.paid):
+        raise DuplicatePaymentError(
             N_("What {name} has paid changed meanwhile: it is {amount} now."),
             name=row.name,
-            amount=money(row.paid, code),
+            amount=format_money(row.paid, code),
         )
 
 
-def _amount(unit: WriteUnit, field: str, amount: Decimal) -> Decimal:
+def _validate_amount(unit: WriteUnit, field: str, amount: Decimal) -> Decimal:
     try:
-        return check_amount(amount, currency(reads.zone_and_currency(unit.session)[1]))
-    except Refusal as refusal:
-        raise Invalid({field: refusal}) from refusal
+        return check_amount(amount, get_currency(queries.load_zone_and_currency(unit.session)[1]))
+    except UserError as error:
+        raise ValidationError({field: error}) from error
 
 
-def _identify(unit: WriteUnit, row: Registration, command: EditRegistration) -> str:
-    """Tie a registration to whom its new name and organisation are, if the directory leaves no doubt; the address at
-    which they are written to, which is never that of who was replaced."""
-    is_renamed, email = bare(command.name) != row.folded_name, command.email
+def _relink_registration(unit: WriteUnit, row: Registration, command: EditRegistration) -> str:
+    """Link a registration to the person with its new name and organisation, if the match is certain.
+
+    Returns the e-mail address to use, which is never that of the replaced person.
+    """
+    is_renamed, email = name_key(command.name) != row.folded_name, command.email
     if row.person_id is not None and is_renamed and command.renaming is None:
-        raise Invalid({"renaming": Refusal(N_("Say whether the name was misspelt, or somebody else comes."))})
-    known = directory(unit.session)
-    person_id, firm = row.person_id, known.firm(command.organisation_name)
+        raise ValidationError({"renaming": UserError(N_("Say whether the name was misspelt, or somebody else comes."))})
+    index = load_directory_index(unit.session)
+    person_id, firm = row.person_id, index.find_firm(command.organisation_name)
     firm_id = row.organisation_id if command.organisation_name == row.organisation_name else firm and firm.id
-    if person_id is None or (is_renamed and command.renaming is Renaming.REPLACED):
+    if person_id is None or (is_renamed and command.renaming is RenameReason.REPLACED):
         email = email if person_id is None or email != row.email else ""
-        line = ListLine(id="", name=command.name, organisation=command.organisation_name, email=email)
-        (found,) = recognise([line], known)
-        who = found.choices[0] if found.is_sure and found.choices[0].sort is Sort.KNOWN else None
-        person_id, firm_id = (who.person_id, who.organisation_id) if who else (None, firm_id)
-        email = email or next(iter(who.emails if who else ()), "")
-        organisation_name = (who and who.organisation_name) or command.organisation_name
+        line = ParticipantLine(id="", name=command.name, organisation=command.organisation_name, email=email)
+        (match,) = match_participants([line], index)
+        candidate = (
+            match.choices[0] if match.is_sure and match.choices[0].sort is ParticipantCandidateKind.KNOWN else None
+        )
+        person_id, firm_id = (candidate.person_id, candidate.organisation_id) if candidate else (None, firm_id)
+        email = email or next(iter(candidate.emails if candidate else ()), "")
+        organisation_name = (candidate and candidate.organisation_name) or command.organisation_name
     else:
         organisation_name = command.organisation_name
         if is_renamed:
-            _rename(unit, row, command.name)
+            _rename_person(unit, row, command.name)
     after = Registration(id=row.id, person_id=person_id, name=command.name, organisation_name=organisation_name)
     event = unit.get(Event, row.event_id)
-    if twin(unit, event, after) is not None:
-        said = N_("{name} is already on the list of “{title}”.")
-        raise Invalid({"name": AlreadyRegistered(said, name=as_name(command.name), title=event.title)})
+    if find_duplicate_registration(unit, event, after) is not None:
+        message = N_("{name} is already on the list of “{title}”.")
+        raise ValidationError(
+            {"name": AlreadyRegisteredError(message, name=capitalize_name(command.name), title=event.title)}
+        )
     row.person_id, row.organisation_id, row.organisation_name = person_id, firm_id, organisation_name
     return email
 
 
-def _rename(unit: WriteUnit, row: Registration, name: str) -> None:
-    person, parts = unit.get(Party, row.person_id or 0), split_full_name(as_name(name))
+def _rename_person(unit: WriteUnit, row: Registration, name: str) -> None:
+    person, parts = unit.get(Party, row.person_id or 0), split_full_name(capitalize_name(name))
     before, person.first_name, person.last_name = person.name, parts.first_name, parts.last_name
-    call(person)
-    renamed(unit, person, before)
+    update_party_names(person)
+    record_rename(unit, person, before)

@@ -1,61 +1,61 @@
-"""What becomes of a message: each state is said by a server or by a person, never supposed."""
+"""Define message states and failure reasons. Delivery is confirmed by a server or user, never assumed."""
 
 from __future__ import annotations
 
-from secretariat.base.i18n import N_, Labelled
+from secretariat.core.i18n import N_, TextChoices
 
 
-class MessageState(Labelled):
-    """One e-mail or one letter, from the moment it is written for its reader."""
+class MessageState(TextChoices):
+    """Delivery state of an e-mail or letter."""
 
-    WAITING = "waiting", N_("Waiting")  # an e-mail that has not left
-    SENDING = "sending", N_("On its way")  # its text may be on the line at this moment
+    WAITING = "waiting", N_("Waiting")  # a queued e-mail
+    SENDING = "sending", N_("On its way")  # may be in transmission right now
     ACCEPTED = "accepted", N_("Delivered")  # the server answered 250: « Remis », which is not « lu »
-    LATER = "later", N_("Tried again later")  # the server asked for patience
-    REFUSED = "refused", N_("Refused by the server")  # at once, or by a failure report
-    UNCERTAIN = "uncertain", N_("Uncertain")  # cut between the text and the answer: never sent again by itself
-    DRAFTED = "drafted", N_("Draft to send")  # a file for the mail program, until somebody says that it left
+    LATER = "later", N_("Tried again later")  # the server reported a temporary failure
+    REFUSED = "refused", N_("Refused by the server")  # immediately, or by a bounce report
+    UNCERTAIN = "uncertain", N_("Uncertain")  # interrupted before the reply: never resent automatically
+    DRAFTED = "drafted", N_("Draft to send")  # a file for the mail client, until a user confirms sending
     PRINTED = "printed", N_("To post")
     POSTED = "posted", N_("Posted")
     HANDED = "handed", N_("Handed over")
     RETURNED = "returned", N_("Returned")
-    WITHDRAWN = "withdrawn", N_("Taken back")  # before it left
+    WITHDRAWN = "withdrawn", N_("Taken back")  # before it was sent
 
 
-COPY = "copy"
-"""The kind of a mailing that is one e-mail, sent once more because its reader asked."""
+COPY_MAILING_KIND = "copy"
+"""Kind of a mailing that resends a single e-mail at the recipient's request."""
 
-HELD_S = 20
-"""So many seconds a sending can be held back."""
+SEND_DELAY_S = 20
+"""Seconds during which sending can still be cancelled."""
 
-REACHED = frozenset({MessageState.ACCEPTED, MessageState.POSTED, MessageState.HANDED})
-"""Somebody or some server said that it left for its reader."""
+SENT_STATES = frozenset({MessageState.ACCEPTED, MessageState.POSTED, MessageState.HANDED})
+"""States in which a user or server has confirmed sending."""
 
-NEVER_ARRIVED = frozenset({MessageState.REFUSED, MessageState.RETURNED})
-"""Somebody or some server said that its reader does not have it."""
+UNDELIVERED_STATES = frozenset({MessageState.REFUSED, MessageState.RETURNED})
+"""States in which a user or server has reported a failed delivery."""
 
-TO_REDO = NEVER_ARRIVED | {MessageState.UNCERTAIN}
-"""« À reprendre »: a person decides."""
+NEEDS_REVIEW_STATES = UNDELIVERED_STATES | {MessageState.UNCERTAIN}
+"""States listed under « À reprendre », in which a user decides whether to resend."""
 
-BY_A_PERSON = frozenset({MessageState.DRAFTED, MessageState.PRINTED})
-"""Made, for a person to send and to say so."""
+MANUAL_SEND_STATES = frozenset({MessageState.DRAFTED, MessageState.PRINTED})
+"""States of messages that a user has to send and confirm."""
 
-ON_THE_WAY = frozenset({MessageState.WAITING, MessageState.SENDING, MessageState.LATER})
-"""The program still has something to do for it."""
+IN_PROGRESS_STATES = frozenset({MessageState.WAITING, MessageState.SENDING, MessageState.LATER})
+"""States of e-mails that the program is still trying to deliver."""
 
-BY_ITSELF = frozenset({MessageState.WAITING, MessageState.LATER})
-"""E-mails that leave by themselves, and can still be kept here."""
+QUEUED_STATES = frozenset({MessageState.WAITING, MessageState.LATER})
+"""States of e-mails that will be sent automatically and can still be withdrawn."""
 
-STILL_HERE = BY_ITSELF | BY_A_PERSON
-"""Nobody was sent it, as far as is known."""
+UNSENT_STATES = QUEUED_STATES | MANUAL_SEND_STATES
+"""States of messages that have not been sent, as far as is known."""
 
-ASKING_AGAIN = ("reminder", "formal_notice")
-"""The kinds of mailing that ask for all that is late, whatever the year."""
+REMINDER_MAILING_KINDS = ("reminder", "formal_notice")
+"""Kinds of mailing that request all overdue amounts, whatever the year."""
 
-ABOUT_MONEY = frozenset(
+BILLING_MAILING_KINDS = frozenset(
     {
         "dues_call",
-        *ASKING_AGAIN,
+        *REMINDER_MAILING_KINDS,
         "receipt",
         "payment_certificate",
         "invoice",
@@ -64,11 +64,11 @@ ABOUT_MONEY = frozenset(
         "dues_correction",
     }
 )
-"""The kinds of mailing that go to whoever settles the invoices."""
+"""Kinds of mailing that go to the billing contact."""
 
 
-class Moot(Labelled):
-    """Why something that was written does not leave any more: it says what is no longer so, or no longer meant."""
+class StaleReason(TextChoices):
+    """Reason why a queued message is out of date or no longer wanted, and is not sent."""
 
     OWED = "owed", N_("Not sent: what is owed has changed since")
     PAYMENT = "payment", N_("Not sent: a payment was cancelled since")
@@ -88,8 +88,8 @@ class Moot(Labelled):
     KEPT = "kept", N_("Not posted: it was taken out")
 
 
-class Trouble(Labelled):
-    """Why an e-mail did not reach its reader."""
+class BounceReason(TextChoices):
+    """Reason why an e-mail was not delivered."""
 
     UNKNOWN = "unknown", N_("Address refused: it does not exist")
     FULL = "full", N_("Mailbox full")
@@ -98,20 +98,21 @@ class Trouble(Labelled):
     OTHER = "other", N_("Refused by the server")
 
 
-class ReturnReason(Labelled):
-    """What the post wrote on a letter that came back."""
+class ReturnReason(TextChoices):
+    """Reason given by the postal service for a returned letter."""
 
     GONE = "gone", N_("Moved without an address")
     REFUSED = "refused", N_("Refused by its reader")
     UNCLAIMED = "unclaimed", N_("Not claimed")
 
 
-class Halt(Labelled):
-    """Why nothing leaves for now: no reader is to blame, and no message is lost."""
+class SendingHaltReason(TextChoices):
+    """Reason why all sending is suspended. It concerns no particular recipient, and no message is lost."""
 
     NETWORK = "network", N_("No network")
     PASSWORD = "password", N_("Password refused")
-    UNTYPED = "untyped", N_("Password to type again")  # nothing on this computer keeps it between two starts
+    # this computer cannot store the password between runs
+    UNTYPED = "untyped", N_("Password to type again")
     LIMIT = "limit", N_("The provider asks for patience")
     ACCOUNT = "account", N_("No address to send from on this computer")
     SERVER = "server", N_("The server refuses")

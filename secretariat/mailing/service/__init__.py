@@ -1,9 +1,9 @@
-"""The outbox: it takes finished messages, has them delivered, and keeps what became of each."""
+"""Provide the outbox service, which queues messages and tracks their delivery."""
 
-from secretariat.mailing.service.following import FollowingActions
-from secretariat.mailing.service.post import PostActions
-from secretariat.mailing.service.taking import TakingActions
+from secretariat.mailing.service.delivery_tracking import DeliveryTrackingActions
+from secretariat.mailing.service.enqueueing import EnqueueActions
+from secretariat.mailing.service.send_queue import SendQueueActions
 
 
-class OutboxService(TakingActions, FollowingActions, PostActions):
-    """Each public method is one action or one read."""
+class OutboxService(EnqueueActions, DeliveryTrackingActions, SendQueueActions):
+    """Queue messages and track their delivery. Each public method is one action or one query."""

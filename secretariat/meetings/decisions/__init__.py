@@ -1,1 +1,1 @@
-"""What meetings decided to do, and what became of it."""
+"""Track the action items decided in meetings."""

@@ -1,21 +1,21 @@
-"""What users ask of decisions."""
+"""Define the validated commands of the decisions service."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
 
-from secretariat.base.errors import Invalid, Refusal
-from secretariat.base.i18n import N_
-from secretariat.meetings.decisions.rules import Horizon
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_
+from secretariat.meetings.decisions.rules import DecisionHorizon
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveDecision:
-    """Write down a decision of a meeting, or change the one with ``decision_id``.
+    """Record a decision of a meeting, or change the one with ``decision_id``.
 
-    Without ``body_id`` the body of the meeting follows it up. ``responsible`` names the person in charge when
-    ``person_id`` is not a known one.
+    Without ``body_id`` the committee of the meeting follows the decision up. ``responsible`` names a person in charge
+    who has no ``person_id``.
     """
 
     meeting_id: int
@@ -25,10 +25,10 @@ class SaveDecision:
     person_id: int | None = None
     responsible: str = ""
     due_on: date | None = None
-    horizon: Horizon = Horizon.SHORT
+    horizon: DecisionHorizon = DecisionHorizon.SHORT
     decision_id: int | None = None
     version: int | None = None
 
     def __post_init__(self) -> None:
         if not self.text.strip():
-            raise Invalid({"text": Refusal(N_("Say what was decided."))})
+            raise ValidationError({"text": UserError(N_("Say what was decided."))})

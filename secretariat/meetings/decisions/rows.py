@@ -1,16 +1,16 @@
-"""What screens and papers receive about decisions."""
+"""Define the read-only decision rows used by screens and documents."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
 
-from secretariat.meetings.decisions.rules import OPEN_STATES, DecisionState, Horizon
+from secretariat.meetings.decisions.rules import OPEN_STATES, DecisionHorizon, DecisionState
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DecisionRow:
-    """One decision; ``is_late`` is judged on the day that was asked for."""
+    """Describe one decision; ``is_late`` is evaluated at the date given to the query."""
 
     id: int
     version: int
@@ -26,7 +26,7 @@ class DecisionRow:
     responsible: str
     due_on: date | None
     state: DecisionState
-    horizon: Horizon
+    horizon: DecisionHorizon
     closed_on: date | None
     outcome: str
     is_late: bool

@@ -1,44 +1,49 @@
-"""Decisions followed up until they are done (CA-7)."""
+"""Record decisions and track them until they are done (CA-7)."""
 
 from __future__ import annotations
 
 from datetime import date
 
-from secretariat.association.actions import Actions
-from secretariat.base.errors import Refusal
-from secretariat.base.formats import date_text
-from secretariat.base.i18n import N_, _
-from secretariat.meetings import reads as meeting_reads
-from secretariat.meetings.decisions import reads
+from secretariat.association.actions import BaseService
+from secretariat.core.errors import UserError
+from secretariat.core.formatting import format_date
+from secretariat.core.i18n import N_, _
+from secretariat.meetings import queries as meeting_reads
+from secretariat.meetings.decisions import queries
 from secretariat.meetings.decisions.commands import SaveDecision
-from secretariat.meetings.decisions.records import Decision
+from secretariat.meetings.decisions.models import MeetingDecision
 from secretariat.meetings.decisions.rows import DecisionRow
-from secretariat.meetings.decisions.rules import OPEN_STATES, DecisionState, reference_of, series_of
-from secretariat.meetings.phrases import clauses
-from secretariat.meetings.records import AgendaItem, Meeting
+from secretariat.meetings.decisions.rules import (
+    OPEN_STATES,
+    DecisionState,
+    format_decision_reference,
+    format_decision_series,
+)
+from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.rules import Ballot, MeetingState
-from secretariat.meetings.service.base import refuse_ended
-from secretariat.meetings.voting.records import Resolution
+from secretariat.meetings.service.base import check_meeting_editable
+from secretariat.meetings.text import join_clauses
+from secretariat.meetings.voting.models import Resolution
 
 
-class DecisionStep(Refusal):
-    """The decision cannot go to that state from where it stands."""
+class DecisionStateError(UserError):
+    """The decision cannot move from its current state to the requested one."""
 
 
-class OtherMeeting(Refusal):
-    """The resolution that was named belongs to another meeting."""
+class OtherMeetingError(UserError):
+    """The given resolution belongs to another meeting."""
 
 
-class NothingCarriedOver(Refusal):
-    """The body has no open decision to follow up."""
+class NoOpenDecisionsError(UserError):
+    """The committee has no open decision to follow up."""
 
 
-class CarriedOverAlready(Refusal):
-    """The agenda follows the decisions up already."""
+class FollowUpExistsError(UserError):
+    """The agenda already has an item that follows up the decisions."""
 
 
-class DecisionsService(Actions):
-    """One method per action."""
+class DecisionsService(BaseService):
+    """List, record and update the decisions of meetings."""
 
     def decisions(
         self,
@@ -48,92 +53,100 @@ class DecisionsService(Actions):
         *,
         meeting_id: int | None = None,
     ) -> tuple[DecisionRow, ...]:
-        """Decisions, those late on a day (today) first, closed ones last."""
+        """Return decisions: those overdue at ``on`` (default today) first, closed ones last."""
         with self._store.read() as unit:
             day = on or self._today(unit)
-            return reads.decision_rows(unit.session, day, open_only=open_only, body_id=body_id, meeting_id=meeting_id)
+            return queries.load_decision_rows(
+                unit.session, day, open_only=open_only, body_id=body_id, meeting_id=meeting_id
+            )
 
     def decision(self, decision_id: int) -> DecisionRow:
-        """One decision; raises ``NotFound``."""
+        """Return one decision. Raises a not-found error for an unknown id."""
         with self._store.read() as unit:
-            unit.get(Decision, decision_id)
-            (row,) = reads.decision_rows(unit.session, self._today(unit), decision_id=decision_id)
+            unit.get(MeetingDecision, decision_id)
+            (row,) = queries.load_decision_rows(unit.session, self._today(unit), decision_id=decision_id)
             return row
 
-    def late(self, on: date | None = None) -> tuple[DecisionRow, ...]:
-        """Open decisions that were due before a day (today), the oldest first."""
+    def overdue_decisions(self, on: date | None = None) -> tuple[DecisionRow, ...]:
+        """Return the open decisions due before ``on`` (default today), oldest first."""
         return tuple(row for row in self.decisions(open_only=True, on=on) if row.is_late)
 
     def save_decision(self, command: SaveDecision) -> int:
-        """Write a decision down under the next reference of its series, or change it; its id."""
+        """Add or change a decision and return its id. A new one gets the next reference of its series."""
         message = N_("Decision {reference} changed") if command.decision_id else N_("Decision {reference} recorded")
         with self._store.write("") as unit:
             meeting = unit.get(Meeting, command.meeting_id)
             if command.resolution_id is not None:
                 resolution = unit.get(Resolution, command.resolution_id)
                 if resolution.meeting_id != meeting.id:
-                    raise OtherMeeting(N_("This resolution belongs to another meeting: choose one of this meeting."))
+                    raise OtherMeetingError(
+                        N_("This resolution belongs to another meeting: choose one of this meeting.")
+                    )
             if command.decision_id is None:
-                number = unit.take_number(f"decision-{series_of(meeting.kind, meeting.held_on)}")
-                reference = reference_of(meeting.kind, meeting.held_on, number)
+                number = unit.take_number(f"decision-{format_decision_series(meeting.kind, meeting.held_on)}")
+                reference = format_decision_reference(meeting.kind, meeting.held_on, number)
             else:
-                reference = unit.get(Decision, command.decision_id).reference
+                reference = unit.get(MeetingDecision, command.decision_id).reference
             unit.label(message, reference=reference)
             body_id = command.body_id or meeting.body_id
-            return unit.save(Decision, command.decision_id, command, reference=reference, body_id=body_id).id
+            return unit.save(MeetingDecision, command.decision_id, command, reference=reference, body_id=body_id).id
 
     def start(self, decision_id: int, version: int | None = None) -> None:
-        """Record that somebody is at it."""
-        self._go(decision_id, version, DecisionState.IN_PROGRESS, N_("Decision {reference} in progress"))
+        """Mark a decision as in progress."""
+        self._change_state(decision_id, version, DecisionState.IN_PROGRESS, N_("Decision {reference} in progress"))
 
     def close(self, decision_id: int, outcome: str = "", on: date | None = None, version: int | None = None) -> None:
-        """Record that it is done, on a day (today) and with what came of it."""
-        self._go(decision_id, version, DecisionState.DONE, N_("Decision {reference} done"), outcome=outcome, on=on)
+        """Mark a decision as done, with its outcome and date (default today)."""
+        self._change_state(
+            decision_id, version, DecisionState.DONE, N_("Decision {reference} done"), outcome=outcome, on=on
+        )
 
     def drop(self, decision_id: int, reason: str = "", on: date | None = None, version: int | None = None) -> None:
-        """Record that it will not be done, and why."""
-        self._go(decision_id, version, DecisionState.DROPPED, N_("Decision {reference} dropped"), outcome=reason, on=on)
+        """Mark a decision as abandoned, with the reason and date (default today)."""
+        self._change_state(
+            decision_id, version, DecisionState.DROPPED, N_("Decision {reference} dropped"), outcome=reason, on=on
+        )
 
     def reopen(self, decision_id: int, version: int | None = None) -> None:
-        """Take a decision up again that was done or dropped."""
+        """Reset a done or dropped decision to « to do » and clear its outcome."""
         with self._store.write("") as unit:
-            decision = unit.load(Decision, decision_id, version)
+            decision = unit.load(MeetingDecision, decision_id, version)
             unit.label(N_("Decision {reference} taken up again"), reference=decision.reference)
             if decision.state in OPEN_STATES:
-                raise DecisionStep(N_("Decision {reference} is open already."), reference=decision.reference)
+                raise DecisionStateError(N_("Decision {reference} is open already."), reference=decision.reference)
             decision.state, decision.closed_on, decision.outcome = DecisionState.TO_DO, None, ""
 
     def remove(self, decision_id: int, version: int | None = None) -> None:
-        """Take away a decision that was written down by mistake; its reference is not used again."""
+        """Delete a decision recorded by mistake. Its reference is not reused."""
         with self._store.write("") as unit:
-            decision = unit.load(Decision, decision_id, version)
+            decision = unit.load(MeetingDecision, decision_id, version)
             unit.label(N_("Decision {reference} removed"), reference=decision.reference)
             unit.delete(decision)
 
-    def add_carried_over(self, meeting_id: int) -> int:
-        """Put first on the agenda the open decisions of its body from earlier meetings; the item's id.
+    def add_follow_up_item(self, meeting_id: int) -> int:
+        """Add a first agenda item that lists the committee's open decisions, and return its id.
 
-        Raises :class:`NothingCarriedOver`, :class:`CarriedOverAlready`.
+        Raises ``NoOpenDecisionsError`` or ``FollowUpExistsError``.
         """
         with self._store.write("") as unit:
             meeting, title = unit.get(Meeting, meeting_id), _("Follow-up of decisions")
             unit.label(N_("Agenda item “{title}” added"), title=title)
-            refuse_ended(meeting)
-            lines = [line_of(row) for row in reads.left_open(unit.session, meeting)]
+            check_meeting_editable(meeting)
+            lines = [format_decision_line(row) for row in queries.load_earlier_open_decisions(unit.session, meeting)]
             if not lines:
-                raise NothingCarriedOver(
+                raise NoOpenDecisionsError(
                     N_("No decision of “{title}” is open: there is nothing to follow up."), title=meeting.title
                 )
-            agenda = meeting_reads.agenda_records(unit.session, meeting_id)
+            agenda = meeting_reads.load_agenda_records(unit.session, meeting_id)
             if any(item.title == title for item in agenda):
-                raise CarriedOverAlready(
+                raise FollowUpExistsError(
                     N_("“{item}” is on the agenda of “{title}” already: change that item."),
                     item=title,
                     title=meeting.title,
                 )
             for item in agenda:
                 item.position += 1
-            item = AgendaItem(
+            item = MeetingAgendaItem(
                 meeting_id=meeting_id,
                 position=1,
                 title=title,
@@ -143,7 +156,7 @@ class DecisionsService(Actions):
             )
             return unit.add(item).id
 
-    def _go(
+    def _change_state(
         self,
         decision_id: int,
         version: int | None,
@@ -154,10 +167,10 @@ class DecisionsService(Actions):
         on: date | None = None,
     ) -> None:
         with self._store.write("") as unit:
-            decision = unit.load(Decision, decision_id, version)
+            decision = unit.load(MeetingDecision, decision_id, version)
             unit.label(message, reference=decision.reference)
             if decision.state not in OPEN_STATES:
-                raise DecisionStep(
+                raise DecisionStateError(
                     N_("Decision {reference} is closed: take it up again first."), reference=decision.reference
                 )
             decision.state = state
@@ -165,11 +178,14 @@ class DecisionsService(Actions):
                 decision.closed_on, decision.outcome = on or self._today(unit), outcome.strip()
 
 
-def line_of(row: DecisionRow) -> str:
-    """« 2027-CA-06-01 · Renvoyer la charte (Karim Khelifi, échéance le 30 juin 2027, en retard) »."""
+def format_decision_line(row: DecisionRow) -> str:
+    """Format a decision on one line, with the person in charge and the due date.
+
+    Example: « 2027-CA-06-01 · Renvoyer la charte (Karim Khelifi, échéance le 30 juin 2027, en retard) ».
+    """
     due = ""
     if row.due_on is not None:
-        due = _("due on {date}", date=date_text(row.due_on))
+        due = _("due on {date}", date=format_date(row.due_on))
     details = ", ".join(part for part in (row.responsible, due, _("late") if row.is_late else "") if part)
-    text = f"{row.reference} · {clauses(row.text.splitlines())}"
+    text = f"{row.reference} · {join_clauses(row.text.splitlines())}"
     return f"{text} ({details})" if details else text

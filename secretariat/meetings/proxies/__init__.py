@@ -1,1 +1,1 @@
-"""The pouvoirs desk: what members send so that another votes for them."""
+"""Manage the proxies by which members let someone else vote for them."""

@@ -1,4 +1,4 @@
-"""What users ask of the pouvoirs desk."""
+"""Define the validated command that records a proxy."""
 
 from __future__ import annotations
 
@@ -6,15 +6,15 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime
 
-from secretariat.base.fields import FieldCheck
-from secretariat.base.i18n import N_
+from secretariat.core.dataclass_fields import FieldValidator
+from secretariat.core.i18n import N_
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordProxy:
-    """A pouvoir as it came in; without ``holder_id`` it is blank. ``received_at`` is now when left out.
+    """Record a received proxy; it is blank without ``holder_id``. ``received_at`` defaults to now.
 
-    ``instructions`` gives the choice asked for each resolution number, when the pouvoir is imperative.
+    ``instructions`` maps resolution numbers to the vote that the giver requires.
     """
 
     meeting_id: int
@@ -26,9 +26,9 @@ class RecordProxy:
     instructions: Mapping[str, str] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
+        check = FieldValidator(self)
         if self.giver_id is None:
-            check.refuse("giver_id", N_("Choose the member who gives the proxy."))
+            check.add_error("giver_id", N_("Choose the member who gives the proxy."))
         elif self.giver_id == self.holder_id:
-            check.refuse("holder_id", N_("Nobody gives a proxy to oneself: choose another holder."))
+            check.add_error("holder_id", N_("Nobody gives a proxy to oneself: choose another holder."))
         check.finish()

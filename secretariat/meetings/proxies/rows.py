@@ -1,16 +1,16 @@
-"""What the pouvoirs desk shows."""
+"""Define the read-only data shown on the proxies screen."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date, datetime
 
-from secretariat.meetings.proxies.rules import ProxyStanding
+from secretariat.meetings.proxies.rules import ProxyStatus
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProxyRow:
-    """One pouvoir with its standing at the moment asked; ``holder`` is empty when it is blank."""
+    """Describe a proxy and its status at a given time; ``holder`` is empty for a blank proxy."""
 
     id: int
     version: int
@@ -21,16 +21,16 @@ class ProxyRow:
     sort_key: str
     holder_id: int | None
     holder: str
-    named: str  # the holder written on the paper, when another votes with it
+    original_holder: str  # the holder named on the form, if someone else votes with it
     dated_on: date | None
     received_at: datetime
     is_given_in_session: bool
-    standing: ProxyStanding
+    standing: ProxyStatus
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class DeskSheet:
-    """The pouvoirs of a meeting, with how many count, wait for a holder, or count for nothing."""
+class ProxiesDetail:
+    """Hold the proxies of a meeting, with the numbers of valid, unassigned and refused ones."""
 
     meeting_id: int
     limit: int | None

@@ -1,4 +1,4 @@
-"""Which pouvoirs count at an instant, and why the others do not (AG-15 to AG-18)."""
+"""Determine which proxies are valid at a given time, and why the others are not (AG-15 to AG-18)."""
 
 from __future__ import annotations
 
@@ -7,18 +7,19 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 
-from secretariat.association.rules import BlankProxies, HolderLeaves, Statutes
-from secretariat.base.i18n import N_, Labelled, labels
+from secretariat.association.rules import BlankProxies, HolderDeparturePolicy, Statutes
+from secretariat.core.i18n import N_, TextChoices, get_choice_labels
 
 
-class ProxyStanding(Labelled):
-    """Where a pouvoir stands at an instant; only ``counts`` carries a vote."""
+class ProxyStatus(TextChoices):
+    """Enumerate the states of a proxy at a given time. Only ``COUNTS`` carries a vote."""
 
     COUNTS = "counts", N_("counts")
-    EXPECTED = "expected", N_("will count when its holder is there")  # good, as soon as its holder is there
-    IN_POT = "in_pot", N_("blank, to be given to somebody present")  # blank, not given to anybody yet
+    EXPECTED = "expected", N_("will count when its holder is there")
+    IN_POT = "in_pot", N_("blank, to be given to somebody present")
     TO_REASSIGN = "to_reassign", N_("to be given to another holder")  # over the limit, or its holder left
-    UNUSED = "unused", N_("not used: its holder has as many as allowed")  # still over the limit when the sitting opened
+    # still over the limit at the opening
+    UNUSED = "unused", N_("not used: its holder has as many as allowed")
     SUSPENDED = "suspended", N_("waits for its holder to come back")  # its holder is out for a while
     LAPSED = "lapsed", N_("lapsed: its holder left")
     FALLEN = "fallen", N_("fell: its giver came")
@@ -32,24 +33,24 @@ class ProxyStanding(Labelled):
     WITHDRAWN = "withdrawn", N_("withdrawn")
 
 
-STANDING_LABELS = labels(ProxyStanding)
-OPEN_STANDINGS = frozenset({ProxyStanding.IN_POT, ProxyStanding.TO_REASSIGN})
-"""Those that the desk may still give to somebody."""
-ANNOUNCED_STANDINGS = frozenset({ProxyStanding.COUNTS, ProxyStanding.EXPECTED, ProxyStanding.SUSPENDED})
-"""Those said to count: they carry a vote, or will once their holder is there."""
+PROXY_STATUS_LABELS = get_choice_labels(ProxyStatus)
+ASSIGNABLE_STATUSES = frozenset({ProxyStatus.IN_POT, ProxyStatus.TO_REASSIGN})
+"""Statuses of the proxies that may still be assigned to a holder."""
+VALID_PROXY_STATUSES = frozenset({ProxyStatus.COUNTS, ProxyStatus.EXPECTED, ProxyStatus.SUSPENDED})
+"""Statuses of the proxies that carry a vote, or will once their holder is present."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Handing:
-    """A pouvoir given to another holder."""
+class ProxyHolderChange:
+    """Describe the assignment of a proxy to another holder."""
 
     holder_id: int
     at: datetime
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Pouvoir:
-    """A pouvoir as it came in, without a holder a blank one, and to whom it was handed since, in the order of time."""
+class ReceivedProxy:
+    """Hold a proxy as received (blank without ``holder_id``) and its later assignments, oldest first."""
 
     id: int
     giver_id: int
@@ -59,30 +60,30 @@ class Pouvoir:
     is_given_in_session: bool = False
     may_be_passed_on: bool = False
     withdrawn_at: datetime | None = None
-    handings: tuple[Handing, ...] = ()
+    assignments: tuple[ProxyHolderChange, ...] = ()
 
     @property
     def holders(self) -> tuple[int | None, ...]:
-        """Everybody who holds it at some time, the one it names first."""
-        return self.holder_id, *(each.holder_id for each in self.handings)
+        """Return the ids of the successive holders, starting with the one named on the form."""
+        return self.holder_id, *(assignment.holder_id for assignment in self.assignments)
 
     def holder_at(self, at: datetime) -> int | None:
-        """Who has it at an instant: whom it was handed to last, else whom it names."""
-        last = self._last_handing(at)
+        """Return the id of the proxy's holder at a given time, or None if the proxy is blank."""
+        last = self._find_last_assignment(at)
         return self.holder_id if last is None else last.holder_id
 
-    def in_hand_since(self, at: datetime) -> datetime:
-        """Since when its holder of an instant has it."""
-        last = self._last_handing(at)
+    def held_since(self, at: datetime) -> datetime:
+        """Return when the holder at time ``at`` received the proxy."""
+        last = self._find_last_assignment(at)
         return self.received_at if last is None else max(self.received_at, last.at)
 
-    def _last_handing(self, at: datetime) -> Handing | None:
-        return next((each for each in reversed(self.handings) if each.at <= at), None)
+    def _find_last_assignment(self, at: datetime) -> ProxyHolderChange | None:
+        return next((assignment for assignment in reversed(self.assignments) if assignment.at <= at), None)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Stay:
-    """A time spent in the sitting, still running when ``left_at`` is None."""
+class PresenceInterval:
+    """Describe a period spent in the meeting; ``left_at`` is None while it lasts."""
 
     arrived_at: datetime
     left_at: datetime | None = None
@@ -92,31 +93,30 @@ class Stay:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class JudgedProxy:
-    """A pouvoir with its standing; ``holder_id`` is who votes with it, or would."""
+class EvaluatedProxy:
+    """Hold the status of a proxy and its effective holder."""
 
     proxy_id: int
     giver_id: int
     holder_id: int | None
-    standing: ProxyStanding
+    standing: ProxyStatus
 
     @property
     def counts(self) -> bool:
-        return self.standing is ProxyStanding.COUNTS
+        return self.standing is ProxyStatus.COUNTS
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Desk:
-    """What pouvoirs are judged against.
+class ProxyContext:
+    """Hold the data against which proxies are evaluated.
 
-    ``voter_ids`` have a vote; ``president_id`` receives the blank ones where the statutes say so; ``due_at`` is the
-    deadline; ``stays`` are the times each person spent in the sitting, empty while nobody has come.
-    ``non_voting_giver_ids`` have no vote, but may be represented for the quorum.
+    ``president_id`` receives the blank proxies if the statutes say so. ``due_at`` is the deadline. ``stays`` maps party
+    ids to their periods of presence. ``non_voting_giver_ids`` have no vote but may be represented for the quorum.
     """
 
     statutes: Statutes
     voter_ids: Collection[int]
-    stays: Mapping[int, Sequence[Stay]]
+    stays: Mapping[int, Sequence[PresenceInterval]]
     president_id: int | None = None
     due_at: datetime | None = None
     opened_at: datetime | None = None
@@ -126,166 +126,178 @@ class Desk:
         return any(stay.covers(at) for stay in self.stays.get(party_id, ()))
 
 
-def judge(pouvoirs: Iterable[Pouvoir], desk: Desk, at: datetime) -> tuple[JudgedProxy, ...]:
-    """Where each pouvoir received by then stands at an instant, in the order of AG-18, in the order they came."""
+def evaluate_proxies(
+    proxies: Iterable[ReceivedProxy], context: ProxyContext, at: datetime
+) -> tuple[EvaluatedProxy, ...]:
+    """Apply the checks of AG-18 to the proxies received by ``at``; return them in order of receipt."""
     received = sorted(
-        (each for each in pouvoirs if each.received_at <= at), key=lambda each: (each.received_at, each.id)
+        (proxy for proxy in proxies if proxy.received_at <= at), key=lambda proxy: (proxy.received_at, proxy.id)
     )
-    holders = {each.id: _named_holder(each, desk, at) for each in received}
-    standings = _before_limits(received, holders, desk, at)
-    _pass_on(received, holders, standings, desk, at)
-    _apply_limits(received, holders, standings, desk, at)
-    _apply_presence(received, holders, standings, desk, at)
+    holders = {proxy.id: _find_holder(proxy, context, at) for proxy in received}
+    statuses = _compute_initial_statuses(received, holders, context, at)
+    _apply_subdelegation(received, holders, statuses, context, at)
+    _apply_limits(received, holders, statuses, context, at)
+    _apply_presence(received, holders, statuses, context, at)
     return tuple(
-        JudgedProxy(proxy_id=each.id, giver_id=each.giver_id, holder_id=holders[each.id], standing=standings[each.id])
-        for each in received
+        EvaluatedProxy(
+            proxy_id=proxy.id, giver_id=proxy.giver_id, holder_id=holders[proxy.id], standing=statuses[proxy.id]
+        )
+        for proxy in received
     )
 
 
-def _named_holder(pouvoir: Pouvoir, desk: Desk, at: datetime) -> int | None:
-    named = pouvoir.holder_at(at)
-    if named is None and desk.statutes.blank_proxies is BlankProxies.TO_PRESIDENT:
-        return desk.president_id
+def _find_holder(proxy: ReceivedProxy, context: ProxyContext, at: datetime) -> int | None:
+    named = proxy.holder_at(at)
+    if named is None and context.statutes.blank_proxies is BlankProxies.TO_PRESIDENT:
+        return context.president_id
     return named
 
 
-def _before_limits(
-    received: Sequence[Pouvoir], holders: Mapping[int, int | None], desk: Desk, at: datetime
-) -> dict[int, ProxyStanding]:
-    """Controls 1 to 4 but for presence, then 6: what a limit never changes."""
-    standings = {each.id: _of_giver(each, desk, at) for each in received}
-    live = [each for each in received if standings[each.id] is ProxyStanding.COUNTS]
-    standings.update(_only_the_latest(live))
-    for each in live:
-        if standings[each.id] is not ProxyStanding.COUNTS:
+def _compute_initial_statuses(
+    received: Sequence[ReceivedProxy], holders: Mapping[int, int | None], context: ProxyContext, at: datetime
+) -> dict[int, ProxyStatus]:
+    """Apply the checks that ignore the limit per holder: 1 to 4 (except presence) and 6."""
+    statuses = {proxy.id: _compute_giver_status(proxy, context, at) for proxy in received}
+    valid = [proxy for proxy in received if statuses[proxy.id] is ProxyStatus.COUNTS]
+    statuses.update(_resolve_duplicates(valid))
+    for proxy in valid:
+        if statuses[proxy.id] is not ProxyStatus.COUNTS:
             continue
-        holder = holders[each.id]
+        holder = holders[proxy.id]
         if holder is None:
-            shared = desk.statutes.blank_proxies is BlankProxies.SHARED
-            standings[each.id] = ProxyStanding.IN_POT if shared else ProxyStanding.BLANK_VOID
-        elif holder == each.giver_id or (desk.statutes.proxies_members_only and holder not in desk.voter_ids):
-            standings[each.id] = ProxyStanding.HOLDER_REFUSED
-        elif desk.due_at is not None and each.received_at > desk.due_at and not each.is_given_in_session:
-            standings[each.id] = ProxyStanding.LATE
-    return standings
+            shared = context.statutes.blank_proxies is BlankProxies.SHARED
+            statuses[proxy.id] = ProxyStatus.IN_POT if shared else ProxyStatus.BLANK_VOID
+        elif holder == proxy.giver_id or (context.statutes.proxies_members_only and holder not in context.voter_ids):
+            statuses[proxy.id] = ProxyStatus.HOLDER_REFUSED
+        elif context.due_at is not None and proxy.received_at > context.due_at and not proxy.is_given_in_session:
+            statuses[proxy.id] = ProxyStatus.LATE
+    return statuses
 
 
-def _of_giver(pouvoir: Pouvoir, desk: Desk, at: datetime) -> ProxyStanding:
-    if pouvoir.withdrawn_at is not None and pouvoir.withdrawn_at <= at:
-        return ProxyStanding.WITHDRAWN
-    if not desk.statutes.proxies_allowed:
-        return ProxyStanding.FORBIDDEN
-    if pouvoir.giver_id not in desk.voter_ids and pouvoir.giver_id not in desk.non_voting_giver_ids:
-        return ProxyStanding.GIVER_REFUSED
+def _compute_giver_status(proxy: ReceivedProxy, context: ProxyContext, at: datetime) -> ProxyStatus:
+    if proxy.withdrawn_at is not None and proxy.withdrawn_at <= at:
+        return ProxyStatus.WITHDRAWN
+    if not context.statutes.proxies_allowed:
+        return ProxyStatus.FORBIDDEN
+    if proxy.giver_id not in context.voter_ids and proxy.giver_id not in context.non_voting_giver_ids:
+        return ProxyStatus.GIVER_REFUSED
     came_since = any(
-        stay.arrived_at <= at and (stay.left_at is None or stay.left_at > pouvoir.received_at)
-        for stay in desk.stays.get(pouvoir.giver_id, ())
+        stay.arrived_at <= at and (stay.left_at is None or stay.left_at > proxy.received_at)
+        for stay in context.stays.get(proxy.giver_id, ())
     )
-    return ProxyStanding.FALLEN if came_since else ProxyStanding.COUNTS
+    return ProxyStatus.FALLEN if came_since else ProxyStatus.COUNTS
 
 
-def _only_the_latest(live: Sequence[Pouvoir]) -> dict[int, ProxyStanding]:
-    """Of one giver's pouvoirs the latest dated wins; two of the same day are void (AG-18), unless they say the same:
-    one paper came by e-mail and by post."""
-    by_giver: dict[int, list[Pouvoir]] = defaultdict(list)
-    for each in live:
-        by_giver[each.giver_id].append(each)
-    found: dict[int, ProxyStanding] = {}
-    for same in by_giver.values():
-        if len(same) == 1:
+def _resolve_duplicates(valid: Sequence[ReceivedProxy]) -> dict[int, ProxyStatus]:
+    """Return the statuses of the proxies cancelled by another from the same giver, by proxy id.
+
+    The latest date wins. Two of the same date are void (AG-18) unless they name the same holder, as when one form
+    arrives by both e-mail and post.
+    """
+    by_giver: dict[int, list[ReceivedProxy]] = defaultdict(list)
+    for proxy in valid:
+        by_giver[proxy.giver_id].append(proxy)
+    statuses: dict[int, ProxyStatus] = {}
+    for giver_proxies in by_giver.values():
+        if len(giver_proxies) == 1:
             continue
-        latest = max(map(_rank, same))
-        last = [each for each in same if _rank(each) == latest]
-        for each in same:
-            is_repeated = len({one.holder_id for one in last}) == 1
-            if _rank(each) < latest or (is_repeated and each is not last[-1]):
-                found[each.id] = ProxyStanding.REPLACED
+        latest = max(map(_recency_key, giver_proxies))
+        last = [proxy for proxy in giver_proxies if _recency_key(proxy) == latest]
+        for proxy in giver_proxies:
+            is_repeated = len({other.holder_id for other in last}) == 1
+            if _recency_key(proxy) < latest or (is_repeated and proxy is not last[-1]):
+                statuses[proxy.id] = ProxyStatus.REPLACED
             elif not is_repeated:
-                found[each.id] = ProxyStanding.CONTRADICTED
-    return found
+                statuses[proxy.id] = ProxyStatus.CONTRADICTED
+    return statuses
 
 
-def _rank(pouvoir: Pouvoir) -> tuple[bool, date]:
-    # One given in the sitting is later than any paper, whatever the paper's date.
-    return pouvoir.is_given_in_session, pouvoir.dated_on or pouvoir.received_at.date()
+def _recency_key(proxy: ReceivedProxy) -> tuple[bool, date]:
+    # A proxy given during the meeting is more recent than any form, whatever its date.
+    return proxy.is_given_in_session, proxy.dated_on or proxy.received_at.date()
 
 
-def _pass_on(
-    received: Sequence[Pouvoir],
+def _apply_subdelegation(
+    received: Sequence[ReceivedProxy],
     holders: dict[int, int | None],
-    standings: Mapping[int, ProxyStanding],
-    desk: Desk,
+    statuses: Mapping[int, ProxyStatus],
+    context: ProxyContext,
     at: datetime,
 ) -> None:
-    """A holder who is represented passes pouvoirs on only where that is written (AG-18, 4); one step, never back."""
-    own = {each.giver_id: each for each in received if standings[each.id] is ProxyStanding.COUNTS}
-    for each in received:
-        holder = holders[each.id]
-        if holder not in own or desk.is_present(holder, at):
+    """Pass the proxies of a represented holder on to their representative, if allowed (AG-18, 4).
+
+    A proxy moves one step only and never back to its giver. Mutates ``holders``.
+    """
+    by_giver = {proxy.giver_id: proxy for proxy in received if statuses[proxy.id] is ProxyStatus.COUNTS}
+    for proxy in received:
+        holder = holders[proxy.id]
+        if holder not in by_giver or context.is_present(holder, at):
             continue
-        further = _named_holder(own[holder], desk, at)
-        if (each.may_be_passed_on or desk.statutes.proxies_pass_on) and further not in (None, each.giver_id):
-            holders[each.id] = further
+        next_holder = _find_holder(by_giver[holder], context, at)
+        if (proxy.may_be_passed_on or context.statutes.proxies_pass_on) and next_holder not in (None, proxy.giver_id):
+            holders[proxy.id] = next_holder
 
 
 def _apply_limits(
-    received: Sequence[Pouvoir],
+    received: Sequence[ReceivedProxy],
     holders: Mapping[int, int | None],
-    standings: dict[int, ProxyStanding],
-    desk: Desk,
+    statuses: dict[int, ProxyStatus],
+    context: ProxyContext,
     at: datetime,
 ) -> None:
-    """Control 5: what exceeds the limit may be given to another until the sitting opens, then it is not used."""
-    opened_at = desk.opened_at
+    """Apply check 5: a proxy over the limit can be reassigned until the opening, then is unused."""
+    opened_at = context.opened_at
     is_open = opened_at is not None and opened_at <= at
-    by_holder: dict[int, list[Pouvoir]] = defaultdict(list)
-    for each in received:
-        holder = holders[each.id]
-        if standings[each.id] is ProxyStanding.COUNTS and holder is not None:
-            by_holder[holder].append(each)
+    by_holder: dict[int, list[ReceivedProxy]] = defaultdict(list)
+    for proxy in received:
+        holder = holders[proxy.id]
+        if statuses[proxy.id] is ProxyStatus.COUNTS and holder is not None:
+            by_holder[holder].append(proxy)
     kept_at_opening: set[int] = set()
     if is_open and opened_at is not None and at > opened_at:
-        then = {judged.proxy_id: judged.standing for judged in judge(received, desk, opened_at)}
+        status_at_opening = {
+            judged.proxy_id: judged.standing for judged in evaluate_proxies(received, context, opened_at)
+        }
         kept_at_opening = {
-            id_ for id_, standing in then.items() if standing in (ProxyStanding.COUNTS, ProxyStanding.EXPECTED)
+            id_ for id_, status in status_at_opening.items() if status in (ProxyStatus.COUNTS, ProxyStatus.EXPECTED)
         }
     for holder, held in by_holder.items():
-        limit = desk.statutes.max_proxies
-        if limit is None or (holder == desk.president_id and not desk.statutes.president_is_capped):
+        limit = context.statutes.max_proxies
+        if limit is None or (holder == context.president_id and not context.statutes.president_is_capped):
             continue
-        since = {each.id: each.in_hand_since(at) for each in held}
-        # What was over the limit when the sitting opened never comes back in; what is given since does.
+        since = {proxy.id: proxy.held_since(at) for proxy in held}
+        # A proxy over the limit at the opening stays unused; one assigned later may count.
         over = {
-            each.id
-            for each in held
-            if opened_at is not None and since[each.id] <= opened_at < at and each.id not in kept_at_opening
+            proxy.id
+            for proxy in held
+            if opened_at is not None and since[proxy.id] <= opened_at < at and proxy.id not in kept_at_opening
         }
-        held.sort(key=lambda each: (each.id in over, since[each.id], each.id))
-        for rank, each in enumerate(held):
-            if rank >= limit or each.id in over:
-                standings[each.id] = ProxyStanding.UNUSED if is_open else ProxyStanding.TO_REASSIGN
+        held.sort(key=lambda proxy: (proxy.id in over, since[proxy.id], proxy.id))
+        for rank, proxy in enumerate(held):
+            if rank >= limit or proxy.id in over:
+                statuses[proxy.id] = ProxyStatus.UNUSED if is_open else ProxyStatus.TO_REASSIGN
 
 
 def _apply_presence(
-    received: Sequence[Pouvoir],
+    received: Sequence[ReceivedProxy],
     holders: Mapping[int, int | None],
-    standings: dict[int, ProxyStanding],
-    desk: Desk,
+    statuses: dict[int, ProxyStatus],
+    context: ProxyContext,
     at: datetime,
 ) -> None:
-    """The rest of control 4: a holder must be there, and what the statutes say when one leaves."""
-    for each in received:
-        holder = holders[each.id]
-        if standings[each.id] is not ProxyStanding.COUNTS or holder is None:
+    """Finish check 4: require the holder's presence and apply the rule for holders who leave."""
+    for proxy in received:
+        holder = holders[proxy.id]
+        if statuses[proxy.id] is not ProxyStatus.COUNTS or holder is None:
             continue
-        # Only a sitting is left: who goes out before it opens still has what was entrusted to them.
-        since = None if desk.opened_at is None else max(each.in_hand_since(at), desk.opened_at)
+        # A holder who steps out before the opening keeps their proxies.
+        since = None if context.opened_at is None else max(proxy.held_since(at), context.opened_at)
         has_left = since is not None and any(
-            stay.left_at is not None and since < stay.left_at <= at for stay in desk.stays.get(holder, ())
+            stay.left_at is not None and since < stay.left_at <= at for stay in context.stays.get(holder, ())
         )
-        if has_left and desk.statutes.holder_leaves is HolderLeaves.LAPSE:
-            standings[each.id] = ProxyStanding.LAPSED
-        elif has_left and desk.statutes.holder_leaves is HolderLeaves.PASS_ON:
-            standings[each.id] = ProxyStanding.TO_REASSIGN
-        elif not desk.is_present(holder, at):
-            standings[each.id] = ProxyStanding.SUSPENDED if has_left else ProxyStanding.EXPECTED
+        if has_left and context.statutes.holder_leaves is HolderDeparturePolicy.LAPSE:
+            statuses[proxy.id] = ProxyStatus.LAPSED
+        elif has_left and context.statutes.holder_leaves is HolderDeparturePolicy.PASS_ON:
+            statuses[proxy.id] = ProxyStatus.TO_REASSIGN
+        elif not context.is_present(holder, at):
+            statuses[proxy.id] = ProxyStatus.SUSPENDED if has_left else ProxyStatus.EXPECTED

@@ -1,4 +1,4 @@
-"""The words of meetings, who may vote and why not, the quorum, and what a convocation still lacks."""
+"""Define meeting states and compute voting rights, the quorum and convocation requirements."""
 
 from __future__ import annotations
 
@@ -15,16 +15,16 @@ from secretariat.association.rules import (
     ReferenceDay,
     Statutes,
     Territory,
-    last_sending_date,
-    quorum_threshold,
-    quorum_within,
+    clamp_quorum,
+    compute_quorum_threshold,
+    compute_sending_deadline,
 )
-from secretariat.base.dates import add_months
-from secretariat.base.i18n import N_, Labelled, labels
-from secretariat.base.i18n import Reason as Reason
+from secretariat.core.dates import add_months
+from secretariat.core.i18n import N_, TextChoices, get_choice_labels
+from secretariat.core.i18n import Reason as Reason
 
 
-class MeetingState(Labelled):
+class MeetingState(TextChoices):
     DRAFT = "draft", N_("To convene")
     CONVENED = "convened", N_("Convened")
     OPEN = "open", N_("In session")
@@ -33,7 +33,7 @@ class MeetingState(Labelled):
     CANCELLED = "cancelled", N_("Cancelled")
 
 
-class MinutesState(Labelled):
+class MinutesState(TextChoices):
     NONE = "none", N_("none")
     DRAFT = "draft", N_("draft")
     SIGNED = "signed", N_("signed")
@@ -41,22 +41,22 @@ class MinutesState(Labelled):
     SEALED = "sealed", N_("sealed")
 
 
-class Part(enum.StrEnum):
-    """The part of a mixed assembly that an item or a resolution belongs to (AG-4)."""
+class AssemblyPart(enum.StrEnum):
+    """Enumerate the parts of a mixed assembly (AG-4)."""
 
     ORDINARY = "ordinary"
     EXTRAORDINARY = "extraordinary"
 
 
-class Ballot(Labelled):
-    """How an agenda item is decided."""
+class Ballot(TextChoices):
+    """Enumerate the ways in which an agenda item is decided."""
 
     NONE = "none", N_("No vote")
     OPEN = "open", N_("Vote")
     SECRET = "secret", N_("Secret ballot")
 
 
-class Presence(Labelled):
+class AttendanceStatus(TextChoices):
     PRESENT = "present", N_("Present")
     REMOTE = "remote", N_("Remote")
     REPRESENTED = "represented", N_("Represented")
@@ -69,8 +69,8 @@ class DocumentState(enum.StrEnum):
     EXPECTED = "expected"
 
 
-ENDINGS = frozenset({MeetingState.CLOSED, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED})
-HELD = ENDINGS - {MeetingState.CANCELLED}
+ENDED_MEETING_STATES = frozenset({MeetingState.CLOSED, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED})
+HELD_MEETING_STATES = ENDED_MEETING_STATES - {MeetingState.CANCELLED}
 LOCKED_MINUTES = frozenset({MinutesState.SIGNED, MinutesState.APPROVED, MinutesState.SEALED})
 SERIES = {
     MeetingKind.ORDINARY: "AGO",
@@ -80,31 +80,32 @@ SERIES = {
     MeetingKind.BUREAU: "BUR",
     MeetingKind.COMMISSION: "COM",
 }
-STATE_LABELS = labels(MeetingState)
-PRESENCE_LABELS = labels(Presence)
-MINUTES_LABELS = labels(MinutesState)
-BALLOT_LABELS = labels(Ballot)
+STATE_LABELS = get_choice_labels(MeetingState)
+PRESENCE_LABELS = get_choice_labels(AttendanceStatus)
+MINUTES_LABELS = get_choice_labels(MinutesState)
+BALLOT_LABELS = get_choice_labels(Ballot)
 
 
 def awaits_closing(state: MeetingState, minutes: MinutesState) -> bool:
-    """Whether a meeting ends by the closing of its sitting only, which ends its votes and draws its attendance.
+    """Return whether a meeting is in progress and can end only by being formally closed.
 
-    Earlier programs let minutes be signed over an open sitting: that one is no longer closed, only recorded as held.
+    Closing ends its votes and fixes its attendance. Earlier versions allowed signing the minutes of an open meeting;
+    such a meeting is only marked as held.
     """
     return state is MeetingState.OPEN and minutes not in LOCKED_MINUTES
 
 
-def reference_of(kind: MeetingKind, year: int, number: int) -> str:
-    """``2027-AGO-01`` (AG-33)."""
+def format_meeting_reference(kind: MeetingKind, year: int, number: int) -> str:
+    """Return the reference of a meeting, e.g. ``2027-AGO-01`` (AG-33)."""
     return f"{year:04d}-{SERIES[kind]}-{number:02d}"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Voter:
-    """One member on the reference day, as the roll needs to know it.
+    """Hold the data that determines a member's right to vote on the reference date.
 
-    ``unpaid`` is why dues stand in the way (an ``N_`` message and values), None when they do not;
-    ``is_admission_decided`` whether the board has admitted the member by then.
+    ``unpaid`` is the reason (``N_`` message and values) why dues bar the vote, or None. ``is_admission_decided`` is
+    true if the board has admitted the member by then.
     """
 
     membership_id: int
@@ -126,7 +127,7 @@ class Voter:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RollEntry:
-    """One line of the roll: the votes held, or the reasons for having none."""
+    """Describe a member on the roll, with their votes or the reasons for having none."""
 
     membership_id: int
     party_id: int
@@ -141,7 +142,7 @@ class RollEntry:
 
     @property
     def awaits_admission(self) -> bool:
-        """Whether the board has still to decide the admission."""
+        """Return whether the board has yet to decide on the member's admission."""
         return any(message == _NOT_ADMITTED for message, _values in self.reasons)
 
 
@@ -153,12 +154,12 @@ _NOT_SENIOR = N_("member for less than the {months} months that the statutes ask
 _LEGAL_PERSON = N_("legal person: the statutes give it no vote")
 _STAYED_AWAY = N_("came to no assembly within the year")
 MERGED = N_("same member as {name}: the two records were merged")
-# Without the right itself, as opposed to a right that unpaid dues suspend: such a line is in no quorum (AG-20).
+# These reasons exclude a member from every quorum; unpaid dues only suspend the vote (AG-20).
 _NO_RIGHT = frozenset((_CONSULTATIVE, _TOO_RECENT, _SUSPENDED, _NOT_ADMITTED, _NOT_SENIOR, _LEGAL_PERSON, _STAYED_AWAY))
 _NO_RIGHT |= {MERGED}
 
 
-def electoral_roll(
+def build_electoral_roll(
     voters: Iterable[Voter],
     *,
     reference_on: date,
@@ -168,23 +169,25 @@ def electoral_roll(
     organisations_vote: bool = True,
     attended: Collection[int] | None = None,
 ) -> tuple[RollEntry, ...]:
-    """Who may vote on the reference day, each line explained, in the order of names (AG-12, AG-14).
+    """Determine each member's right to vote on the reference date, sorted by name (AG-12, AG-14).
 
-    A member who has not paid, who joined a day ago or whom no board admitted votes, unless the statutes ask for more.
-    ``attended`` are the parties who came to an assembly within the year, where only they vote.
+    Dues, seniority and admission matter only if the statutes require them. If ``attended`` is given, only these
+    parties, who attended an assembly within the year, may vote.
     """
 
-    def barred(voter: Voter) -> list[Reason]:
+    def list_exclusions(voter: Voter) -> list[Reason]:
         reasons: list[Reason] = [(_LEGAL_PERSON, {})] if voter.is_organisation and not organisations_vote else []
         return reasons if attended is None or voter.party_id in attended else [*reasons, (_STAYED_AWAY, {})]
 
     return tuple(
-        _entry(voter, reference_on, requires_up_to_date, seniority_months, admissions_by_board, barred(voter))
+        _build_entry(
+            voter, reference_on, requires_up_to_date, seniority_months, admissions_by_board, list_exclusions(voter)
+        )
         for voter in sorted(voters, key=lambda voter: (voter.sort_key, voter.number, voter.membership_id))
     )
 
 
-def _entry(
+def _build_entry(
     voter: Voter,
     reference_on: date,
     requires_up_to_date: bool,
@@ -219,10 +222,13 @@ def _entry(
     )
 
 
-def reference_day(
+def compute_roll_reference_date(
     statutes: Statutes, *, held_on: date, convened_on: date | None, fixed_on: date | None, today: date
 ) -> date:
-    """The day on which the right to vote is looked at (AG-12); before convening, as if convened today."""
+    """Return the date on which voting rights are assessed (AG-12).
+
+    A meeting not yet convened is treated as convened today.
+    """
     if statutes.reference_day == ReferenceDay.MEETING:
         return held_on
     if statutes.reference_day == ReferenceDay.MONTH_BEFORE:
@@ -234,11 +240,10 @@ def reference_day(
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class QuorumFigures:
-    """What the quorum asks for: ``threshold`` is None when the statutes set none (AG-19).
+    """Hold the base and threshold of a quorum; ``threshold`` is None if there is none (AG-19).
 
-    ``member_count`` members are on the roll, ``without_vote_count`` of them without a vote; ``base`` is what the
-    fraction is taken of: votes when ``counts_votes``, members otherwise. ``floor`` and ``cap`` bound it.
-    ``non_voter_ids`` are the parties who count towards the threshold without voting, such as late payers.
+    ``base`` is counted in votes if ``counts_votes``, else in members. ``floor`` and ``cap`` bound the threshold.
+    ``non_voter_ids`` are the parties who count towards it without voting, such as late payers.
     """
 
     member_count: int
@@ -259,12 +264,12 @@ class QuorumFigures:
     non_voter_ids: frozenset[int] = frozenset()
 
     def weigh(self, party_id: int | None, votes: int) -> int:
-        """Return what a party with ``votes`` adds to the quorum when present or represented."""
+        """Return the weight in the quorum of a present or represented party with ``votes``."""
         return votes if self.counts_votes else int(votes > 0 or party_id in self.non_voter_ids)
 
 
-def quorum_figures(roll: Iterable[RollEntry], statutes: Statutes) -> QuorumFigures:
-    """The base and the threshold of the quorum, exactly (AG-20, AG-21)."""
+def compute_quorum_figures(roll: Iterable[RollEntry], statutes: Statutes) -> QuorumFigures:
+    """Compute the exact base and threshold of the quorum from the roll (AG-20, AG-21)."""
     entries = tuple(roll)
     voters = [entry for entry in entries if entry.may_vote]
     votes = sum(entry.votes for entry in voters)
@@ -278,8 +283,8 @@ def quorum_figures(roll: Iterable[RollEntry], statutes: Statutes) -> QuorumFigur
     base = votes if statutes.quorum_base is QuorumBase.VOTES else len(voters) + len(non_voter_ids)
     fraction, threshold = statutes.quorum, None
     if fraction is not None:
-        share = quorum_threshold(base, fraction, statutes.quorum_is_strict)
-        threshold = quorum_within(share, base, statutes.quorum_floor, statutes.quorum_cap, statutes.quorum_floor_halved)
+        share = compute_quorum_threshold(base, fraction, statutes.quorum_is_strict)
+        threshold = clamp_quorum(share, base, statutes.quorum_floor, statutes.quorum_cap, statutes.quorum_floor_halved)
     return QuorumFigures(
         member_count=len(entries),
         voter_count=len(voters),
@@ -301,11 +306,11 @@ def quorum_figures(roll: Iterable[RollEntry], statutes: Statutes) -> QuorumFigur
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class SendingLimit:
-    """The last day of sending and how far today is from it; ``notice_given`` are the days left for members (AG-8).
+class ConvocationDeadline:
+    """Hold the last date for sending convocations and the notice actually given, in days (AG-8).
 
-    The statutes may count in ``months``; where they set no notice, it ``is_advised`` only (AG-7). ``adding_until`` is
-    the last day on which a corrected convocation puts an item on the agenda (AG-10).
+    ``months`` is set if the statutes count in months, ``is_advised`` if they set no notice (AG-7). ``adding_until`` is
+    the last date on which a corrected convocation may add an item (AG-10).
     """
 
     last_on: date
@@ -325,34 +330,36 @@ class SendingLimit:
         return self.days_left < 0
 
 
-def sending_limit(held_on: date, statutes: Statutes, territory: Territory, today: date) -> SendingLimit:
-    """When the convocations must leave at the latest; being late warns and never blocks."""
-    days, is_advised = statutes.notice_before(held_on), not statutes.says("notice_days")
-    found = last_sending_date(held_on, days, statutes.notice_mode, territory)
-    added_on = held_on - timedelta(days=statutes.agenda_days) if statutes.agenda_days else found.rolled
-    return SendingLimit(
-        last_on=found.rolled,
-        raw_on=found.raw,
-        days_left=(found.rolled - today).days,
+def compute_convocation_deadline(
+    held_on: date, statutes: Statutes, territory: Territory, today: date
+) -> ConvocationDeadline:
+    """Compute the last date for sending convocations. Missing it warns but never blocks."""
+    days, is_advised = statutes.compute_notice_days(held_on), not statutes.specifies("notice_days")
+    deadline = compute_sending_deadline(held_on, days, statutes.notice_mode, territory)
+    added_on = held_on - timedelta(days=statutes.agenda_days) if statutes.agenda_days else deadline.rolled
+    return ConvocationDeadline(
+        last_on=deadline.rolled,
+        raw_on=deadline.raw,
+        days_left=(deadline.rolled - today).days,
         notice_days=days,
         notice_given=max(0, (held_on - today).days - (statutes.notice_mode is NoticeMode.CLEAR)),
-        is_clear=statutes.says_clear_days,
-        is_cautious=statutes.counts_cautiously,
+        is_clear=statutes.specifies_clear_days,
+        is_cautious=statutes.assumes_clear_days,
         article=statutes.articles.get("notice_days", ""),
         months=statutes.notice_months,
         is_advised=is_advised,
-        adding_until=held_on if is_advised and not statutes.agenda_days else max(added_on, found.rolled),
+        adding_until=held_on if is_advised and not statutes.agenda_days else max(added_on, deadline.rolled),
     )
 
 
-def proxies_day(held_on: date, statutes: Statutes, chosen_on: date | None) -> date | None:
-    """The last day on which pouvoirs are received: that of the meeting, else that of the statutes, if any."""
+def compute_proxy_due_date(held_on: date, statutes: Statutes, chosen_on: date | None) -> date | None:
+    """Return the last date for receiving proxies: the chosen one, else the statutory one, or None."""
     if chosen_on is None and statutes.proxies_days:
         return held_on - timedelta(days=statutes.proxies_days)
     return chosen_on
 
 
-def convocation_gaps(
+def find_convocation_gaps(
     *,
     association: str,
     seat_city: str,
@@ -361,7 +368,7 @@ def convocation_gaps(
     agenda_count: int,
     signatory_count: int,
 ) -> tuple[Reason, ...]:
-    """What AG-6 asks of every convocation and this one lacks; empty when it may be issued."""
+    """List the mandatory information missing from a convocation (AG-6); empty if it may be issued."""
     gaps: list[Reason] = []
     if not association.strip():
         gaps.append((N_("the name of the association (Association settings)"), {}))
@@ -376,12 +383,14 @@ def convocation_gaps(
     return tuple(gaps)
 
 
-def presence_counts(attended: Iterable[tuple[Presence, int]], base: QuorumBase) -> dict[Presence, int]:
-    """What each way of attending weighs in the quorum: members with a vote, or votes where they are the base (AG-20).
+def compute_attendance_weights(
+    attended: Iterable[tuple[AttendanceStatus, int]], base: QuorumBase
+) -> dict[AttendanceStatus, int]:
+    """Total each attendance status in voting members, or in votes if they are the base (AG-20).
 
-    ``attended`` are presences with the votes held; who holds none weighs nothing. No way is left out.
+    ``attended`` holds ``(status, votes)`` pairs. Every status is a key of the result.
     """
-    counts = dict.fromkeys(Presence, 0)
+    counts = dict.fromkeys(AttendanceStatus, 0)
     for presence, votes in attended:
         counts[presence] += votes if base is QuorumBase.VOTES else min(votes, 1)
     return counts

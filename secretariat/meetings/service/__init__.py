@@ -1,113 +1,121 @@
-"""Meetings: prepare, convene, hold and write up; one method per action."""
+"""Create, convene, end and document meetings."""
 
 from __future__ import annotations
 
 from datetime import date
 
-from secretariat.association import reads as association_reads
+from secretariat.association import queries as association_reads
 from secretariat.association.rules import ASSEMBLIES, MeetingKind
-from secretariat.base.errors import NotFound, Refusal
-from secretariat.base.i18n import N_, _
-from secretariat.base.text import squeeze
-from secretariat.bodies.records import Body
-from secretariat.bodies.rules import BodyKind
-from secretariat.mailing.rules import BY_ITSELF, STILL_HERE
-from secretariat.meetings import reads
+from secretariat.committees.models import Committee
+from secretariat.committees.rules import CommitteeKind
+from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.mailing.rules import QUEUED_STATES, UNSENT_STATES
+from secretariat.meetings import queries
 from secretariat.meetings.commands import SaveMeeting
-from secretariat.meetings.reads.absences import absence_rows, absence_warnings
-from secretariat.meetings.reads.conveners import convener
-from secretariat.meetings.reads.electors import joined_days
-from secretariat.meetings.records import Meeting
-from secretariat.meetings.rows import AbsenceRow, MeetingRow, MeetingSheet, RollSheet
-from secretariat.meetings.rules import ENDINGS, SERIES, MeetingState, Reason, awaits_closing, reference_of
-from secretariat.meetings.rules.watching import watch
+from secretariat.meetings.models import Meeting
+from secretariat.meetings.queries.absences import load_absence_rows, load_absence_warnings
+from secretariat.meetings.queries.convening_authority import load_convener_label
+from secretariat.meetings.queries.electoral_roll import load_join_dates
+from secretariat.meetings.rows import AbsenceRow, MeetingDetail, MeetingRow, RollDetail
+from secretariat.meetings.rules import (
+    ENDED_MEETING_STATES,
+    SERIES,
+    MeetingState,
+    Reason,
+    awaits_closing,
+    format_meeting_reference,
+)
+from secretariat.meetings.rules.takeover_warnings import find_takeover_warnings
 from secretariat.meetings.service.agenda import AgendaActions
-from secretariat.meetings.service.base import refuse_ended, refuse_over
-from secretariat.meetings.service.convocations import ConvocationActions, convene, hold_convocations
-from secretariat.meetings.service.minutes import MinutesActions
-from secretariat.meetings.service.roll import RollActions
-from secretariat.meetings.service.sealing import refuse_signed
-from secretariat.store.units import WriteUnit
+from secretariat.meetings.service.base import check_meeting_editable, check_meeting_not_ended
+from secretariat.meetings.service.convocations import ConvocationActions, mark_convened, withdraw_convocations
+from secretariat.meetings.service.minutes import DraftMinutesActions
+from secretariat.meetings.service.minutes_lock import check_minutes_not_signed
+from secretariat.meetings.service.roll_and_attendance import RollActions
 
-_BODY_OF = {
-    MeetingKind.BOARD: BodyKind.BOARD,
-    MeetingKind.BUREAU: BodyKind.BUREAU,
-    MeetingKind.COMMISSION: BodyKind.COMMISSION,
+_COMMITTEE_KINDS = {
+    MeetingKind.BOARD: CommitteeKind.BOARD,
+    MeetingKind.BUREAU: CommitteeKind.BUREAU,
+    MeetingKind.COMMISSION: CommitteeKind.COMMISSION,
 }
 
 
-class MeetingInUse(Refusal):
-    """Something was issued or written for the meeting: it is cancelled, not removed."""
+class MeetingInUseError(UserError):
+    """The meeting has dependent records, so it can be cancelled but not deleted."""
 
 
-class WrongStep(Refusal):
-    """The meeting cannot go to that state from where it stands."""
+class MeetingStateError(UserError):
+    """The meeting cannot move from its current state to the requested one."""
 
 
-class MeetingsService(AgendaActions, ConvocationActions, RollActions, MinutesActions):
-    """Everything about meetings; the parts stand beside it."""
+class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinutesActions):
+    """Manage meetings, with the agenda, convocation, roll and minutes actions of the base classes."""
 
     def meetings(self) -> tuple[MeetingRow, ...]:
-        """Every meeting: those to come, then the past ones from the latest."""
+        """Return all meetings: upcoming ones first, then past ones from the latest."""
         with self._store.read() as unit:
-            return reads.meeting_rows(unit.session, self._today(unit))
+            return queries.load_meeting_rows(unit.session, self._today(unit))
 
-    def sheet(self, meeting_id: int) -> MeetingSheet:
-        """Everything about one meeting but its roll."""
+    def detail(self, meeting_id: int) -> MeetingDetail:
+        """Return the full detail of a meeting, except its electoral roll."""
         with self._store.read() as unit:
-            return self._sheet(unit, meeting_id)
+            return self._load_detail(unit, meeting_id)
 
-    def sheet_and_roll(self, meeting_id: int) -> tuple[MeetingSheet, RollSheet]:
-        """One meeting with its roll, of the same moment."""
+    def detail_and_roll(self, meeting_id: int) -> tuple[MeetingDetail, RollDetail]:
+        """Return the detail and the electoral roll of a meeting from one consistent read."""
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
-            roll = self._roll(unit, meeting)
-            return reads.meeting_sheet(unit.session, meeting, self._today(unit), roll.quorum), roll
+            roll = self._load_roll(unit, meeting)
+            return queries.load_meeting_detail(unit.session, meeting, self._today(unit), roll.quorum), roll
 
-    def watch(self, meeting_id: int) -> tuple[Reason, ...]:
-        """What to look at before an assembly that could be taken over, or before a board: seats lost by absences."""
+    def list_warnings(self, meeting_id: int) -> tuple[Reason, ...]:
+        """Return takeover warnings for an assembly, or absence warnings for a committee meeting."""
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
             if meeting.kind not in ASSEMBLIES:
-                return absence_warnings(unit.session, meeting)
-            return watch(
-                self._roll(unit, meeting).entries,
-                reads.statutes_of(unit.session, meeting),
+                return load_absence_warnings(unit.session, meeting)
+            return find_takeover_warnings(
+                self._load_roll(unit, meeting).entries,
+                queries.load_meeting_statutes(unit.session, meeting),
                 held_on=meeting.held_on,
-                joined=joined_days(unit.session),
+                joined=load_join_dates(unit.session),
                 proxies=self._proxies(unit.session, meeting_id),
             )
 
     def absences(self, on: date | None = None) -> tuple[AbsenceRow, ...]:
-        """Who sits on a day (today) and has missed as many meetings without excuse as the statutes bear (CA-6)."""
+        """Return the committee members at the limit of unexcused absences on a date, default today (CA-6)."""
         with self._store.read() as unit:
-            return absence_rows(unit.session, on or self._today(unit))
+            return load_absence_rows(unit.session, on or self._today(unit))
 
     def find(self, reference: str) -> int:
-        """The id of the meeting with a reference; raises ``NotFound``."""
+        """Return the id of the meeting with a reference. Raises a not-found error if there is none."""
         with self._store.read() as unit:
-            meeting = reads.meeting_by_reference(unit.session, reference.strip().upper())
+            meeting = queries.find_meeting_by_reference(unit.session, reference.strip().upper())
             if meeting is None:
-                raise NotFound(
+                raise NotFoundError(
                     N_("No meeting has the reference “{reference}”: look at the list of meetings."), reference=reference
                 )
             return meeting.id
 
     def save_meeting(self, command: SaveMeeting) -> int:
-        """Add a meeting, with the next reference of its kind and year, or change one; its id.
+        """Add or change a meeting and return its id.
 
-        Who convenes a new one is taken from the statutes when it is not said.
+        A new meeting gets the next reference of its kind and year and, by default, the convening authority set by the
+        statutes.
         """
         assert command.held_on is not None
-        title = squeeze(command.title) or default_title(command.kind, command.held_on)
+        title = collapse_spaces(command.title) or format_default_meeting_title(command.kind, command.held_on)
         message = N_("{title} changed") if command.meeting_id else N_("{title} added")
         with self._store.write(message, title=title) as unit:
-            body_id = command.body_id or self._body_id(unit, command.kind)
+            body_id = command.body_id or self._ensure_committee_id(unit, command.kind)
             if command.meeting_id is not None:
-                refuse_ended(unit.get(Meeting, command.meeting_id))
+                check_meeting_editable(unit.get(Meeting, command.meeting_id))
                 meeting = unit.save(Meeting, command.meeting_id, command, title=title, body_id=body_id)
-                if unit.changed(Meeting, *Meeting.announced()):
-                    hold_convocations(unit, meeting, BY_ITSELF)
+                if unit.find_changed_rows(Meeting, *Meeting.list_announced_columns()):
+                    withdraw_convocations(unit, meeting, QUEUED_STATES)
                 return meeting.id
             meeting = add_meeting(unit, command, title=title, body_id=body_id)
             if command.with_typical_agenda:
@@ -115,33 +123,33 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, MinutesAct
             return meeting.id
 
     def remove_meeting(self, meeting_id: int, version: int | None = None) -> None:
-        """Remove a meeting for which nothing was issued or written; raises :class:`MeetingInUse`."""
+        """Delete a draft meeting. Raises ``MeetingInUseError`` if it has dependent records."""
         with self._store.write("") as unit:
             meeting = unit.load(Meeting, meeting_id, version)
             unit.label(N_("{title} removed"), title=meeting.title)
-            if meeting.state is not MeetingState.DRAFT or reads.has_papers(unit.session, meeting_id):
-                raise MeetingInUse(
+            if meeting.state is not MeetingState.DRAFT or queries.has_dependent_records(unit.session, meeting_id):
+                raise MeetingInUseError(
                     N_("“{title}” has convocations, a roll or minutes: they are kept. Cancel the meeting instead."),
                     title=meeting.title,
                 )
             self._drop_votes(unit, meeting_id, None)
             for row in (
-                *reads.agenda_records(unit.session, meeting_id),
-                *reads.document_records(unit.session, meeting_id),
+                *queries.load_agenda_records(unit.session, meeting_id),
+                *queries.load_document_records(unit.session, meeting_id),
             ):
                 unit.delete(row)
             used = N_("“{title}” has proxies or decisions: remove them first, or cancel the meeting.")
-            unit.delete(meeting, while_used=MeetingInUse(used, title=meeting.title))
+            unit.delete(meeting, while_used=MeetingInUseError(used, title=meeting.title))
 
     def convene(self, meeting_id: int, version: int | None = None, on: date | None = None) -> None:
-        """Record that members were convened by other means (today): the meeting keeps its own rules."""
+        """Mark a meeting as convened outside the program (default today) and freeze its statutes."""
         with self._store.write("") as unit:
             meeting = unit.load(Meeting, meeting_id, version)
             unit.label(N_("{title} convened"), title=meeting.title)
             if meeting.state is not MeetingState.DRAFT:
-                raise WrongStep(N_("“{title}” is convened already."), title=meeting.title)
-            refuse_signed(meeting)
-            convene(unit, meeting, on or self._today(unit), made=unit.now)
+                raise MeetingStateError(N_("“{title}” is convened already."), title=meeting.title)
+            check_minutes_not_signed(meeting)
+            mark_convened(unit, meeting, on or self._today(unit), issued_at=unit.now)
 
     def end_meeting(self, meeting_id: int, state: MeetingState, version: int | None = None) -> None:
         """Record that the meeting was held (closed), failed for want of a quorum, or is cancelled."""
@@ -149,19 +157,21 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, MinutesAct
             meeting = unit.load(Meeting, meeting_id, version)
             unit.label(_ENDING_LABELS.get(state, ""), title=meeting.title)
             if awaits_closing(meeting.state, meeting.minutes_state):
-                raise WrongStep(N_("The sitting of “{title}” is open: resume it, and close it."), title=meeting.title)
-            end(unit, meeting, state, self._today(unit))
+                raise MeetingStateError(
+                    N_("The sitting of “{title}” is open: resume it, and close it."), title=meeting.title
+                )
+            mark_meeting_ended(unit, meeting, state, self._today(unit))
 
-    def _body_id(self, unit: WriteUnit, kind: MeetingKind) -> int:
-        body_kind = BodyKind.ASSEMBLY if kind in ASSEMBLIES else _BODY_OF[kind]
-        body = reads.body_of_kind(unit.session, body_kind)
-        return body.id if body else unit.add(Body(kind=body_kind, name=_(body_kind.label))).id
+    def _ensure_committee_id(self, unit: WriteUnit, kind: MeetingKind) -> int:
+        body_kind = CommitteeKind.ASSEMBLY if kind in ASSEMBLIES else _COMMITTEE_KINDS[kind]
+        body = queries.find_committee_by_kind(unit.session, body_kind)
+        return body.id if body else unit.add(Committee(kind=body_kind, name=_(body_kind.label))).id
 
 
 def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, body_id: int) -> Meeting:
-    """A new meeting without an agenda, under the next reference of its kind and year."""
+    """Create a meeting without an agenda, under the next reference of its kind and year."""
     assert command.held_on is not None
-    rules = association_reads.statutes_on(unit.session, command.kind, command.held_on)
+    rules = association_reads.load_statutes_on(unit.session, command.kind, command.held_on)
     year = command.held_on.year
     number = unit.take_number(f"meeting-{year}-{SERIES[command.kind]}")
     return unit.save(
@@ -170,24 +180,27 @@ def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, body_id: i
         command,
         title=title,
         body_id=body_id,
-        reference=reference_of(command.kind, year, number),
-        time_zone=association_reads.time_zone(unit.session),
-        convened_by=squeeze(command.convened_by) or convener(unit.session, rules, command.held_on),
+        reference=format_meeting_reference(command.kind, year, number),
+        time_zone=association_reads.load_time_zone(unit.session),
+        convened_by=collapse_spaces(command.convened_by) or load_convener_label(unit.session, rules, command.held_on),
     )
 
 
-def end(unit: WriteUnit, meeting: Meeting, state: MeetingState, today: date) -> None:
-    """Give a meeting one of its ``ENDINGS``. Raises :class:`WrongStep` and ``MeetingEnded``."""
-    if state not in ENDINGS:
-        raise WrongStep(N_("A meeting ends as held, without a quorum, or cancelled."))
-    refuse_over(meeting)
+def mark_meeting_ended(unit: WriteUnit, meeting: Meeting, state: MeetingState, today: date) -> None:
+    """Mark a meeting as held, without a quorum, or cancelled.
+
+    Raises ``MeetingStateError`` or ``MeetingEndedError``.
+    """
+    if state not in ENDED_MEETING_STATES:
+        raise MeetingStateError(N_("A meeting ends as held, without a quorum, or cancelled."))
+    check_meeting_not_ended(meeting)
     if state is not MeetingState.CANCELLED and meeting.held_on > today:
-        raise WrongStep(N_("“{title}” has not taken place yet: change its date first."), title=meeting.title)
+        raise MeetingStateError(N_("“{title}” has not taken place yet: change its date first."), title=meeting.title)
     if meeting.statutes is None and state is not MeetingState.CANCELLED:
-        meeting.statutes = reads.statutes_of(unit.session, meeting).to_json()
+        meeting.statutes = queries.load_meeting_statutes(unit.session, meeting).to_json()
     meeting.state = state
     if state is MeetingState.CANCELLED:
-        hold_convocations(unit, meeting, STILL_HERE)
+        withdraw_convocations(unit, meeting, UNSENT_STATES)
 
 
 _ENDING_LABELS = {
@@ -197,7 +210,7 @@ _ENDING_LABELS = {
 }
 
 
-def default_title(kind: MeetingKind, held_on: date) -> str:
-    """« Assemblée générale ordinaire 2027 », « Conseil d’administration »."""
+def format_default_meeting_title(kind: MeetingKind, held_on: date) -> str:
+    """Return the default title of a meeting, e.g. « Assemblée générale ordinaire 2027 »."""
     label = _(kind.label)
     return f"{label} {held_on.year}" if kind in ASSEMBLIES else label

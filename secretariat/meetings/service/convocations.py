@@ -1,4 +1,4 @@
-"""Convocations: what they are made from, the register of what was sent (AG-9), and the day on which all have left."""
+"""Prepare convocations, log their sending (AG-9) and mark meetings as convened."""
 
 from __future__ import annotations
 
@@ -10,52 +10,58 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import bindparam, select
 
-from secretariat.association import reads as association_reads
-from secretariat.association.actions import reading
+from secretariat.association import queries as association_reads
+from secretariat.association.actions import query_method
 from secretariat.association.rules import ASSEMBLIES, MeetingKind
-from secretariat.base.errors import Refusal, StaleRecord
-from secretariat.base.fields import made_from
-from secretariat.base.i18n import N_, _
-from secretariat.base.paths import safe_file_name
-from secretariat.mailing.reads import Leaving, already
-from secretariat.mailing.records import Mailing, Message
-from secretariat.mailing.rows import File, addressee, had_already
-from secretariat.mailing.rules import MessageState, Moot
-from secretariat.mailing.service.annexes import membership_card
-from secretariat.mailing.service.written import WritingActions
-from secretariat.meetings import reads
-from secretariat.meetings.phrases import gaps_text
-from secretariat.meetings.phrases.wordings import CANCELLATION
-from secretariat.meetings.reads.convened import recipient_count
-from secretariat.meetings.reads.convocations import (
+from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.errors import StaleRecordError, UserError
+from secretariat.core.file_names import safe_file_name
+from secretariat.core.i18n import N_, _
+from secretariat.db.attachments import load_attachment_content
+from secretariat.db.change_journal import load_insertion_times
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+from secretariat.mailing.models import Mailing, Message
+from secretariat.mailing.queries import PendingMessage, load_previous_messages
+from secretariat.mailing.rows import MailAttachment, build_addressee, find_already_sent_reason
+from secretariat.mailing.rules import MessageState, StaleReason
+from secretariat.mailing.service.letter_base import LetterServiceBase
+from secretariat.mailing.service.standard_enclosures import build_card_enclosure
+from secretariat.meetings import queries
+from secretariat.meetings.models import Meeting, MeetingAgendaItem
+from secretariat.meetings.queries.applicable_statutes import build_statutes_snapshot
+from secretariat.meetings.queries.convocation_recipients import load_convocation_recipients, load_departing_members
+from secretariat.meetings.queries.convocations import (
     CONVOCATION,
-    convocations,
-    issued_rows,
-    waiting_records,
+    load_convocation_log,
+    load_unsent_convocations,
+    select_current_convocations,
 )
-from secretariat.meetings.reads.recipients import leaving, recipients
-from secretariat.meetings.reads.ruling import rules_to_keep
-from secretariat.meetings.records import AgendaItem, Meeting
+from secretariat.meetings.queries.members_to_convene import count_remaining_recipients
 from secretariat.meetings.rows import ConvocationDraft
-from secretariat.meetings.rules import ENDINGS, LOCKED_MINUTES, MeetingState, Reason, sending_limit
-from secretariat.meetings.service.base import MeetingsPart, refuse_ended
-from secretariat.members.rows import Reader
-from secretariat.store.attachments import content_of
-from secretariat.store.journal import made_at
-from secretariat.store.units import ReadUnit, WriteUnit
+from secretariat.meetings.rules import (
+    ENDED_MEETING_STATES,
+    LOCKED_MINUTES,
+    MeetingState,
+    Reason,
+    compute_convocation_deadline,
+)
+from secretariat.meetings.service.base import MeetingsServiceBase, check_meeting_editable
+from secretariat.meetings.text import format_convocation_gaps
+from secretariat.meetings.text.letter_templates import CANCELLATION
+from secretariat.members.rows import MemberAddressee
 
 if TYPE_CHECKING:
-    from secretariat.meetings.printing.cancelling import CancellationLetters
-    from secretariat.meetings.printing.convening import ConvocationLetters
+    from secretariat.meetings.documents.cancellation_letters import CancellationLetters
+    from secretariat.meetings.documents.convocation_letters import ConvocationLetters
 
-_TEXTS = (CONVOCATION, "proxy")
-
-
-class ConvocationIncomplete(Refusal):
-    """Something that every convocation must say is missing (AG-6)."""
+_TEMPLATE_NAMES = (CONVOCATION, "proxy")
 
 
-class ConvocationChanged(StaleRecord):
+class ConvocationIncompleteError(UserError):
+    """The convocation lacks mandatory information (AG-6)."""
+
+
+class ConvocationChangedError(StaleRecordError):
     """The meeting or its agenda changed after the convocations were prepared."""
 
     def __init__(self) -> None:
@@ -67,44 +73,46 @@ class ConvocationChanged(StaleRecord):
         )
 
 
-class ConvocationActions(MeetingsPart, WritingActions):
-    """Actions on the convocations of a meeting."""
+class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
+    """Prepare and list the convocations of a meeting."""
 
-    register = reading(issued_rows)
+    convocation_log = query_method(load_convocation_log)
 
     def recipient_count(self, meeting_id: int) -> int:
-        """How many a meeting has still to convene: members, or who sits in the body, whose convocation has not left."""
+        """Return the number of members who have not yet been sent a convocation for a meeting."""
         with self._store.read() as unit:
-            return recipient_count(unit.session, unit.get(Meeting, meeting_id))
+            return count_remaining_recipients(unit.session, unit.get(Meeting, meeting_id))
 
     def convocation_draft(self, meeting_id: int, *, with_candidates: bool = False) -> ConvocationDraft:
-        """Who is convened, entitled to what, and at which address, frozen at this moment."""
+        """Load the data for a meeting's convocations: recipients, voting rights, addresses and templates."""
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
-            sheet = self._sheet(unit, meeting_id)
-            roll = self._roll(unit, meeting)
-            association = association_reads.association_sheet(unit.session)
-            # What is made now leaves today at the earliest, whenever others were convened.
-            sending = sending_limit(sheet.held_on, sheet.statutes, association.territory, sheet.today)
+            detail = self._load_detail(unit, meeting_id)
+            roll = self._load_roll(unit, meeting)
+            association = association_reads.load_association_detail(unit.session)
+            # These letters are sent today at the earliest, even if others were sent before.
+            sending = compute_convocation_deadline(detail.held_on, detail.statutes, association.territory, detail.today)
             return ConvocationDraft(
-                meeting=replace(sheet, sending=sending),
+                meeting=replace(detail, sending=sending),
                 association=association,
-                logo=association_reads.logo(unit.session),
-                signatories=association_reads.signatories(unit.session),
+                logo=association_reads.load_logo(unit.session),
+                signatories=association_reads.load_signatories(unit.session),
                 quorum=roll.quorum,
                 reference_on=roll.reference_on,
-                recipients=recipients(unit.session, meeting, roll, today=sheet.today, with_candidates=with_candidates),
-                failed_on=reads.failed_on(unit.session, meeting),
-                leaving=leaving(unit.session, meeting),
+                recipients=load_convocation_recipients(
+                    unit.session, meeting, roll, today=detail.today, with_candidates=with_candidates
+                ),
+                failed_on=queries.find_failed_quorum_date(unit.session, meeting),
+                departing=load_departing_members(unit.session, meeting),
                 extraordinary=(
-                    association_reads.statutes_on(unit.session, MeetingKind.EXTRAORDINARY, meeting.held_on)
+                    association_reads.load_statutes_on(unit.session, MeetingKind.EXTRAORDINARY, meeting.held_on)
                     if meeting.kind is MeetingKind.MIXED
                     else None
                 ),
-                wordings={each: association_reads.wording(unit.session, each) for each in _TEXTS},
-                issued_on=sheet.today,
+                templates={name: association_reads.load_template_body(unit.session, name) for name in _TEMPLATE_NAMES},
+                issued_on=detail.today,
                 actor=self._store.person,
-                stamp=reads.stamp_of(sheet),
+                stamp=queries.compute_convocation_digest(detail),
                 mark=self._mark(unit.session),
                 elections=self._elections(unit.session, meeting_id),
             )
@@ -112,125 +120,138 @@ class ConvocationActions(MeetingsPart, WritingActions):
     def convocation_letters(
         self, meeting_id: int, *, is_erratum: bool = False, with_candidates: bool = True
     ) -> ConvocationLetters | CancellationLetters:
-        """The convocation of a meeting, or a corrected one, for the desk, with all that goes with it.
+        """Build the convocation mailing of a meeting, or a corrected one, with its enclosures.
 
-        Of a meeting that is cancelled nothing is written but that it is.
+        For a cancelled meeting, returns the cancellation letters instead.
         """
-        from secretariat.meetings.printing.convening import convocation_letters
+        from secretariat.meetings.documents.convocation_letters import build_convocation_letters
 
         with self._store.read() as unit:
             if (meeting := unit.get(Meeting, meeting_id)).state is MeetingState.CANCELLED:
-                return self._cancellation_letters(unit, meeting)
+                return self._build_cancellation_letters(unit, meeting)
         draft = self.convocation_draft(meeting_id, with_candidates=with_candidates)
         with self._store.read() as unit:
-            subject = association_reads.subject(unit.session, CONVOCATION)
+            subject = association_reads.load_template_subject(unit.session, CONVOCATION)
             documents = {
-                each.id: File(
-                    name=safe_file_name(each.file_name or each.title),
-                    content=content_of(unit.session, each.digest),
-                    media_type=guess_type(each.file_name)[0] or "application/octet-stream",
+                document.id: MailAttachment(
+                    name=safe_file_name(document.file_name or document.title),
+                    content=load_attachment_content(unit.session, document.digest),
+                    media_type=guess_type(document.file_name)[0] or "application/octet-stream",
                 )
-                for each in draft.meeting.documents
-                if each.digest
+                for document in draft.meeting.documents
+                if document.digest
             }
-        made = convocation_letters(draft, subject, documents, is_erratum=is_erratum, now=self._store.clock.now())
+        letters = build_convocation_letters(
+            draft, subject, documents, is_erratum=is_erratum, now=self._store.clock.now()
+        )
         if draft.meeting.kind not in ASSEMBLIES:
-            return made
-        card = membership_card(self._store, draft.association, draft.meeting.held_on)
-        return replace(made, enclosures=(*made.enclosures, card))
+            return letters
+        card = build_card_enclosure(self._store, draft.association, draft.meeting.held_on)
+        return replace(letters, enclosures=(*letters.enclosures, card))
 
-    def _cancellation_letters(self, unit: ReadUnit, meeting: Meeting) -> CancellationLetters:
-        from secretariat.meetings.printing.cancelling import CancellationLetters
+    def _build_cancellation_letters(self, unit: ReadUnit, meeting: Meeting) -> CancellationLetters:
+        from secretariat.meetings.documents.cancellation_letters import CancellationLetters
 
-        session, sheet = unit.session, self._sheet(unit, meeting.id)
-        rows = recipients(session, meeting, self._roll(unit, meeting), today=sheet.today, with_candidates=True)
+        session, detail = unit.session, self._load_detail(unit, meeting.id)
+        rows = load_convocation_recipients(
+            session, meeting, self._load_roll(unit, meeting), today=detail.today, with_candidates=True
+        )
         convened = [row for row in rows if row.sent_on is not None] or [row for row in rows if not row.is_candidate]
-        readers = [made_from(Reader, row, party_id=row.id) for row in convened]
+        readers = [copy_fields(MemberAddressee, row, party_id=row.id) for row in convened]
         about = (Meeting.__tablename__, meeting.id)
-        had = already(session, CANCELLATION.name, *about, sheet.today)
+        sent_messages = load_previous_messages(session, CANCELLATION.name, *about, detail.today)
         return CancellationLetters(
-            **self._frame(unit, CANCELLATION, readers, is_paper=False),
+            **self._load_letter_fields(unit, CANCELLATION, readers, attach_letter=False),
             title=_(CANCELLATION.label),
-            subtitle=sheet.title,
+            subtitle=detail.title,
             about_table=about[0],
             about_id=about[1],
-            sheet=sheet,
-            addressees=tuple(addressee(each, aside=had_already(had, each)) for each in readers),
+            detail=detail,
+            addressees=tuple(
+                build_addressee(reader, exclusion_reason=find_already_sent_reason(sent_messages, reader))
+                for reader in readers
+            ),
         )
 
 
-def convocations_taken(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
-    """The outbox takes a mailing: convocations are refused to a meeting that is over or is not as their text says.
+def check_convocation_mailing(unit: WriteUnit, mailing: Mailing, stamp: str) -> None:
+    """Validate a convocation mailing as it enters the outbox; ``stamp`` is the digest of its draft.
 
-    Raises ``MeetingEnded``, :class:`ConvocationIncomplete` and :class:`ConvocationChanged`.
+    Raises ``MeetingEndedError``, ``ConvocationIncompleteError`` or ``ConvocationChangedError``.
     """
     if mailing.kind != CONVOCATION or mailing.about_id is None:
         return
     meeting = unit.get(Meeting, mailing.about_id)
-    refuse_ended(meeting)
-    sheet = reads.meeting_sheet(unit.session, meeting, mailing.created_at.date())
-    if sheet.gaps:
-        raise ConvocationIncomplete(
-            N_("The convocation lacks {what}. Complete it, then try again."), what=GapText(sheet.gaps)
+    check_meeting_editable(meeting)
+    detail = queries.load_meeting_detail(unit.session, meeting, mailing.created_at.date())
+    if detail.gaps:
+        raise ConvocationIncompleteError(
+            N_("The convocation lacks {what}. Complete it, then try again."), what=LazyGapsText(detail.gaps)
         )
-    if reads.stamp_of(sheet) != stamp:
-        raise ConvocationChanged
+    if queries.compute_convocation_digest(detail) != stamp:
+        raise ConvocationChangedError
 
 
 _MEETING = Meeting.__table__.c
-_COURSE = select(_MEETING.state, _MEETING.held_on).where(_MEETING.id == bindparam("id"))
+_STATE_QUERY = select(_MEETING.state, _MEETING.held_on).where(_MEETING.id == bindparam("id"))
 
 
-def convocation_is_moot(it: Leaving) -> bool:
-    """Whether it convenes to a meeting that is over, or says of one that takes place that it is off."""
-    if (meeting := it.session.connection().execute(_COURSE, {"id": it.mailing.about_id}).first()) is None:
+def is_convocation_stale(outgoing: PendingMessage) -> bool:
+    """Return whether a message convenes to a meeting that is over, or cancels one that is maintained."""
+    if (
+        meeting := outgoing.session.connection().execute(_STATE_QUERY, {"id": outgoing.mailing.about_id}).first()
+    ) is None:
         return False
-    if it.mailing.kind == CANCELLATION.name:
+    if outgoing.mailing.kind == CANCELLATION.name:
         return meeting.state is not MeetingState.CANCELLED
-    return meeting.state in ENDINGS or meeting.held_on < it.at.date()
+    return meeting.state in ENDED_MEETING_STATES or meeting.held_on < outgoing.at.date()
 
 
-def hold_convocations(unit: WriteUnit, meeting: Meeting, states: Collection[MessageState]) -> None:
-    """The meeting is off, or another one than they say: the convocations in these states do not leave."""
-    here = convocations(meeting.id, Message).where(Message.state.in_(states)).with_for_update(of=Message)
-    for message in unit.session.scalars(here).all():
-        message.state, message.state_at, message.reply = MessageState.WITHDRAWN, unit.now, Moot.MEETING
+def withdraw_convocations(unit: WriteUnit, meeting: Meeting, states: Collection[MessageState]) -> None:
+    """Withdraw the convocations in the given states after a meeting was changed or cancelled."""
+    query = (
+        select_current_convocations(meeting.id, Message).where(Message.state.in_(states)).with_for_update(of=Message)
+    )
+    for message in unit.session.scalars(query).all():
+        message.state, message.state_at, message.reply = MessageState.WITHDRAWN, unit.now, StaleReason.MEETING
 
 
-def convocations_left(unit: WriteUnit, mailing: Mailing) -> None:
-    """Messages of a mailing left: its meeting is convened once nobody waits for his convocation, on the last day.
+def on_convocations_sent(unit: WriteUnit, mailing: Mailing) -> None:
+    """Mark a meeting as convened, at the last sending date, once none of its convocations is unsent.
 
-    Nothing is refused here: a server took them already.
+    Never raises a user error, because a mail server has already accepted the messages.
     """
     if mailing.kind != CONVOCATION or (meeting := unit.session.get(Meeting, mailing.about_id)) is None:
         return
     unit.session.flush()
-    is_open = meeting.state is MeetingState.DRAFT and meeting.minutes_state not in LOCKED_MINUTES
-    if is_open and not waiting_records(unit.session, meeting.id):
-        left = unit.session.execute(convocations(meeting.id, Mailing.created_at, Message.sent_on)).all()
-        if left:  # all may have been held back
-            convene(unit, meeting, max(row.sent_on for row in left), made=min(row.created_at for row in left))
+    is_draft = meeting.state is MeetingState.DRAFT and meeting.minutes_state not in LOCKED_MINUTES
+    if is_draft and not load_unsent_convocations(unit.session, meeting.id):
+        sent = unit.session.execute(select_current_convocations(meeting.id, Mailing.created_at, Message.sent_on)).all()
+        if sent:  # All of them may have been withdrawn.
+            mark_convened(
+                unit, meeting, max(row.sent_on for row in sent), issued_at=min(row.created_at for row in sent)
+            )
 
 
-def convene(unit: WriteUnit, meeting: Meeting, on: date, *, made: datetime) -> None:
-    """The meeting keeps its own rules; what joined the agenda after its convocations were ``made`` is late (AG-10)."""
-    items = reads.agenda_records(unit.session, meeting.id)
-    written = made_at(unit.session, AgendaItem.__tablename__, [item.id for item in items])
+def mark_convened(unit: WriteUnit, meeting: Meeting, on: date, *, issued_at: datetime) -> None:
+    """Mark a meeting as convened, freeze its statutes and flag items added after ``issued_at`` (AG-10)."""
+    items = queries.load_agenda_records(unit.session, meeting.id)
+    created_at = load_insertion_times(unit.session, MeetingAgendaItem.__tablename__, [item.id for item in items])
     for item in items:
-        if item.id in written and written[item.id] > made:
+        if item.id in created_at and created_at[item.id] > issued_at:
             item.is_late = True
-    meeting.statutes = rules_to_keep(unit.session, meeting)
+    meeting.statutes = build_statutes_snapshot(unit.session, meeting)
     meeting.state, meeting.convened_on = MeetingState.CONVENED, on
 
 
-class GapText:
-    """What is missing, put into words when the sentence is shown."""
+class LazyGapsText:
+    """Format the information missing from a convocation only when the message is displayed."""
 
     def __init__(self, gaps: tuple[Reason, ...]) -> None:
         self._gaps = gaps
 
     def __str__(self) -> str:
-        return gaps_text(self._gaps)
+        return format_convocation_gaps(self._gaps)
 
     def __format__(self, spec: str) -> str:
         return format(str(self), spec)

@@ -1,1 +1,1 @@
-"""The statutes by interview: twenty sentences with blanks, and what the answers give for the next assembly."""
+"""Record the statutes through twenty fill-in-the-blank questions, and preview their effects."""

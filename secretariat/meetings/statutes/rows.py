@@ -1,4 +1,4 @@
-"""What the screen of the statutes shows."""
+"""Define the read-only data shown on the statutes screen."""
 
 from __future__ import annotations
 
@@ -9,13 +9,13 @@ from datetime import date
 from typing import Any
 
 from secretariat.association.rules import MeetingKind
-from secretariat.meetings.statutes.rules import Answer
-from secretariat.meetings.statutes.rules.passages import Passage
+from secretariat.meetings.statutes.rules import StatuteAnswer
+from secretariat.meetings.statutes.rules.passage_search import StatutesPassage
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Adoption:
-    """An assembly from which a rule may hold; ``number`` is that of the resolution that changed the statutes."""
+class StatutesAdoption:
+    """Describe an assembly from which a rule may apply; ``number`` is its amending resolution, if any."""
 
     meeting_id: int
     held_on: date
@@ -23,46 +23,51 @@ class Adoption:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Interview:
-    """Every answer by the key of its question, the latest first in ``histories``.
+class StatutesInterview:
+    """Hold the answers by question key, with their ``histories``, latest first.
 
-    ``since`` is the day proposed for the next answers; ``useless`` says why a question needs none; ``board`` holds
-    the seats and the term of the board; ``drafts`` are the meetings that still follow the rules.
+    ``since`` is the default effective date of new answers. ``useless`` explains why a question needs no answer.
+    ``board`` holds the seats and term of the board. ``drafts`` lists the meetings that rule changes still affect.
     """
 
     today: date
     since: date
-    answers: Mapping[str, Answer]
-    histories: Mapping[str, tuple[Answer, ...]]
+    answers: Mapping[str, StatuteAnswer]
+    histories: Mapping[str, tuple[StatuteAnswer, ...]]
     useless: Mapping[str, str]
     board: Mapping[str, Any]
-    adoptions: tuple[Adoption, ...]
+    adoptions: tuple[StatutesAdoption, ...]
     drafts: tuple[tuple[str, date, MeetingKind], ...]
 
-    def citing(self, article: str) -> list[str]:
-        """The questions whose answer cites an article, given as « 12 » or « art. 12 »."""
+    def find_questions_citing(self, article: str) -> list[str]:
+        """Return the keys of the questions whose answer cites an article, e.g. « 12 » or « art. 12 »."""
         number = re.sub(r"(?i)^art(?:icle|\.)?\s*", "", article.strip())
         cited = re.compile(rf"(?<!\w)(?<!RI )(?<!\d\.){re.escape(number)}(?!\w)")
-        return [key for key, each in self.answers.items() if number and any(map(cited.search, each.articles.values()))]
+        return [
+            key for key, answer in self.answers.items() if number and any(map(cited.search, answer.articles.values()))
+        ]
 
-    def open_keys(self, since: date = date.min) -> list[str]:
-        """The questions that wait for an answer, or for one of that day or later."""
-        waiting = (key for key, each in self.answers.items() if each.since is None or each.since < since)
+    def unanswered_keys(self, since: date = date.min) -> list[str]:
+        """Return the keys of the relevant questions with no answer dated ``since`` or later."""
+        waiting = (key for key, answer in self.answers.items() if answer.since is None or answer.since < since)
         return [key for key in waiting if key not in self.useless]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class StatutesText:
-    """The PDF of the statutes and its passages by question; a scan has no text."""
+    """Hold the passages of the statutes' PDF by question key; ``has_text`` is False for a scan."""
 
     file_name: str
     has_text: bool
-    passages: Mapping[str, Passage]
+    passages: Mapping[str, StatutesPassage]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Effect:
-    """One figure that the rules give; ``question`` sets it, or the law does; ``share`` of the members is needed."""
+class StatuteEffect:
+    """Describe one effect of the rules, such as the quorum.
+
+    It is set by ``question``, or by the law if ``is_law``. ``share`` is the fraction of members needed.
+    """
 
     key: str
     title: str
@@ -75,16 +80,16 @@ class Effect:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Outcome:
-    """What the rules give for an assembly, by effect: ``before`` and ``after`` an answer.
+class StatuteEffectsPreview:
+    """Hold the effects of the rules on an assembly, ``before`` and ``after`` an answer.
 
-    Without a ``title``, no assembly is planned and the day is supposed. ``kept`` is what the last assembly that was
-    convened keeps, held on ``kept_on``.
+    An empty ``title`` means that no assembly is planned and the date is assumed. ``frozen`` holds the effects for the
+    last convened assembly, held on ``frozen_held_on``.
     """
 
     title: str
     held_on: date
-    before: Mapping[str, Effect]
-    after: Mapping[str, Effect]
-    kept_on: date | None
-    kept: Mapping[str, Effect]
+    before: Mapping[str, StatuteEffect]
+    after: Mapping[str, StatuteEffect]
+    frozen_held_on: date | None
+    frozen: Mapping[str, StatuteEffect]

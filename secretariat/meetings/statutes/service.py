@@ -1,4 +1,4 @@
-"""The interview about the statutes: each answer is one action."""
+"""Read and record the answers of the interview about the statutes, one undoable action per answer."""
 
 from __future__ import annotations
 
@@ -8,149 +8,175 @@ from datetime import date
 
 from sqlalchemy import select
 
-from secretariat.association import reads as association_reads
-from secretariat.association.actions import Actions, reading
-from secretariat.association.changes import record_rules
-from secretariat.association.records import StatuteParameter, StatuteText
-from secretariat.association.rules.statutes import in_force
-from secretariat.base.errors import Refusal
-from secretariat.base.formats import date_text
-from secretariat.base.i18n import N_, _
-from secretariat.bodies.reads import body_by_name
-from secretariat.bodies.records import Body
-from secretariat.bodies.rules import BodyKind
-from secretariat.documents.merging import page_texts, safe_pdf
-from secretariat.meetings import reads as meeting_reads
-from secretariat.meetings.reads.ruling import statutes_of_part
-from secretariat.meetings.statutes import reads
+from secretariat.association import queries as association_reads
+from secretariat.association.actions import BaseService, query_method
+from secretariat.association.models import StatuteParameter, StatuteText
+from secretariat.association.mutations import save_statute_rules
+from secretariat.association.rules.statutes import select_rules_in_force
+from secretariat.committees.models import Committee
+from secretariat.committees.queries import find_committee_by_name
+from secretariat.committees.rules import CommitteeKind
+from secretariat.core.errors import UserError
+from secretariat.core.formatting import format_date
+from secretariat.core.i18n import N_, _
+from secretariat.db.attachments import check_attachment_size, store_attachment
+from secretariat.db.unit_of_work import WriteUnit
+from secretariat.meetings import queries as meeting_reads
+from secretariat.meetings.queries.applicable_statutes import load_statutes_for_part
+from secretariat.meetings.statutes import queries
 from secretariat.meetings.statutes.commands import AnswerQuestion
-from secretariat.meetings.statutes.rows import Interview, Outcome
-from secretariat.meetings.statutes.rules.questions import ASKED, QUESTION_OF
-from secretariat.meetings.voting import reads as voting_reads
-from secretariat.meetings.voting.records import Resolution
+from secretariat.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview
+from secretariat.meetings.statutes.rules.questions import INTERVIEW_RULE_KEYS, QUESTIONS_BY_KEY
+from secretariat.meetings.voting import queries as voting_reads
+from secretariat.meetings.voting.models import Resolution
+from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.meetings.voting.rules.majority import MajorityRule
-from secretariat.meetings.voting.rules.words import ResolutionState
-from secretariat.meetings.voting.service.resolutions import set_rule
-from secretariat.store.attachments import keep, refuse_useless
-from secretariat.store.units import WriteUnit
+from secretariat.meetings.voting.service.resolutions import set_majority_rule
+from secretariat.pdf.concatenation import extract_page_texts, sanitize_pdf
 
 
-class DayTaken(Refusal):
-    """Answers would be moved past others, or onto them."""
+class EffectiveDateConflictError(UserError):
+    """Raised when answers would be moved onto or past the effective date of other answers."""
 
 
-class StatutesService(Actions):
-    """Reads and records the answers, their day, and the PDF that they were read in."""
+class StatutesService(BaseService):
+    """Read and record the answers about the statutes, their effective date and the statutes' PDF."""
 
-    text = reading(reads.statutes_text)
+    text = query_method(queries.load_statutes_passages)
 
-    def pages(self) -> bytes:
-        """The pages of the latest PDF, written anew so that they may be shown; nothing where there is none."""
+    def load_sanitized_pdf(self) -> bytes:
+        """Return the latest PDF of the statutes, rewritten to be safe to display; empty if there is none."""
         with self._store.read() as unit:
-            found = association_reads.statutes_file(unit.session, date.max)
-        return safe_pdf(found[1]) if found else b""
+            file = association_reads.load_statutes_file(unit.session, date.max)
+        return sanitize_pdf(file[1]) if file else b""
 
-    def interview(self) -> Interview:
-        """Every question with its answers."""
+    def interview(self) -> StatutesInterview:
+        """Load every question about the statutes with its recorded answers."""
         with self._store.read() as unit:
-            return reads.interview(unit.session, self._today(unit))
+            return queries.load_interview(unit.session, self._today(unit))
 
-    def outcome(self, since: date, answer: AnswerQuestion | None = None) -> Outcome:
-        """What the rules give for the next assembly from a day on, and what an answer would change; records nothing."""
+    def preview_outcome(self, since: date, answer: AnswerQuestion | None = None) -> StatuteEffectsPreview:
+        """Compute the effects of the statutes on the first assembly from ``since`` on, without saving.
+
+        With ``answer``, also compute the effects after that answer.
+        """
         with self._store.read() as unit:
-            return reads.outcome(unit.session, self._today(unit), since, answer)
+            return queries.preview_answer_effects(unit.session, self._today(unit), since, answer)
 
-    def answer(self, command: AnswerQuestion) -> None:
-        """Record an answer from its day on; one of the same day is corrected. Convened meetings keep their rules."""
-        question = QUESTION_OF[command.question]
-        with self._store.write(N_("Statutes changed: {rule}"), rule=_(question.title)) as unit, followed(unit):
-            recorded = association_reads.statute_rows(unit.session)
-            # Of a sentence that was never added, there is no silence to record.
-            record_rules(
+    def record_answer(self, command: AnswerQuestion) -> None:
+        """Record an answer about the statutes, replacing any answer with the same effective date.
+
+        Meetings already convened keep their rules.
+        """
+        question = QUESTIONS_BY_KEY[command.question]
+        with (
+            self._store.write(N_("Statutes changed: {rule}"), rule=_(question.title)) as unit,
+            sync_resolution_rules(unit),
+        ):
+            recorded = association_reads.load_statute_rows(unit.session)
+            # An optional sentence that was never added need not be recorded as unspecified.
+            save_statute_rules(
                 unit,
                 (
                     rule
-                    for rule in command.rules()
+                    for rule in command.iter_rule_commands()
                     if not rule.is_silent
                     or (rule.meeting_kind is question.main.kind and rule.name in question.main.names)
-                    or rule.name in in_force(recorded, rule.meeting_kind, command.effective_on)
+                    or rule.name in select_rules_in_force(recorded, rule.meeting_kind, command.effective_on)
                 ),
             )
-            if seats := command.of_board():
-                body = _board(unit)
-                for name, value in seats.items():
-                    setattr(body, name, value)
+            if board_values := command.board_values():
+                board = _get_or_create_board(unit)
+                for name, value in board_values.items():
+                    setattr(board, name, value)
 
-    def forget(self, question: str, effective_on: date) -> None:
-        """Take away the answer of one day: the one before it, or the law, holds again."""
-        slots = {(line.kind, name) for line in QUESTION_OF[question].lines for name in line.names}
-        with self._store.write(N_("Rule of the statutes removed")) as unit, followed(unit):
-            for row in _rows(unit, effective_on):
+    def delete_answer(self, question: str, effective_on: date) -> None:
+        """Delete a question's answer of one date, so that the previous answer or the law applies again."""
+        slots = {(line.kind, name) for line in QUESTIONS_BY_KEY[question].lines for name in line.names}
+        with self._store.write(N_("Rule of the statutes removed")) as unit, sync_resolution_rules(unit):
+            for row in _load_parameters(unit, effective_on):
                 if (row.meeting_kind, row.name) in slots:
                     unit.delete(row)
 
-    def move(self, from_on: date, to_on: date) -> None:
-        """Give the answers and the PDF of one day another day. Raises :class:`DayTaken`."""
-        with self._store.write(N_("Statutes in force since {day}"), day=date_text(to_on)) as unit, followed(unit):
-            moved = [row for row in _rows(unit, from_on) if (row.meeting_kind, row.name) in ASKED]
+    def change_effective_date(self, from_on: date, to_on: date) -> None:
+        """Move the answers and the PDF of the statutes from one effective date to another.
+
+        Raises ``EffectiveDateConflictError`` if they would reach or pass other answers to the same rules.
+        """
+        with (
+            self._store.write(N_("Statutes in force since {day}"), day=format_date(to_on)) as unit,
+            sync_resolution_rules(unit),
+        ):
+            moved = [
+                row for row in _load_parameters(unit, from_on) if (row.meeting_kind, row.name) in INTERVIEW_RULE_KEYS
+            ]
             slots = {(row.meeting_kind, row.name) for row in moved}
             first, last = sorted((from_on, to_on))
-            for other in association_reads.statute_rows(unit.session):
-                on = other.effective_on
-                if (other.meeting_kind, other.name) in slots and first <= on <= last and on != from_on:
-                    raise DayTaken(N_("Other statutes hold since {day}: choose another day."), day=date_text(on))
+            for other in association_reads.load_statute_rows(unit.session):
+                other_date = other.effective_on
+                if (other.meeting_kind, other.name) in slots and first <= other_date <= last and other_date != from_on:
+                    raise EffectiveDateConflictError(
+                        N_("Other statutes hold since {day}: choose another day."), day=format_date(other_date)
+                    )
             for row in moved:
                 row.effective_on = to_on
-            text = _text(unit, from_on)
-            if text is not None and _text(unit, to_on) is None:
+            text = _find_statute_text(unit, from_on)
+            if text is not None and _find_statute_text(unit, to_on) is None:
                 text.effective_on = to_on
 
-    def attach(self, content: bytes, file_name: str, effective_on: date) -> None:
-        """Keep the PDF of the statutes that hold from a day on. Raises ``UnreadableDocument``, ``EmptyAttachment``."""
-        refuse_useless(content, file_name)
-        pages = page_texts(content, file_name)
+    def attach_pdf(self, content: bytes, file_name: str, effective_on: date) -> None:
+        """Store the PDF of the statutes in force from a date, with its extracted text.
+
+        Raises ``UserError`` if the file is empty or unreadable.
+        """
+        check_attachment_size(content, file_name)
+        pages = extract_page_texts(content, file_name)
         with self._store.write(N_("Statutes attached: {name}"), name=file_name) as unit:
-            digest = keep(unit.session, content, file_name=file_name, media_type="application/pdf")
-            text = _text(unit, effective_on)
+            digest = store_attachment(unit.session, content, file_name=file_name, media_type="application/pdf")
+            text = _find_statute_text(unit, effective_on)
             if text is None:
                 unit.add(StatuteText(effective_on=effective_on, file_name=file_name, digest=digest, pages=pages))
             else:
                 text.file_name, text.digest, text.pages = file_name, digest, pages
 
 
-def _rows(unit: WriteUnit, effective_on: date) -> list[StatuteParameter]:
+def _load_parameters(unit: WriteUnit, effective_on: date) -> list[StatuteParameter]:
     return list(unit.session.scalars(select(StatuteParameter).where(StatuteParameter.effective_on == effective_on)))
 
 
-def _text(unit: WriteUnit, effective_on: date) -> StatuteText | None:
+def _find_statute_text(unit: WriteUnit, effective_on: date) -> StatuteText | None:
     return unit.session.scalar(select(StatuteText).where(StatuteText.effective_on == effective_on))
 
 
-def _board(unit: WriteUnit) -> Body:
-    """The board, founded if there is none yet."""
-    name = _(BodyKind.BOARD.label)
-    found = meeting_reads.body_of_kind(unit.session, BodyKind.BOARD)
-    if found is None and body_by_name(unit.session, name) is not None:
-        raise Refusal(N_("There is already a body named “{name}”: choose another name."), name=name)
-    return found or unit.add(Body(kind=BodyKind.BOARD, name=name))
+def _get_or_create_board(unit: WriteUnit) -> Committee:
+    name = _(CommitteeKind.BOARD.label)
+    board = meeting_reads.find_committee_by_kind(unit.session, CommitteeKind.BOARD)
+    if board is None and find_committee_by_name(unit.session, name) is not None:
+        raise UserError(N_("There is already a body named “{name}”: choose another name."), name=name)
+    return board or unit.add(Committee(kind=CommitteeKind.BOARD, name=name))
 
 
 @contextmanager
-def followed(unit: WriteUnit) -> Iterator[None]:
-    """The resolutions of meetings that are not convened follow the statutes, unless they were given another rule."""
+def sync_resolution_rules(unit: WriteUnit) -> Iterator[None]:
+    """Apply the block's changes of the statutes to the majority rules of pending resolutions.
 
-    def proposed() -> dict[Resolution, MajorityRule]:
+    Convened meetings and resolutions with a custom rule are left alone.
+    """
+
+    def load_default_rules() -> dict[Resolution, MajorityRule]:
         session = unit.session
         return {
-            each: voting_reads.majority_rule(statutes_of_part(session, meeting, each.part, each.agenda_item_id))
-            for meeting in reads.following(session)
-            for each in voting_reads.resolution_records(session, meeting.id)
-            if each.state is ResolutionState.PENDING
+            resolution: voting_reads.build_majority_rule(
+                load_statutes_for_part(session, meeting, resolution.part, resolution.agenda_item_id)
+            )
+            for meeting in queries.load_unfrozen_meetings(session)
+            for resolution in voting_reads.load_resolutions(session, meeting.id)
+            if resolution.state is ResolutionState.PENDING
         }
 
-    before = proposed()
+    before = load_default_rules()
     yield
     unit.session.flush()
-    for resolution, rule in proposed().items():
-        if voting_reads.rule_of(resolution) == before[resolution] != rule:
-            set_rule(resolution, rule)
+    for resolution, rule in load_default_rules().items():
+        if voting_reads.get_resolution_rule(resolution) == before[resolution] != rule:
+            set_majority_rule(resolution, rule)

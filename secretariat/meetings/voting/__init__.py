@@ -1,1 +1,1 @@
-"""Resolutions and elections: their rules, their counts and their results."""
+"""Manage the rules, counts and results of resolutions and elections."""

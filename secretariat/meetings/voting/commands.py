@@ -1,4 +1,4 @@
-"""What users ask of resolutions, votes and elections."""
+"""Define the commands that change resolutions, votes and elections."""
 
 from __future__ import annotations
 
@@ -8,93 +8,95 @@ from datetime import date
 from typing import Any
 
 from secretariat.association.rules import TieBreak
-from secretariat.base.errors import Invalid, Refusal
-from secretariat.base.fields import FieldCheck
-from secretariat.base.i18n import N_
-from secretariat.bodies.rules import BodyKind
-from secretariat.interchange.shapes import VoteFile
-from secretariat.meetings.rules import Part
-from secretariat.meetings.voting.rules.figures import Counted
+from secretariat.committees.rules import CommitteeKind
+from secretariat.core.dataclass_fields import FieldValidator
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.i18n import N_
+from secretariat.formats.table_types import VoteFile
+from secretariat.meetings.rules import AssemblyPart
+from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
+from secretariat.meetings.voting.rules.enums import BallotChoice, ElectionKind, VoteChannel, VoteProcedure
+from secretariat.meetings.voting.rules.evoting.import_preview import VoteImportOptions
 from secretariat.meetings.voting.rules.majority import MajorityRule
-from secretariat.meetings.voting.rules.online.reading import Answers
-from secretariat.meetings.voting.rules.questions import Question
-from secretariat.meetings.voting.rules.words import Choice, CountedAs, ElectionKind, VoteMethod
+from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveResolution:
-    """Add a resolution, or change the one with ``resolution_id``; its text as Markdown.
+    """Add a resolution, or update the one with ``resolution_id``. ``text`` is Markdown.
 
-    Without ``rule`` and ``method`` a new one takes those of the meeting's statutes, another keeps its own;
-    without ``question`` a new one is voted for or against.
-    ``explanation`` says why a resolution that was not on the agenda sent is put to the vote all the same (AG-10).
+    Without ``rule`` or ``method``, a new resolution follows the meeting's statutes and an existing one keeps its own.
+    Without ``question``, a new one is voted for or against. ``explanation`` justifies voting on a resolution that was
+    not on the agenda sent (AG-10).
     """
 
     meeting_id: int
     title: str
     text: str = ""
     agenda_item_id: int | None = None
-    part: Part = Part.ORDINARY
-    method: VoteMethod | None = None
+    part: AssemblyPart = AssemblyPart.ORDINARY
+    method: VoteProcedure | None = None
     rule: MajorityRule | None = None
-    question: Question | None = None
+    question: VoteQuestion | None = None
     explanation: str = ""
     resolution_id: int | None = None
     version: int | None = None
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
+        check = FieldValidator(self)
         if not self.title.strip():
-            check.refuse("title", N_("Give the resolution a title."))
+            check.add_error("title", N_("Give the resolution a title."))
         fraction = self.rule.fraction if self.rule is not None else None
         if self.rule is not None and fraction is not None:
             if not 0 < fraction <= 1:
-                check.refuse("rule", N_("A majority is a fraction between 0 and 1, such as 2/3."))
+                check.add_error("rule", N_("A majority is a fraction between 0 and 1, such as 2/3."))
             elif fraction == 1 and self.rule.is_strict:
-                check.refuse("rule", N_("Nothing is more than all the votes: choose “at least” for unanimity."))
+                check.add_error("rule", N_("Nothing is more than all the votes: choose “at least” for unanimity."))
         check.finish()
         if self.question is not None:
-            object.__setattr__(self, "question", self.question.checked())
+            object.__setattr__(self, "question", self.question.validate())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordCounts:
-    """The counts of an open vote, all at once: they replace those typed before, not what was imported.
+    """Replace the manually entered counts of a vote in progress; imported counts are kept.
 
-    ``before`` are those over which they were typed: what others changed since stays.
+    ``before`` holds the counts when editing began, so that concurrent changes are preserved.
     """
 
     resolution_id: int
-    counts: tuple[Counted, ...]
-    before: tuple[Counted, ...] | None = None
+    counts: tuple[GroupTally, ...]
+    before: tuple[GroupTally, ...] | None = None
     version: int | None = None
 
     def __post_init__(self) -> None:
-        places = [(each.college, each.counted_as) for each in self.counts]
-        ways = {each.counted_as for each in self.counts}
-        if len(set(places)) < len(places):
-            raise Invalid({"counts": Refusal(N_("The same votes are counted twice: keep one line of each kind."))})
-        if CountedAs.ALL in ways and ways & {CountedAs.ROOM, CountedAs.REMOTE, CountedAs.PROXY}:
-            raise Invalid(
-                {"counts": Refusal(N_("Count the votes all together, or by way of taking part: not both at once."))}
+        keys = [(count.college, count.counted_as) for count in self.counts]
+        channels = {count.counted_as for count in self.counts}
+        if len(set(keys)) < len(keys):
+            raise ValidationError(
+                {"counts": UserError(N_("The same votes are counted twice: keep one line of each kind."))}
+            )
+        if VoteChannel.ALL in channels and channels & {VoteChannel.ROOM, VoteChannel.REMOTE, VoteChannel.PROXY}:
+            raise ValidationError(
+                {"counts": UserError(N_("Count the votes all together, or by way of taking part: not both at once."))}
             )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordNamedVotes:
-    """A roll call: the choice of each voter, which those they represent follow unless they are named as well."""
+    """Record a roll call. Represented members follow their proxy holder unless they are listed too."""
 
     resolution_id: int
-    choices: Mapping[int, Choice]
+    choices: Mapping[int, BallotChoice]
 
     def __post_init__(self) -> None:
         if not self.choices:
-            raise Invalid({"choices": Refusal(N_("Nobody was called: name at least one voter."))})
+            raise ValidationError({"choices": UserError(N_("Nobody was called: name at least one voter."))})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MarkVoted:
-    """Voters who put their ballots into the box, for themselves and for those they represent; never what they chose."""
+    """Record that voters cast their own and their proxies' ballots, without recording their choices."""
 
     party_ids: tuple[int, ...]
     resolution_id: int | None = None
@@ -106,25 +108,25 @@ class MarkVoted:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class TakeOnlineVotes:
-    """What a voting tool wrote, read by ``open_votes``: its votes, or its list of voters and its result."""
+class ImportOnlineVotes:
+    """Import the files of an e-voting tool: either its ballots, or its voter list and its results."""
 
     meeting_id: int
     files: tuple[VoteFile, ...]
-    answers: Answers = field(default_factory=Answers)
+    answers: VoteImportOptions = field(default_factory=VoteImportOptions)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveElection:
-    """Add an election, or change the one with ``election_id``; what is None follows the meeting's statutes.
+    """Add an election, or update the one with ``election_id``. Fields left None follow the statutes.
 
-    ``mandate_ends_on`` None is the body's usual term; ``lot`` is the lot of renewal of the seats (CA-3). In the
-    place of ``body_id`` the kind of a body that is not recorded yet makes it, with mandates of ``term_months``;
-    a recorded body takes that term too, 0 for none.
+    ``mandate_ends_on`` defaults to the committee's usual term; ``lot`` is the renewal group of the seats (CA-3).
+    ``body_id`` may be the kind of a committee to create. ``term_months`` sets the term of the new or existing
+    committee, 0 meaning no limit.
     """
 
     meeting_id: int
-    body_id: int | BodyKind
+    body_id: int | CommitteeKind
     seats: int
     title: str = ""
     agenda_item_id: int | None = None
@@ -139,21 +141,21 @@ class SaveElection:
     version: int | None = None
 
     def __post_init__(self) -> None:
-        check = FieldCheck(self)
+        check = FieldValidator(self)
         if self.seats < 1:
-            check.refuse("seats", N_("An election fills at least one seat."))
+            check.add_error("seats", N_("An election fills at least one seat."))
         if not self.body_id:
-            check.refuse("body_id", N_("Choose the body whose seats are filled."))
+            check.add_error("body_id", N_("Choose the body whose seats are filled."))
         if self.rounds not in (1, 2, 3):
-            check.refuse("rounds", N_("An election has one, two or three rounds."))
+            check.add_error("rounds", N_("An election has one, two or three rounds."))
         check.finish()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SaveCandidate:
-    """Add a candidate, or change the one with ``candidate_id``: a person, for an organisation where there is one.
+    """Add a candidate, or update the one with ``candidate_id``; a person may stand for an organisation.
 
-    Names and days that are left out are those of the records; ``position`` is the rank on a list.
+    Omitted names and dates are taken from the party's record. ``position`` is the rank on a list.
     """
 
     election_id: int
@@ -171,15 +173,15 @@ class SaveCandidate:
 
     def __post_init__(self) -> None:
         if self.person_id is None and self.organisation_id is None and not self.name.strip():
-            raise Invalid({"name": Refusal(N_("Choose who stands, or give a name."))})
+            raise ValidationError({"name": UserError(N_("Choose who stands, or give a name."))})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecordRound:
-    """What came out of the box in a round, in votes: ``votes`` by candidate (for lists, by the first of each).
+    """Record the counts of an election round, in votes.
 
-    ``against`` are the noes, where each is approved. ``before`` is what it was typed over: what others
-    changed since stays.
+    ``votes`` is keyed by candidate id (for a list, its first candidate). ``against`` holds the no votes of an approval
+    election. ``before`` holds the counts when editing began, so that concurrent changes are preserved.
     """
 
     round_id: int
@@ -191,7 +193,11 @@ class RecordRound:
     version: int | None = None
     before: RecordRound | None = None
 
-    def numbers(self) -> dict[Any, int]:
-        """All that was counted, by the name of the field or by candidate; the noes by the candidate's id negated."""
-        papers = {"ballot_count": self.ballot_count, "blank_count": self.blank_count, "null_count": self.null_count}
-        return {**papers, **self.votes, **{-id_: votes for id_, votes in self.against.items()}}
+    def flatten_counts(self) -> dict[Any, int]:
+        """Return all counts in one dict, keyed by field name, candidate id or, for no votes, negated id."""
+        ballot_counts = {
+            "ballot_count": self.ballot_count,
+            "blank_count": self.blank_count,
+            "null_count": self.null_count,
+        }
+        return {**ballot_counts, **self.votes, **{-id_: votes for id_, votes in self.against.items()}}

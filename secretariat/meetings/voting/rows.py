@@ -1,4 +1,4 @@
-"""What screens and papers receive about resolutions, votes and elections."""
+"""Define the read-only data about resolutions, votes and elections used by screens and documents."""
 
 from __future__ import annotations
 
@@ -7,29 +7,29 @@ from dataclasses import dataclass
 from datetime import date, datetime
 
 from secretariat.association.rules import TieBreak
-from secretariat.meetings.rules import Part, Reason
-from secretariat.meetings.sitting.rules import QuorumNow
-from secretariat.meetings.voting.rules.deciding import Scales
+from secretariat.meetings.live_meeting.rules import QuorumCount
+from secretariat.meetings.rules import AssemblyPart, Reason
+from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion, VoteStage
+from secretariat.meetings.voting.rules.election_round_snapshot import RoundFigures
 from secretariat.meetings.voting.rules.elections import RoundCount
-from secretariat.meetings.voting.rules.figures import Counted, Decision, Figures, WayFigures
-from secretariat.meetings.voting.rules.majority import MajorityRule, Tally
-from secretariat.meetings.voting.rules.questions import Question, Stage
-from secretariat.meetings.voting.rules.round_figures import RoundFigures
-from secretariat.meetings.voting.rules.words import (
-    Choice,
-    CountedAs,
+from secretariat.meetings.voting.rules.enums import (
+    BallotChoice,
     ElectionKind,
     ResolutionState,
     RoundState,
-    VoteMethod,
-    Way,
+    VoteChannel,
+    VoteProcedure,
+    VotingMethod,
 )
+from secretariat.meetings.voting.rules.majority import MajorityRule, VoteTally
+from secretariat.meetings.voting.rules.resolution_outcome import CountingRules
+from secretariat.meetings.voting.rules.result_snapshots import ChannelTurnout, GroupTally, VoteDecision, VoteFigures
 from secretariat.members.rules import Gender
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RecusalRow:
-    """A voter who takes no part in one vote, and why (CA-8)."""
+    """Hold a voter recused from one vote, with the reason (CA-8)."""
 
     party_id: int
     name: str
@@ -38,11 +38,11 @@ class RecusalRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ResolutionRow:
-    """A resolution with its rule; ``figures`` are those of its proclamation, None before.
+    """Hold a resolution with its rule; ``figures`` is None until the result is proclaimed.
 
-    ``is_late`` tells that it was not on the agenda sent (AG-10); ``explanation`` why it is put all the same, or why
-    it was withdrawn or not put. ``stage`` is what is put to the vote now, or was last, after the ``earlier`` rounds;
-    ``settled`` the letter preferred in a tie. With ``election_id`` it elects a whole list.
+    ``is_late`` means that it was not on the agenda sent (AG-10). ``explanation`` gives the reason for voting on it
+    anyway, or for withdrawing or skipping it. ``stage`` is the current or last round, after the ``earlier`` ones.
+    ``settled`` is the letter chosen in a tie. With ``election_id`` it elects a whole slate.
     """
 
     id: int
@@ -50,33 +50,33 @@ class ResolutionRow:
     meeting_id: int
     agenda_item_id: int | None
     number: int
-    part: Part
+    part: AssemblyPart
     title: str
     text: str
-    method: VoteMethod
+    method: VoteProcedure
     rule: MajorityRule
     is_late: bool
     state: ResolutionState
     opened_at: datetime | None
     closed_at: datetime | None
-    figures: Figures | None
+    figures: VoteFigures | None
     explanation: str
     recused: tuple[RecusalRow, ...]
-    stage: Stage
-    earlier: tuple[Figures, ...]
+    stage: VoteStage
+    earlier: tuple[VoteFigures, ...]
     settled: str
     election_id: int | None
 
     @property
-    def question(self) -> Question:
+    def question(self) -> VoteQuestion:
         return self.stage.question
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class VoterRow:
-    """One voter of a vote: own ``votes``, the channel, who votes for them when represented.
+    """Hold one voter of a vote: own ``votes``, voting channel and proxy holder if represented.
 
-    ``choice`` is set in an open vote by names only; ``has_voted`` whenever a vote or a mark was recorded.
+    ``choice`` is set only for a non-secret named vote; ``has_voted`` for any recorded vote or mark.
     """
 
     party_id: int
@@ -86,39 +86,39 @@ class VoterRow:
     representative: str
     college: str
     votes: int
-    way: CountedAs
+    way: VoteChannel
     holder_id: int | None
     holder: str
-    choice: Choice | None
+    choice: BallotChoice | None
     has_voted: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class VoteSheet:
-    """A vote as it stands at ``at``: who may vote, what was counted, what that would decide.
+class VoteDetail:
+    """Hold the voters, counts and provisional result of a vote at the instant ``at``.
 
-    ``difference`` votes are present and not counted; ``obstacle`` says why the result cannot be proclaimed as it is,
-    and ``needs_explanation`` that an explanation is enough to lift it. ``voted_votes`` were put into the box.
-    ``secret_if_asked_by`` voters may impose a secret ballot by ``secret_article``; None: nobody may (AG-26).
+    ``difference`` is the number of votes present but not counted; ``voted_votes`` the number marked as cast.
+    ``obstacle`` is the reason that the result cannot be proclaimed; with ``needs_explanation`` an explanation overrides
+    it. ``secret_if_asked_by`` voters can demand a secret ballot under ``secret_article``; None if nobody can (AG-26).
     """
 
     resolution: ResolutionRow
     at: datetime
-    quorum: QuorumNow
-    ways: Mapping[CountedAs, WayFigures]
+    quorum: QuorumCount
+    ways: Mapping[VoteChannel, ChannelTurnout]
     votes_present: int
     colleges: Mapping[str, int]
-    scales: Scales
+    scales: CountingRules
     voters: tuple[VoterRow, ...]
-    counts: tuple[Counted, ...]
-    tally: Tally
+    counts: tuple[GroupTally, ...]
+    tally: VoteTally
     voted_votes: int
     cast: frozenset[int] = frozenset()
     has_ended: bool = False
-    """Whether it is still open, and stands as it did at ``at``, before voters who are counted left."""
+    """Whether the vote is still open but shown as of ``at``, before counted voters left."""
     difference: int
-    decision: Decision | None
-    casting: Choice | None
+    decision: VoteDecision | None
+    casting: BallotChoice | None
     obstacle: Reason | None
     needs_explanation: bool
     secret_if_asked_by: int | None
@@ -126,11 +126,11 @@ class VoteSheet:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Doubt:
-    """``votes`` cast in advance on a text that changed since, or for a ``giver`` whose pouvoir fell since.
+class AdvanceVoteIssue:
+    """Describe advance ``votes`` cast on a since changed text, or for a ``giver`` whose proxy lapsed.
 
-    ``poll`` is the key of their vote. ``set_aside`` are the votes that go if they are not counted: all that came in
-    files, where a choice cannot be taken out of its totals.
+    ``poll`` is the poll's key. ``set_aside`` is the number of votes lost if they are rejected: all imported votes when
+    one choice cannot be separated from the totals.
     """
 
     poll: str
@@ -143,7 +143,7 @@ class Doubt:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RoundRow:
-    """One round with the votes by candidate; ``voted_count`` people put ``voted_votes`` into the box."""
+    """Hold an election round with votes by candidate; ``voted_count`` people cast ``voted_votes`` votes."""
 
     id: int
     version: int
@@ -160,7 +160,7 @@ class RoundRow:
     voted_votes: int
     figures: RoundFigures | None
     online: RoundCount
-    """What was cast online or by post: the counts include it."""
+    """The online and postal votes, already included in the counts."""
 
     @property
     def online_ballots(self) -> int:
@@ -169,7 +169,7 @@ class RoundRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class CandidateRow:
-    """Someone who stands; ``warnings`` are what the statutes would say against it today."""
+    """Hold a candidate with the current eligibility ``warnings``."""
 
     id: int
     version: int
@@ -193,10 +193,10 @@ class CandidateRow:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ElectionRow:
-    """Seats of a body to fill; ``candidates`` in the order of lists and names, ``vacant`` seats not filled yet.
+    """Hold an election with its rounds and its ``candidates``, ordered by list and name.
 
-    ``needs_next`` tells that a further round is due. Mandates run until ``ends_on``: ``mandate_ends_on``, or else the
-    day of the meeting and the ``term_months`` of the body; None without an end.
+    ``vacant`` counts the unfilled seats; ``needs_next`` means that another round is due. Mandates run until
+    ``ends_on``: ``mandate_ends_on``, else the meeting date plus ``term_months``, else None.
     """
 
     id: int
@@ -222,18 +222,18 @@ class ElectionRow:
     term_months: int | None
 
     @property
-    def standing(self) -> tuple[CandidateRow, ...]:
-        """Those who have not withdrawn."""
-        return tuple(each for each in self.candidates if each.withdrawn_at is None)
+    def active_candidates(self) -> tuple[CandidateRow, ...]:
+        """Return the candidates that have not withdrawn."""
+        return tuple(candidate for candidate in self.candidates if candidate.withdrawn_at is None)
 
     @property
-    def fits_seats(self) -> bool:
-        """Whether one vote could elect them all."""
-        return 1 < len(self.standing) <= self.seats
+    def can_elect_as_slate(self) -> bool:
+        """Return whether there are several candidates and enough seats to elect them all in one vote."""
+        return 1 < len(self.active_candidates) <= self.seats
 
     @property
-    def way(self) -> Way:
-        """Which of the five it is; names on a ballot stand in the place of the first."""
+    def voting_method(self) -> VotingMethod:
+        """Return the election's voting method; a ballot of names maps to ``FOR_AGAINST``."""
         if self.kind in (ElectionKind.TOGETHER, ElectionKind.LIST):
-            return Way.WHOLE_LIST
-        return Way.EACH if self.kind is ElectionKind.APPROVAL else Way.FOR_AGAINST
+            return VotingMethod.WHOLE_LIST
+        return VotingMethod.EACH if self.kind is ElectionKind.APPROVAL else VotingMethod.FOR_AGAINST

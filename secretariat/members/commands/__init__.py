@@ -1,14 +1,14 @@
-"""What may be asked of members; each request checks and spells its own fields."""
+"""Define the commands on members. Each validates and normalizes its own fields."""
 
-from secretariat.members.commands.contacts import (
+from secretariat.members.commands.add_edit_member import AddMember, EditMember, NewMemberData, SetHeadcount
+from secretariat.members.commands.contacts_and_categories import (
     AddConsent,
     AddContact,
     EditContact,
     SaveCategory,
     SaveCollege,
+    SaveCustomField,
     SaveList,
-    SaveOwnField,
 )
-from secretariat.members.commands.moves import AdmitMembers, BulkChange, ChangeState, Readmit
-from secretariat.members.commands.parts import NewAddress, NewConsent, NewContact
-from secretariat.members.commands.records import AddMember, EditMember, NewMember, SetHeadcount
+from secretariat.members.commands.field_validation import NewAddress, NewConsent, NewContact
+from secretariat.members.commands.state_changes import AdmitMembers, BulkChange, ChangeState, Readmit

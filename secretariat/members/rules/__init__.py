@@ -1,4 +1,4 @@
-"""The words of members, and what may become of a membership."""
+"""Define the enums of members, the allowed state transitions, and the rules for names and numbers."""
 
 from __future__ import annotations
 
@@ -8,13 +8,13 @@ from collections.abc import Iterable, Mapping
 from fractions import Fraction
 from functools import lru_cache
 
-from secretariat.base.errors import Refusal
-from secretariat.base.geography import departement, province
-from secretariat.base.i18n import N_, Labelled, _, labels
-from secretariat.base.text import fold, sort_name
+from secretariat.core.errors import UserError
+from secretariat.core.geography import find_departement, find_province
+from secretariat.core.i18n import N_, TextChoices, _, get_choice_labels
+from secretariat.core.text_normalization import normalize, sort_name
 
 
-class PartyKind(Labelled):
+class PartyKind(TextChoices):
     ORGANISATION = "organisation", N_("Organisation")
     PERSON = "person", N_("Person")
 
@@ -23,12 +23,12 @@ _SOLE_TRADER = re.compile(r"ei(rl)?$|entrepr\w+ individuel|(micro|auto).?entrepr
 
 
 def is_sole_trader(legal_form: str) -> bool:
-    """Whether a firm is one person, whose data are those of the firm (GDPR-5)."""
-    return bool(legal_form) and _SOLE_TRADER.match(fold(legal_form)) is not None
+    """Return whether a legal form is a one-person business, whose data are personal data (GDPR-5)."""
+    return bool(legal_form) and _SOLE_TRADER.match(normalize(legal_form)) is not None
 
 
-class State(Labelled):
-    """The life cycle of a membership (COT-10); standing is computed from dues, never stored."""
+class State(TextChoices):
+    """Enumerate the states of a membership (COT-10). The dues status is computed, never stored."""
 
     PROSPECT = "prospect", N_("Prospect")
     CANDIDATE = "candidate", N_("Candidate")
@@ -48,7 +48,7 @@ DECIDED = frozenset({State.STRUCK_OFF, State.EXCLUDED})
 
 _GONE = (State.DISSOLVED, State.DECEASED)
 
-# What each state may become. A membership that ended stays ended: who comes back gets a new period.
+# Allowed transitions. An ended membership stays ended: a returning member gets a new period.
 TRANSITIONS: Mapping[State, frozenset[State]] = {
     State.PROSPECT: frozenset({State.CANDIDATE, State.ACTIVE, State.RESIGNED, *_GONE}),
     State.CANDIDATE: frozenset({State.PROSPECT, State.ACTIVE, State.RESIGNED, *_GONE}),
@@ -58,20 +58,22 @@ TRANSITIONS: Mapping[State, frozenset[State]] = {
 }
 
 
-def said_of(kind: PartyKind, state: State) -> State:
-    """A person dies and an organisation is dissolved, whichever of the two words was taken."""
+def adapt_state_to_kind(kind: PartyKind, state: State) -> State:
+    """Turn deceased or dissolved into the one that fits the party kind. Other states are unchanged."""
     if state not in _GONE:
         return state
     return State.DECEASED if kind is PartyKind.PERSON else State.DISSOLVED
 
 
-def next_states(kind: PartyKind, state: State) -> tuple[State, ...]:
-    """What a membership may become, in the order of the life cycle."""
-    return tuple(each for each in State if each in TRANSITIONS[state] and said_of(kind, each) is each)
+def list_next_states(kind: PartyKind, state: State) -> tuple[State, ...]:
+    """Return the states to which a membership may move, in life cycle order."""
+    return tuple(
+        target for target in State if target in TRANSITIONS[state] and adapt_state_to_kind(kind, target) is target
+    )
 
 
-class Role(Labelled):
-    """What a contact is for in an organisation."""
+class ContactRoleKind(TextChoices):
+    """Enumerate the roles of a contact in an organisation."""
 
     REPRESENTATIVE = "representative", N_("Representative")  # titulaire
     ALTERNATE = "alternate", N_("Alternate")  # suppléant
@@ -81,14 +83,14 @@ class Role(Labelled):
 
 
 class AddressKind(enum.StrEnum):
-    """Addresses beside the seat, which stands on the party itself."""
+    """Enumerate the addresses other than the main one, which is stored on the party itself."""
 
     POSTAL = "postal"
     BILLING = "billing"
 
 
-class Channel(Labelled):
-    """How a member is written to."""
+class Channel(TextChoices):
+    """Enumerate the channels by which mail reaches a member."""
 
     EMAIL = "email", N_("E-mail")
     PAPER = "paper", N_("Paper")
@@ -97,12 +99,12 @@ class Channel(Labelled):
 
     @property
     def is_posted(self) -> bool:
-        """Whether it needs a postal address."""
+        """Return whether the channel needs a postal address."""
         return self in (Channel.PAPER, Channel.REGISTERED)
 
 
-class Purpose(Labelled):
-    """What somebody agrees to; members get the letter and its calls for tenders until they say no."""
+class Purpose(TextChoices):
+    """Enumerate consent purposes. Members get the newsletter and calls for tenders until they opt out."""
 
     NEWSLETTER = "newsletter", N_("Newsletter")
     TENDERS = "tenders", N_("Calls for tenders")
@@ -110,17 +112,17 @@ class Purpose(Labelled):
     IMAGE = "image", N_("Photographs")
 
 
-AGREEMENTS = {
+DEFAULT_CONSENT_TEXTS = {
     Purpose.NEWSLETTER: N_("Agrees to receive the newsletter"),
     Purpose.TENDERS: N_("Agrees to receive the calls for tenders"),
     Purpose.PUBLICATION: N_("Agrees to have name and logo published"),
     Purpose.IMAGE: N_("Agrees to appear on the photographs of the site, the networks and the report"),
 }
-"""The words that are kept with a consent, unless it was asked in others."""
+"""Text stored with a consent, unless another text was used to ask for it."""
 
 
 class Gender(enum.Enum):
-    """What adjectives and participles agree with; an organisation agrees as a man does."""
+    """Enumerate the grammatical genders used for agreement. An organisation takes the masculine."""
 
     WOMAN = "woman"
     MAN = "man"
@@ -131,71 +133,74 @@ _WOMEN = frozenset({"madame", "mme", "mme.", "mademoiselle", "mlle", "mrs", "ms"
 _MEN = frozenset({"monsieur", "m", "m.", "mr"})
 
 
-def call_of(civility: str) -> str:
-    """How a letter calls somebody: « Madame », « Monsieur », or both."""
-    return {Gender.WOMAN: _("Madam"), Gender.MAN: _("Sir"), Gender.NONE: _("Madam, Sir")}[gender_of(civility)]
+def format_civility_salutation(civility: str) -> str:
+    """Return the letter salutation for a civility: « Madame », « Monsieur », or both if unknown."""
+    return {Gender.WOMAN: _("Madam"), Gender.MAN: _("Sir"), Gender.NONE: _("Madam, Sir")}[infer_gender(civility)]
 
 
-def gender_of(civility: str) -> Gender:
-    """From the civility typed on a sheet; none when it says nothing."""
-    word = civility.strip().casefold()
-    return Gender.WOMAN if word in _WOMEN else Gender.MAN if word in _MEN else Gender.NONE
+def infer_gender(civility: str) -> Gender:
+    """Infer the grammatical gender from a civility such as « Mme »; ``Gender.NONE`` if unknown."""
+    normalized = civility.strip().casefold()
+    return Gender.WOMAN if normalized in _WOMEN else Gender.MAN if normalized in _MEN else Gender.NONE
 
 
-PARTY_KIND_LABELS = labels(PartyKind)
-STATE_LABELS = labels(State)
-ROLE_LABELS = labels(Role)
-CHANNEL_LABELS = labels(Channel)
+PARTY_KIND_LABELS = get_choice_labels(PartyKind)
+STATE_LABELS = get_choice_labels(State)
+ROLE_LABELS = get_choice_labels(ContactRoleKind)
+CHANNEL_LABELS = get_choice_labels(Channel)
 
 NUMBER_SERIES = "member"
 
 
-def number_width(known: Iterable[str] = ()) -> int:
-    """How many figures numbers from the counter have, like the ``known`` ones: « 57 » after « 56 », else « 0057 »."""
-    numbers = [each for each in known if each.isdecimal()]
-    padded = [each for each in numbers if each.startswith("0")]
+def compute_number_width(existing: Iterable[str] = ()) -> int:
+    """Return the zero-padded width of new member numbers, imitating the existing ones.
+
+    The width is 0 if most are unpadded (« 57 » after « 56 ») and 4 if there are none.
+    """
+    numbers = [number for number in existing if number.isdecimal()]
+    padded = [number for number in numbers if number.startswith("0")]
     width = max(map(len, padded), default=0 if numbers else 4)
-    plain = sum(len(each) < width for each in numbers if not each.startswith("0"))
-    return width if len(padded) >= plain else 0
+    unpadded_count = sum(len(number) < width for number in numbers if not number.startswith("0"))
+    return width if len(padded) >= unpadded_count else 0
 
 
-def party_name(kind: PartyKind, name: str, first_name: str, last_name: str) -> str:
-    """The name a party is shown by: its own, or « Claire Aubert » for a person."""
+def format_party_name(kind: PartyKind, name: str, first_name: str, last_name: str) -> str:
+    """Return a party's display name: first and family name for a person, else ``name``."""
     if kind is PartyKind.PERSON and (first_name or last_name):
         return f"{first_name} {last_name}".strip()
     return name
 
 
-def party_sort_key(kind: PartyKind, name: str, first_name: str, last_name: str) -> str:
-    """The folded key of lists: without legal form, the family name first (domain 13.5)."""
+def build_party_sort_key(kind: PartyKind, name: str, first_name: str, last_name: str) -> str:
+    """Return a party's normalized sort key: without legal form, family name first (domain 13.5)."""
     if kind is PartyKind.PERSON and last_name:
-        return fold(f"{last_name} {first_name}")
+        return normalize(f"{last_name} {first_name}")
     return sort_name(name)
 
 
 @lru_cache(maxsize=16_384)
-def exact_share(text: str) -> Fraction:
-    """The share typed as « 3/5 », « 60 % » or « 0,6 », never rounded; more than 0, at most 1. Raises ``Refusal``."""
+def parse_exact_share(text: str) -> Fraction:
+    """Parse « 3/5 », « 60 % » or « 0,6 » as an exact fraction. Raises ``UserError`` unless 0 < share <= 1."""
     typed = "".join(text.split()).replace(",", ".")
     try:
         share = Fraction(typed.removesuffix("%")) / (100 if typed.endswith("%") else 1)
     except (ValueError, ZeroDivisionError):
         share = Fraction(0)
     if not 0 < share <= 1:
-        raise Refusal(N_("Type a share of the whole, for example 3/5 or 60 %."))
+        raise UserError(N_("Type a share of the whole, for example 3/5 or 60 %."))
     return share
 
 
 _FRENCH = frozenset(("", "FR", "GP", "MQ", "GF", "RE", "YT", "PM", "BL", "MF", "NC", "PF", "WF", "TF"))
 
 
-def division(postcode: str, city: str, country: str) -> str:
-    """The département code of an address, the province in New Caledonia (DEP-1…3).
+def find_departement_or_province(postcode: str, city: str, country: str) -> str:
+    """Return the département code of an address, or its province in New Caledonia (DEP-1…3).
 
-    Nothing when it cannot be told, and abroad, where postcodes look like ours.
+    Return an empty string if it is unknown, and for foreign addresses, whose postcodes can look French.
     """
     if country not in _FRENCH:
         return ""
     if postcode.startswith("988"):
-        return province(postcode, city) or ""
-    return departement(postcode, city) or ""
+        return find_province(postcode, city) or ""
+    return find_departement(postcode, city) or ""

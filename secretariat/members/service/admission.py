@@ -1,27 +1,27 @@
-"""Admit many members by one decision: say what it would do, then do it in one step (COT-10)."""
+"""Preview and apply the admission of several members by one decision (COT-10)."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
 
-from secretariat.base.i18n import N_
-from secretariat.members.changes.states import move_state
+from secretariat.core.i18n import N_
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.members.commands import AdmitMembers
-from secretariat.members.records import Membership
+from secretariat.members.models import Membership
+from secretariat.members.mutations.membership_states import change_membership_state
 from secretariat.members.rows import AdmissionSummary
 from secretariat.members.rules import ENDED, State
-from secretariat.members.rules.refusals import WrongState
-from secretariat.members.service.bulk import members_of
-from secretariat.store.units import ReadUnit, WriteUnit
+from secretariat.members.rules.errors import WrongStateError
+from secretariat.members.service.bulk_change import load_parties_with_membership
 
 WAITING = frozenset({State.PROSPECT, State.CANDIDATE})
-_NAMED = 5
+_MAX_LISTED_NAMES = 5
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class _Sorted:
-    """The memberships of an admission by what becomes of them."""
+class _AdmissionGroups:
+    """Group the memberships of an admission by outcome."""
 
     admitted: list[Membership]
     completed: list[Membership]
@@ -29,35 +29,37 @@ class _Sorted:
     refused: tuple[str, ...]
 
 
-def describe(unit: ReadUnit, command: AdmitMembers) -> AdmissionSummary:
-    """How many it would admit, and whom it cannot."""
-    found = _sort(unit, command)
+def summarize_admission(unit: ReadUnit, command: AdmitMembers) -> AdmissionSummary:
+    """Count the members that an admission would change, and name those who cannot be admitted."""
+    groups = _group_by_outcome(unit, command)
     return AdmissionSummary(
-        admitted_count=len(found.admitted),
-        completed_count=len(found.completed),
-        known_count=found.known_count,
-        refused=found.refused,
+        admitted_count=len(groups.admitted),
+        completed_count=len(groups.completed),
+        known_count=groups.known_count,
+        refused=groups.refused,
     )
 
 
-def apply(unit: WriteUnit, command: AdmitMembers, today: date) -> int:
-    """Admit them; how many memberships changed. Raises ``WrongState`` when one of them cannot be admitted."""
-    found = _sort(unit, command)
-    if found.refused:
-        names = ", ".join(found.refused[:_NAMED]) + ("…" if len(found.refused) > _NAMED else "")
-        raise WrongState(N_("Cannot be admitted by this decision: {names}. Deselect them first."), names=names)
+def apply_admission(unit: WriteUnit, command: AdmitMembers, today: date) -> int:
+    """Admit the members and return how many changed. Raises ``WrongStateError`` if one cannot be admitted."""
+    groups = _group_by_outcome(unit, command)
+    if groups.refused:
+        names = ", ".join(groups.refused[:_MAX_LISTED_NAMES]) + ("…" if len(groups.refused) > _MAX_LISTED_NAMES else "")
+        raise WrongStateError(N_("Cannot be admitted by this decision: {names}. Deselect them first."), names=names)
     assert command.admitted_on is not None
-    for membership in found.admitted:
-        move_state(unit, membership, State.ACTIVE, command.admitted_on, command.admitted_by, "", today=today)
-    for membership in (*found.admitted, *found.completed):
+    for membership in groups.admitted:
+        change_membership_state(
+            unit, membership, State.ACTIVE, command.admitted_on, command.admitted_by, "", today=today
+        )
+    for membership in (*groups.admitted, *groups.completed):
         membership.admitted_on, membership.admitted_by = command.admitted_on, command.admitted_by
     unit.session.flush()
-    return len(found.admitted) + len(found.completed)
+    return len(groups.admitted) + len(groups.completed)
 
 
-def _sort(unit: ReadUnit, command: AdmitMembers) -> _Sorted:
-    admitted, completed, refused, known = [], [], [], 0
-    for party, membership in members_of(unit, command.party_ids):
+def _group_by_outcome(unit: ReadUnit, command: AdmitMembers) -> _AdmissionGroups:
+    admitted, completed, refused, already_admitted = [], [], [], 0
+    for party, membership in load_parties_with_membership(unit, command.party_ids):
         if membership.state in ENDED or (
             membership.state in WAITING and _is_too_early(membership, command.admitted_on)
         ):
@@ -67,10 +69,12 @@ def _sort(unit: ReadUnit, command: AdmitMembers) -> _Sorted:
         elif membership.admitted_on is None and not membership.admitted_by:
             completed.append(membership)
         else:
-            known += 1
-    return _Sorted(admitted=admitted, completed=completed, known_count=known, refused=tuple(refused))
+            already_admitted += 1
+    return _AdmissionGroups(
+        admitted=admitted, completed=completed, known_count=already_admitted, refused=tuple(refused)
+    )
 
 
 def _is_too_early(membership: Membership, on: date | None) -> bool:
-    """Nobody is admitted before the candidacy."""
+    """Return whether the admission date precedes the candidacy."""
     return on is not None and membership.state_since is not None and on < membership.state_since

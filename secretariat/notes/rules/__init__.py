@@ -1,4 +1,4 @@
-"""The kinds of notes, and how much a record keeps."""
+"""Define the kinds of notes, the length limits and the lookup of assignees."""
 
 from __future__ import annotations
 
@@ -6,14 +6,14 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from secretariat.base.i18n import N_, Labelled
-from secretariat.base.text import bare, is_same_name
+from secretariat.core.i18n import N_, TextChoices
+from secretariat.core.text_normalization import is_same_name, name_key
 
-LONGEST_NOTE, LONGEST_TASK = 20_000, 200  # letters
+MAX_NOTE_LENGTH, MAX_TASK_LENGTH = 20_000, 200  # characters
 
 
-class NoteKind(Labelled):
-    """How something came to be known."""
+class NoteKind(TextChoices):
+    """Kind of interaction that a note records."""
 
     CALL = "call", N_("Phone call")
     NOTE = "note", N_("Note")
@@ -21,27 +21,29 @@ class NoteKind(Labelled):
     EMAIL = "email", N_("E-mail")
 
 
-WRITTEN_KINDS = (NoteKind.CALL, NoteKind.NOTE, NoteKind.APPOINTMENT)
-"""Those that somebody types; an e-mail stays as it was written."""
-LOOKS = {
+EDITABLE_NOTE_KINDS = (NoteKind.CALL, NoteKind.NOTE, NoteKind.APPOINTMENT)
+"""Kinds that the user types; an e-mail cannot be edited."""
+NOTE_KIND_STYLES = {
     NoteKind.CALL: ("phone", "warn"),
     NoteKind.NOTE: ("note", "neutral"),
     NoteKind.APPOINTMENT: ("calendar", "info"),
     NoteKind.EMAIL: ("mail", "accent"),
 }
-"""The pictogram and the tone of each kind."""
+"""Icon name and colour tone of each kind."""
 
 
 @dataclass(frozen=True, slots=True)
-class SaidTask:
-    """What a note says is to be done, and by when if it says so."""
+class ParsedTask:
+    """Hold a task extracted from a text, with its due date if one was given."""
 
     text: str
     due_on: date | None = None
 
 
-def colleague_named(typed: str, colleagues: Sequence[str]) -> str:
-    """The one colleague who has this name, or this first name; nothing where none has it, or several."""
-    whole = [name for name in colleagues if typed and is_same_name(typed, name)]
-    found = whole or [name for name in colleagues if typed and bare(name.partition(" ")[0]) == bare(typed)]
-    return found[0] if len(found) == 1 else ""
+def find_colleague(typed: str, colleagues: Sequence[str]) -> str:
+    """Return the only colleague with this full name or first name, or an empty string."""
+    full_matches = [name for name in colleagues if typed and is_same_name(typed, name)]
+    matches = full_matches or [
+        name for name in colleagues if typed and name_key(name.partition(" ")[0]) == name_key(typed)
+    ]
+    return matches[0] if len(matches) == 1 else ""

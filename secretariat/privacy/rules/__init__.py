@@ -1,15 +1,15 @@
-"""Rights, the time to answer, and how long people are kept (GDPR-3, GDPR-4)."""
+"""Define data subject rights, response deadlines and retention periods (GDPR-3, GDPR-4)."""
 
 from __future__ import annotations
 
 from datetime import date
 
-from secretariat.base.dates import add_months
-from secretariat.base.i18n import N_, Labelled, _
+from secretariat.core.dates import add_months
+from secretariat.core.i18n import N_, TextChoices, _
 
 
-class Right(Labelled):
-    """What somebody may ask of the association about his data."""
+class DataSubjectRight(TextChoices):
+    """Right that a person may exercise over personal data."""
 
     ACCESS = "access", N_("To get a copy of the data")
     RECTIFICATION = "rectification", N_("To have the data corrected")
@@ -18,8 +18,8 @@ class Right(Labelled):
     LIMITATION = "limitation", N_("To have the data left as they are")
 
 
-class Tie(Labelled):
-    """What somebody was to the association; each has its time of keeping."""
+class RetentionCategory(TextChoices):
+    """Past relationship with the association, which determines the retention period."""
 
     MEMBER = "member", N_("Former member")
     CONTACT = "contact", N_("Former contact")
@@ -29,27 +29,34 @@ class Tie(Labelled):
     DELETED = "deleted", N_("Deleted record")
 
 
-YEARS = {Tie.MEMBER: 3, Tie.CONTACT: 1, Tie.PROSPECT: 3, Tie.GUEST: 3, Tie.OUTSIDER: 3, Tie.DELETED: 1}
-"""How long each is kept after the last thing that tied him, until the association chooses otherwise (GDPR-4)."""
-MOST_YEARS = 10
+DEFAULT_RETENTION_YEARS = {
+    RetentionCategory.MEMBER: 3,
+    RetentionCategory.CONTACT: 1,
+    RetentionCategory.PROSPECT: 3,
+    RetentionCategory.GUEST: 3,
+    RetentionCategory.OUTSIDER: 3,
+    RetentionCategory.DELETED: 1,
+}
+"""Default years of retention after the last activity, by category (GDPR-4)."""
+MAX_RETENTION_YEARS = 10
 VOUCHER_YEARS = 10
-"""How long invoices and the accountant's files are kept (Code de commerce, art. L123-22)."""
+"""Retention of invoices and accounting files (Code de commerce, art. L123-22)."""
 DEBT_YEARS = 5
-"""How long dues can be claimed (Code civil, art. 2224)."""
-ANSWER = "data_answer"
-"""The kind of the letter that answers a request for a copy."""
+"""Limitation period for unpaid dues (Code civil, art. 2224)."""
+ACCESS_ANSWER_KIND = "data_answer"
+"""Mailing kind of the letter that answers an access request."""
 
 
-def answer_by(received_on: date, *, is_extended: bool = False) -> date:
-    """The last day to answer a request: one month, or three when the person was told so (RGPD, art. 12)."""
+def compute_answer_deadline(received_on: date, *, is_extended: bool = False) -> date:
+    """Return the deadline to answer a request: one month, or three if extended (GDPR, art. 12)."""
     return add_months(received_on, 3 if is_extended else 1)
 
 
 def years_after(day: date, years: int) -> date:
-    """The same day so many years later, or earlier; the 28th for a 29th of February."""
+    """Add years (possibly negative) to a date; 29 February becomes the 28th if needed."""
     return add_months(day, 12 * years)
 
 
-def pseudonym(number: int) -> str:
-    """What somebody is called once he is anonymous (GDPR-5)."""
+def format_pseudonym(number: int) -> str:
+    """Return the name given to an anonymised person (GDPR-5)."""
     return _("Anonymous person no. {number}", number=number)

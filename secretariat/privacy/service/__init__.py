@@ -1,4 +1,4 @@
-"""What is held on people, for how long, and what they asked."""
+"""Provide the service for personal data exports, retention, erasure and requests."""
 
 from __future__ import annotations
 
@@ -8,128 +8,140 @@ from pathlib import Path
 
 from sqlalchemy import select
 
-from secretariat.association.actions import Actions, reading
-from secretariat.base.errors import Invalid, Refusal
-from secretariat.base.formats import date_text
-from secretariat.base.i18n import N_
-from secretariat.base.progress import Progress
-from secretariat.base.text import squeeze
-from secretariat.privacy import reads
-from secretariat.privacy.commands import SaveRequest, SaveYears
-from secretariat.privacy.reads.waiting import waiting
-from secretariat.privacy.records import DataRequest, Reprieve, Retention
-from secretariat.privacy.rows import Dossier, Erased, ErasurePlan, PersonRow, Waiting
+from secretariat.association.actions import BaseService, query_method
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.formatting import format_date
+from secretariat.core.i18n import N_
+from secretariat.core.progress import Progress
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.db.version_conflicts import check_value_unchanged
+from secretariat.privacy import queries
+from secretariat.privacy.commands import SaveDataRequest, SaveRetentionYears
+from secretariat.privacy.models import DataRequest, Retention, RetentionExtension
+from secretariat.privacy.queries.dashboard import load_privacy_reminders
+from secretariat.privacy.rows import DataSubjectRow, ErasurePlan, ErasureResult, PersonalDataDossier, PrivacyReminders
 from secretariat.privacy.rules import years_after
-from secretariat.store.following import refuse_overtaken
 
 
-class PrivacyService(Actions):
-    """People are named by the ``id`` of their :class:`PersonRow`. What the first page does not ask is loaded later."""
+class PrivacyService(BaseService):
+    """Manage personal data; people are identified by the ``id`` of their ``DataSubjectRow``.
 
-    requests = reading(reads.requests)
-    years = reading(reads.years_kept)
+    Code that the dashboard does not need is imported lazily.
+    """
 
-    def waiting(self) -> Waiting:
-        """The requests to answer, and how many are on the list of this year."""
+    requests = query_method(queries.load_data_requests)
+    retention_years = query_method(queries.load_retention_years)
+
+    def reminders(self) -> PrivacyReminders:
+        """Return the open requests and the number of people due for the yearly erasure review."""
         with self._store.read() as unit:
-            return waiting(unit.session, self._today(unit))
+            return load_privacy_reminders(unit.session, self._today(unit))
 
-    def people(self) -> tuple[PersonRow, ...]:
-        """Every person whom the file knows, by name: members, contacts, guests, deleted records."""
-        from secretariat.privacy.reads.people import people
+    def people(self) -> tuple[DataSubjectRow, ...]:
+        """Return every person in the database by name: members, contacts, guests, deleted records."""
+        from secretariat.privacy.queries.data_subjects import load_data_subjects
 
         with self._store.read() as unit:
-            return people(unit.session, self._today(unit))
+            return load_data_subjects(unit.session, self._today(unit))
 
-    def lapsed(self, by: date | None = None) -> tuple[PersonRow, ...]:
-        """Those whose time is over today, or will be before a day; the longest over first."""
+    def expired_people(self, by: date | None = None) -> tuple[DataSubjectRow, ...]:
+        """Return the people whose retention ends before ``by`` (default today), earliest first."""
         with self._store.read() as unit:
             day = by or self._today(unit)
-        found = ((each.until, each) for each in self.people() if each.until is not None and each.until < day)
-        return tuple(each for _until, each in sorted(found, key=lambda pair: pair[0]))
+        expired = (
+            (person.until, person) for person in self.people() if person.until is not None and person.until < day
+        )
+        return tuple(person for _until, person in sorted(expired, key=lambda pair: pair[0]))
 
-    def dossier(self, person_id: int) -> Dossier:
-        """Everything that is held on a person, or on an organisation. Raises ``NotFound``."""
-        from secretariat.privacy.service.answers import chosen, dossier_of
+    def dossier(self, person_id: int) -> PersonalDataDossier:
+        """Return all data held on a person or organisation. Raises ``NotFoundError``."""
+        from secretariat.privacy.service.access_requests import load_dossier, load_selected_subjects
 
         with self._store.read() as unit:
             today = self._today(unit)
-            return dossier_of(unit.session, chosen(unit.session, [person_id], today)[0], today)
+            return load_dossier(unit.session, load_selected_subjects(unit.session, [person_id], today)[0], today)
 
     def write_dossier(self, person_id: int, target: Path) -> None:
-        """Write it as a PDF, or as data where the name ends in ``.json``. Raises ``NotFound``, ``CannotWrite``."""
-        from secretariat.privacy.service.answers import write_answer
+        """Write all data held on a person as a PDF, or as JSON if the name ends in ``.json``.
+
+        Raises ``NotFoundError`` or ``PdfWriteError``.
+        """
+        from secretariat.privacy.service.access_requests import export_dossier
 
         with self._store.read() as unit:
-            write_answer(unit.session, person_id, target, self._today(unit), self._store.person)
+            export_dossier(unit.session, person_id, target, self._today(unit), self._store.person)
 
     def plan_erasure(self, person_ids: Collection[int], progress: Progress | None = None) -> ErasurePlan:
-        """What :meth:`anonymise` would erase, what would stay, and what stands in its way. Raises ``NotFound``."""
-        from secretariat.privacy.service.erasing import plan
+        """Preview what ``anonymise`` would erase and keep, or what blocks it. Raises ``NotFoundError``."""
+        from secretariat.privacy.service.anonymization import preview_erasure
 
         with self._store.read() as unit:
-            return plan(unit.session, person_ids, self._today(unit), progress or Progress())
+            return preview_erasure(unit.session, person_ids, self._today(unit), progress or Progress())
 
     def anonymise(
         self, person_ids: Collection[int], *, with_documents: bool = False, progress: Progress | None = None
-    ) -> Erased:
-        """Erase for good what tells these people, in tables, files and history; all or none of them (GDPR-5).
+    ) -> ErasureResult:
+        """Erase these people irreversibly and atomically from tables, files and history (GDPR-5).
 
-        The documents of others that name them go only ``with_documents``. Raises ``NotFound`` and ``StillTied``.
+        Other parties' documents that name them are deleted only ``with_documents``. Raises ``NotFoundError`` or
+        ``ErasureBlockedError``.
         """
-        from secretariat.privacy.service.erasing import anonymise
+        from secretariat.privacy.service.anonymization import anonymise
 
         with self._store.write("") as unit:
             names, traces = anonymise(unit, person_ids, self._today(unit), with_documents, progress or Progress())
-        return Erased(names=names, traces=traces, is_wiped=self.wipe())
+        return ErasureResult(names=names, traces=traces, is_wiped=self.wipe())
 
     def wipe(self) -> bool:
-        """Take what was erased off the disk too; false when that is to be tried again."""
-        from secretariat.store.wiping import wipe_file, wipe_server
+        """Wipe erased data from the database's free space; return False if it must be retried."""
+        from secretariat.db.secure_erase import wipe_file, wipe_server
 
         file = self._store.file
         return wipe_server(self._store.engine) if file is None else wipe_file(file)
 
-    def keep_longer(self, person_ids: Collection[int], reason: str = "") -> None:
-        """Take people off the list for a year from today. Raises ``NotFound``."""
-        from secretariat.privacy.service.answers import chosen
+    def extend_retention(self, person_ids: Collection[int], reason: str = "") -> None:
+        """Keep these people's data for one year from today. Raises ``NotFoundError``."""
+        from secretariat.privacy.service.access_requests import load_selected_subjects
 
         with self._store.write("") as unit:
             today = self._today(unit)
-            found, until = chosen(unit.session, person_ids, today), years_after(today, 1)
-            if len(found) == 1:
-                unit.label(N_("{name} kept until {date}"), name=found[0].name, date=date_text(until))
+            subjects, until = load_selected_subjects(unit.session, person_ids, today), years_after(today, 1)
+            if len(subjects) == 1:
+                unit.label(N_("{name} kept until {date}"), name=subjects[0].name, date=format_date(until))
             else:
-                unit.label(N_("{count} people kept until {date}"), count=len(found), date=date_text(until))
-            for each in found:
-                who = {"party_id": each.id} if each.id > 0 else {"name": each.name, "email": each.email}
-                unit.add(Reprieve(until=until, reason=squeeze(reason), **who))
+                unit.label(N_("{count} people kept until {date}"), count=len(subjects), date=format_date(until))
+            for person in subjects:
+                identity = {"party_id": person.id} if person.id > 0 else {"name": person.name, "email": person.email}
+                unit.add(RetentionExtension(until=until, reason=collapse_spaces(reason), **identity))
 
-    def save_years(self, command: SaveYears) -> None:
-        """Choose for how long people are kept."""
+    def save_retention_years(self, command: SaveRetentionYears) -> None:
+        """Save the retention period of each category of people."""
         with self._store.write(N_("Times of keeping changed")) as unit:
-            kept = reads.years_kept(unit.session)
-            refuse_overtaken(command.over, kept)
+            current = queries.load_retention_years(unit.session)
+            check_value_unchanged(command.over, current)
             rows = {row.tie: row for row in unit.session.scalars(select(Retention))}
-            for tie, years in command.years.items():
-                if years is not None and years != kept[tie]:
-                    row = rows.get(tie) or Retention(tie=tie)
+            for category, years in command.years.items():
+                if years is not None and years != current[category]:
+                    row = rows.get(category) or Retention(tie=category)
                     row.years = years
                     unit.add(row)
 
-    def save_request(self, command: SaveRequest) -> int:
-        """Enter a request in the register, or change it; its id. Raises ``Invalid`` and ``StaleRecord``."""
-        said = N_("Request of {name} changed") if command.id else N_("Request of {name} noted")
-        with self._store.write(said, name=command.name) as unit:
-            today, later = self._today(unit), Refusal(N_("This day is still to come."))
+    def save_request(self, command: SaveDataRequest) -> int:
+        """Add or update a GDPR request and return its id.
+
+        Raises ``ValidationError`` for a future date, or ``StaleRecordError``.
+        """
+        message = N_("Request of {name} changed") if command.id else N_("Request of {name} noted")
+        with self._store.write(message, name=command.name) as unit:
+            today, future_error = self._today(unit), UserError(N_("This day is still to come."))
             days = {"received_on": command.received_on, "answered_on": command.answered_on}
-            if wrong := {field: later for field, day in days.items() if day is not None and day > today}:
-                raise Invalid(wrong)
+            if wrong := {field: future_error for field, day in days.items() if day is not None and day > today}:
+                raise ValidationError(wrong)
             party_id = command.person_id if (command.person_id or 0) > 0 else None
             return unit.save(DataRequest, command.id, command, party_id=party_id).id
 
     def remove_request(self, request_id: int) -> None:
-        """Take out of the register what was entered by mistake."""
+        """Delete a GDPR request entered by mistake."""
         with self._store.write("") as unit:
             row = unit.load(DataRequest, request_id)
             unit.label(N_("Request of {name} removed"), name=row.name)

@@ -1,18 +1,18 @@
-"""The words of labelled projects, their numbers, and the days that are counted back from a funder's closing."""
+"""Define the enums, label numbers and deadlines of labelled projects."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from secretariat.base.dates import add_months, previous_working_day
-from secretariat.base.i18n import N_, Labelled
+from secretariat.core.dates import add_months, previous_working_day
+from secretariat.core.i18n import N_, TextChoices
 
-RAPPORTEURS = 2
+RAPPORTEUR_COUNT = 2
 
 
-class Opinion(Labelled):
-    """What a committee says of a project (domain 2.5), from the best to the worst."""
+class Opinion(TextChoices):
+    """Committee's verdict on a project (domain 2.5), from best to worst."""
 
     LABELLED = "labelled", N_("Labelled")
     RESERVES = "reserves", N_("Labelled with reserves")
@@ -20,11 +20,11 @@ class Opinion(Labelled):
     REFUSED = "refused", N_("Label refused")
 
 
-LABELS = frozenset({Opinion.LABELLED, Opinion.RESERVES})
+LABEL_OPINIONS = frozenset({Opinion.LABELLED, Opinion.RESERVES})
 
 
-class Stop(Labelled):
-    """Why a project goes no further, when no opinion says so."""
+class ProjectStopReason(TextChoices):
+    """Reason, other than the committee's opinion, for which a project ends."""
 
     INADMISSIBLE = "inadmissible", N_("Not admissible")
     GIVEN_UP = "given_up", N_("Withdrawn by its carrier")
@@ -32,8 +32,8 @@ class Stop(Labelled):
     SUPERSEDED = "superseded", N_("Presented again")
 
 
-class Advance(Labelled):
-    """Where a labelled project stands, as its carrier says."""
+class ProjectProgress(TextChoices):
+    """Progress of a labelled project, as reported by its carrier."""
 
     AWAITING = "awaiting", N_("Awaits the funder’s answer")
     RUNNING = "running", N_("Under way")
@@ -42,11 +42,11 @@ class Advance(Labelled):
     ABANDONED = "abandoned", N_("Abandoned")
 
 
-OVER = frozenset({Advance.FINISHED, Advance.UNFUNDED, Advance.ABANDONED})
+FINAL_PROGRESS_STATES = frozenset({ProjectProgress.FINISHED, ProjectProgress.UNFUNDED, ProjectProgress.ABANDONED})
 
 
-class Stage(Labelled):
-    """What a project waits for (NET-32); it is derived, never stored."""
+class ProjectStage(TextChoices):
+    """Workflow stage of a project (NET-32); derived, never stored."""
 
     RECEIVED = "received", N_("File to check")
     REVIEW = "review", N_("With the rapporteurs")
@@ -58,8 +58,8 @@ class Stage(Labelled):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Delays:
-    """Calendar days: the committee before the closing; the rapporteurs' marks and the file before the committee."""
+class ProjectLeadTimes:
+    """Hold lead times in calendar days: committee before closing; marks and file before committee."""
 
     committee_days: int = 10
     review_days: int = 7
@@ -67,32 +67,39 @@ class Delays:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Days:
-    """The last working days for the committee, for the marks of the rapporteurs, and for the complete file."""
+class ProjectDeadlines:
+    """Hold the deadlines for the committee meeting, the reviewers' marks and the complete file."""
 
     committee_on: date
     review_on: date
     file_on: date
 
 
-def counted_back(closes_on: date, delays: Delays, territory: str = "metropole", held_on: date | None = None) -> Days:
-    """Each day rolled back to a working one (NET-31); the last two from ``held_on`` once a sitting is chosen."""
+def compute_project_deadlines(
+    closes_on: date, delays: ProjectLeadTimes, territory: str = "metropole", held_on: date | None = None
+) -> ProjectDeadlines:
+    """Count deadlines back from the call's closing date, each moved to a working day (NET-31).
 
-    def before(day: date, days: int) -> date:
+    Given the meeting date ``held_on``, the review and file deadlines count back from it.
+    """
+
+    def count_back(day: date, days: int) -> date:
         return previous_working_day(day - timedelta(days=days), territory)  # type: ignore[arg-type]
 
-    committee_on = before(closes_on, delays.committee_days)
+    committee_on = count_back(closes_on, delays.committee_days)
     start = held_on or committee_on
-    return Days(
-        committee_on=committee_on, review_on=before(start, delays.review_days), file_on=before(start, delays.file_days)
+    return ProjectDeadlines(
+        committee_on=committee_on,
+        review_on=count_back(start, delays.review_days),
+        file_on=count_back(start, delays.file_days),
     )
 
 
-def label_number(year: int, rank: int) -> str:
-    """``LAB-2027-004`` (NET-36)."""
+def format_label_number(year: int, rank: int) -> str:
+    """Format a label's certificate number, such as ``LAB-2027-004`` (NET-36)."""
     return f"LAB-{year:04d}-{rank:03d}"
 
 
 def next_follow_up(since: date) -> date:
-    """A year after the opinion, or after the last news."""
+    """Return the date of the next progress report: a year after the opinion or the last report."""
     return add_months(since, 12)

@@ -1,11 +1,11 @@
-"""Labelled projects, from the file that comes in to the yearly news; one method per action."""
+"""Provide the service for labelled projects, from application to yearly follow-up."""
 
 from __future__ import annotations
 
-from secretariat.projects.service.committee import CommitteeActions
-from secretariat.projects.service.files import FileActions
-from secretariat.projects.service.papers import PaperActions
+from secretariat.projects.service.applications import ProjectApplicationActions
+from secretariat.projects.service.committee_review import ProjectCommitteeActions
+from secretariat.projects.service.project_documents import ProjectDocumentActions
 
 
-class ProjectsService(FileActions, CommitteeActions, PaperActions):
-    """Everything about projects; the parts stand beside it."""
+class ProjectsService(ProjectApplicationActions, ProjectCommitteeActions, ProjectDocumentActions):
+    """Combine the application, committee and document actions on projects."""

@@ -1,4 +1,4 @@
-"""What screens and papers read of a year."""
+"""Define the read-only data of an annual report."""
 
 from __future__ import annotations
 
@@ -7,17 +7,17 @@ from dataclasses import dataclass, field
 from datetime import date
 from typing import NamedTuple
 
-from secretariat.base.i18n import _
-from secretariat.books.rules.periods import Span
-from secretariat.reports.rules import Card, Lead, Unit
-from secretariat.reports.rules.indicators import Indicator, indicator_of
+from secretariat.accounting.rules.periods import AccountingPeriod
+from secretariat.core.i18n import _
+from secretariat.reports.rules import FigureUnit, ReportCard, SourceLineKind
+from secretariat.reports.rules.indicators import Indicator, get_indicator
 
 
-class Line(NamedTuple):
-    """One row behind a figure: ``amount`` is what it adds, ``whole`` out of how much; it leads to ``lead_id``."""
+class FigureSourceLine(NamedTuple):
+    """Hold a row that adds ``amount`` (out of ``whole``) to a figure and links to ``lead_id``."""
 
     label: str
-    lead: Lead | None = None
+    lead: SourceLineKind | None = None
     lead_id: int | None = None
     on: date | None = None
     amount: int | None = None
@@ -25,10 +25,11 @@ class Line(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Figure:
-    """A whole number in the unit of its indicator, and the same in the year compared, where that is known.
+class IndicatorFigure:
+    """Hold an integer in its indicator's unit, and the comparison year's value if known.
 
-    A rate is ``value`` out of ``whole``. ``aside`` is the small number beside a bar; ``name`` that of a kind, a place.
+    A rate is ``value`` out of ``whole``. ``aside`` is the secondary number beside a bar; ``name`` is that of the kind,
+    area, etc.
     """
 
     key: str
@@ -42,10 +43,10 @@ class Figure:
 
     @property
     def indicator(self) -> Indicator:
-        return indicator_of(self.key)
+        return get_indicator(self.key)
 
     @property
-    def unit(self) -> Unit:
+    def unit(self) -> FigureUnit:
         return self.indicator.unit
 
     @property
@@ -53,33 +54,34 @@ class Figure:
         return self.name or _(self.indicator.label)
 
 
-class Sentence(NamedTuple):
-    """What stands under a card: proposed from its figures, unless ``is_typed``."""
+class CardSentence(NamedTuple):
+    """Hold the sentence under a card; it is generated from the figures unless ``is_typed``."""
 
     text: str
     is_typed: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Report:
-    """One version of a year's report; a draft until ``frozen_on``. ``span`` ends today while the year runs.
+class AnnualReport:
+    """Hold a version of a year's report, a draft until ``frozen_on``.
 
-    ``label`` is « 2026 » or « 2026-2027 »; ``persons`` are the keys of the firms that are people or object to
-    being named, never printed. ``restated`` are the head figures that were frozen otherwise for the compared year.
+    ``span`` ends today during the year. ``label`` is « 2026 » or « 2026-2027 ». ``persons`` are the figure keys of
+    members who are individuals or object to being named; they are never printed. ``restated`` are the comparison year's
+    frozen headline figures that now differ.
     """
 
     year: int
     label: str
-    span: Span
+    span: AccountingPeriod
     is_whole: bool
     compared_year: int
     compared_label: str
     currency: str
     has_provinces: bool
-    figures: tuple[Figure, ...]
+    figures: tuple[IndicatorFigure, ...]
     persons: frozenset[str] = frozenset()
-    restated: tuple[Figure, ...] = ()
-    sentences: Mapping[Card, Sentence] = field(default_factory=dict)
+    restated: tuple[IndicatorFigure, ...] = ()
+    sentences: Mapping[ReportCard, CardSentence] = field(default_factory=dict)
     number: int = 1
     names_firms: bool = False
     counts_managers: bool = False
@@ -93,24 +95,25 @@ class Report:
         """Return whether any figure is known for the compared year."""
         return any(figure.before is not None for figure in self.figures)
 
-    def of(self, card: Card) -> tuple[Figure, ...]:
-        """The figures of a card, in order."""
+    def get_card_figures(self, card: ReportCard) -> tuple[IndicatorFigure, ...]:
+        """Return the figures of a card, in order."""
         return tuple(figure for figure in self.figures if figure.indicator.card is card)
 
-    def get(self, key: str) -> Figure | None:
-        """The figure of a key, if the year has it."""
+    def get(self, key: str) -> IndicatorFigure | None:
+        """Return the figure with this key, or None."""
         return next((figure for figure in self.figures if figure.key == key), None)
 
     def value(self, key: str) -> int:
-        """Its value; 0 without it."""
+        """Return the value of the figure with this key, or 0 if there is none."""
         return figure.value if (figure := self.get(key)) else 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Assembly:
-    """The coming general meeting that hears a year's report; ``other_file`` stands among its documents as that.
+class ReportAssembly:
+    """Describe the coming general assembly to which a year's report is presented.
 
-    It ``is_joined`` while the paper of a version stands there, bearing its day.
+    ``is_joined`` means that a version's PDF bearing the assembly's date is attached; ``other_file`` names a different
+    file attached as the report.
     """
 
     id: int
@@ -121,20 +124,20 @@ class Assembly:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ReportSheet:
-    """A report with the same days as they are counted ``today``, and the ``lines`` behind those figures, by key.
+class ReportDetail:
+    """Hold a report, its recomputation as of ``today``, and the source ``lines`` by figure key.
 
-    ``changed`` are the keys whose frozen figure is no longer today's. ``years`` (with their labels) may be chosen, the
-    latest first; ``versions`` are the numbers of this year's, with the day on which each was frozen.
+    ``changed`` lists the keys whose frozen value differs from today's. ``years`` are selectable (year, label) pairs,
+    newest first; ``versions`` are (number, freeze date) pairs.
     """
 
-    report: Report
-    today: Report
-    lines: Mapping[str, tuple[Line, ...]]
+    report: AnnualReport
+    today: AnnualReport
+    lines: Mapping[str, tuple[FigureSourceLine, ...]]
     changed: tuple[str, ...]
     years: tuple[tuple[int, str], ...]
     versions: tuple[tuple[int, date | None], ...]
-    assembly: Assembly | None
+    assembly: ReportAssembly | None
 
     @property
     def is_latest(self) -> bool:

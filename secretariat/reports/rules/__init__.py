@@ -1,21 +1,21 @@
-"""The arithmetic of a year's report: its cards, changes, shares that add up, brackets (domain 10.1, NET-5)."""
+"""Define the report's cards and units, and compute changes and shares (domain 10.1, NET-5)."""
 
 from __future__ import annotations
 
 import enum
 from collections.abc import Sequence
 
-from secretariat.base.i18n import N_, Labelled
+from secretariat.core.i18n import N_, TextChoices
 
 LONGEST_SENTENCE = 600
-COMERS = (0, 1, 6, 51)
-"""From how many participations on a member stands in each part of « Qui vient ? »."""
-SIZES = (0, 1, 10, 50, 250)
-"""From how many jobs on a member stands in each bracket."""
+ATTENDANCE_BRACKETS = (0, 1, 6, 51)
+"""Lower bounds, in participations, of the brackets of « Qui vient ? »."""
+HEADCOUNT_BRACKETS = (0, 1, 10, 50, 250)
+"""Lower bounds, in jobs, of the member size brackets."""
 
 
-class Unit(enum.Enum):
-    """What the whole number of a figure is: ``MONEY`` in hundredths, ``FULL_TIME`` minutes, a ``RATE`` of a whole."""
+class FigureUnit(enum.Enum):
+    """Unit of a figure's integer: ``MONEY`` is hundredths, ``FULL_TIME`` minutes, ``RATE`` a numerator."""
 
     COUNT = "count"
     BALANCE = "balance"
@@ -25,8 +25,8 @@ class Unit(enum.Enum):
     RATE = "rate"
 
 
-class Card(Labelled):
-    """Figures that are read together, over one sentence; in the order of the screen."""
+class ReportCard(TextChoices):
+    """Group of figures shown together above one sentence, in screen order."""
 
     HEAD = "head", N_("The year in figures")
     KINDS = "kinds", N_("Participations by kind")
@@ -50,18 +50,25 @@ class Card(Labelled):
     FUNDERS = "funders", N_("Subsidies received by funder")
 
 
-SAID = frozenset(Card) - {Card.HEAD}
-"""The cards that have a sentence."""
-FACTS = frozenset({Card.MEMBERS, Card.AUDIENCE, Card.NETWORK, Card.BODIES, Card.MONEY})
-"""Their figures are of several units: no bar compares them."""
-SHARED_OUT = frozenset({Card.PLACES, Card.SIZES, Card.CATEGORIES})
-"""Each member stands on one of their lines: their shares add up to the whole."""
-IN_OWN_ORDER = FACTS | {Card.HEAD, Card.COMERS, Card.YEARS, Card.SIZES, Card.MONTHS}
-"""All others begin with their largest figure."""
+CARDS_WITH_SENTENCE = frozenset(ReportCard) - {ReportCard.HEAD}
+FACT_CARDS = frozenset(
+    {ReportCard.MEMBERS, ReportCard.AUDIENCE, ReportCard.NETWORK, ReportCard.BODIES, ReportCard.MONEY}
+)
+"""Cards whose figures have different units, and so no bars."""
+SHARE_CARDS = frozenset({ReportCard.PLACES, ReportCard.SIZES, ReportCard.CATEGORIES})
+"""Cards on which each member counts exactly once, so that shares add up to 100 %."""
+FIXED_ORDER_CARDS = FACT_CARDS | {
+    ReportCard.HEAD,
+    ReportCard.COMERS,
+    ReportCard.YEARS,
+    ReportCard.SIZES,
+    ReportCard.MONTHS,
+}
+"""Cards with a fixed order; the others are sorted by descending value."""
 
 
-class Lead(enum.StrEnum):
-    """What a line behind a figure is."""
+class SourceLineKind(enum.StrEnum):
+    """Kind of record that a figure's source line links to."""
 
     MEMBER = "member"
     EVENT = "event"
@@ -76,26 +83,26 @@ class Lead(enum.StrEnum):
     PRESS = "press"
 
 
-def change(value: int, before: int | None) -> int | None:
-    """(value − before) / before in whole percents, a half away from zero; nothing without a positive ``before``."""
+def compute_percent_change(value: int, before: int | None) -> int | None:
+    """Return the change in whole percent, halves away from zero; None unless ``before`` is positive."""
     if before is None or before <= 0:
         return None
     size = (200 * abs(value - before) + before) // (2 * before)
     return size if value >= before else -size
 
 
-def shares(values: Sequence[int]) -> list[int]:
-    """Each value in thousandths of their sum, adding up to 1 000: the largest remainders get what is missing."""
+def compute_per_mille_shares(values: Sequence[int]) -> list[int]:
+    """Return each value's share in thousandths, rounded by largest remainder to total 1,000."""
     whole = sum(values)
     if not whole:
         return [0] * len(values)
-    found = [1000 * value // whole for value in values]
-    by_remainder = sorted(range(len(values)), key=lambda at: -(1000 * values[at] % whole))
-    for at in by_remainder[: 1000 - sum(found)]:
-        found[at] += 1
-    return found
+    per_mille = [1000 * value // whole for value in values]
+    by_remainder = sorted(range(len(values)), key=lambda index: -(1000 * values[index] % whole))
+    for index in by_remainder[: 1000 - sum(per_mille)]:
+        per_mille[index] += 1
+    return per_mille
 
 
-def bracket(count: int, bounds: Sequence[int]) -> int:
-    """The largest of some ascending bounds, the first of them 0, that a count reaches."""
+def find_bracket_bound(count: int, bounds: Sequence[int]) -> int:
+    """Return the largest bound that does not exceed ``count``; the bounds must include 0."""
     return max(bound for bound in bounds if bound <= count)

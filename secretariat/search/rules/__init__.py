@@ -1,14 +1,14 @@
-"""The groups of answers, and the order in which they are shown."""
+"""Define the groups of search results and their ranking."""
 
 from __future__ import annotations
 
 import enum
 
-from secretariat.base.i18n import N_, Labelled
+from secretariat.core.i18n import N_, TextChoices
 
 
-class Group(Labelled):
-    """What was found, in the usual order."""
+class SearchGroup(TextChoices):
+    """Category of search results, in default order."""
 
     PHONES = "phones", N_("This number")
     ACTIONS = "actions", N_("Actions")
@@ -22,36 +22,39 @@ class Group(Labelled):
     DOCUMENTS = "documents", N_("Documents")
 
 
-class Fit(enum.IntEnum):
-    """How well an answer fits, the best first."""
+class MatchQuality(enum.IntEnum):
+    """Quality of a match, best first."""
 
-    IS = 0  # its name, its number or its day is all that was typed
-    NAMED = 1  # its name holds the words
-    QUOTED = 2  # its text holds several, just as they were typed
-    SAYS = 3  # its text holds them
-    NEAR = 4  # it holds words of the same meaning
+    IS = 0  # the query is exactly the name, number or date
+    NAMED = 1  # the name contains the words
+    QUOTED = 2  # the text contains the words as a phrase
+    SAYS = 3  # the text contains the words
+    NEAR = 4  # the entry contains synonyms
 
 
-class Standing(enum.IntEnum):
-    """Who comes first among equal answers."""
+class SearchRank(enum.IntEnum):
+    """Order of results with the same match quality."""
 
     PRESENT = 0
-    FORMER = 1  # left, or a guest
-    PUT_AWAY = 2  # last whatever fits, and greyed
+    FORMER = 1  # a former member or contact, or a guest
+    PUT_AWAY = 2  # archived: always last, and greyed out
 
 
-_USUAL = {group: at for at, group in enumerate(Group)}
-_FIRST = (Group.PHONES, Group.ACTIONS, Group.PEOPLE)
+_DEFAULT_ORDER = {group: index for index, group in enumerate(SearchGroup)}
+_PRIORITY_GROUPS = (SearchGroup.PHONES, SearchGroup.ACTIONS, SearchGroup.PEOPLE)
 
 
-def rank_of(group: Group, fit: Fit) -> tuple[int, int]:
-    """Where a group stands whose best answer fits so: the usual order, but what is called as was typed comes before
-    what only speaks of it. « règlement intérieur » is a document before it is a word of twenty minutes."""
-    usual = _USUAL[group]
-    if group is Group.ACTIONS:
-        return (0 if fit <= Fit.NAMED else 2, usual)
-    if fit <= Fit.NAMED and group in _FIRST:
-        return (1, usual)
-    if fit <= Fit.NAMED and group in (Group.OCCASIONS, Group.WORKS, Group.DOCUMENTS):
-        return (3, usual)
-    return (4 if fit <= Fit.QUOTED else 5, usual)
+def compute_group_rank(group: SearchGroup, quality: MatchQuality) -> tuple[int, int]:
+    """Return the sort key of a result group, given the quality of its best match.
+
+    Title matches come before text matches: « règlement intérieur » lists that document before the minutes that mention
+    it.
+    """
+    default_rank = _DEFAULT_ORDER[group]
+    if group is SearchGroup.ACTIONS:
+        return (0 if quality <= MatchQuality.NAMED else 2, default_rank)
+    if quality <= MatchQuality.NAMED and group in _PRIORITY_GROUPS:
+        return (1, default_rank)
+    if quality <= MatchQuality.NAMED and group in (SearchGroup.OCCASIONS, SearchGroup.WORKS, SearchGroup.DOCUMENTS):
+        return (3, default_rank)
+    return (4 if quality <= MatchQuality.QUOTED else 5, default_rank)

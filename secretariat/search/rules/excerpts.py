@@ -1,4 +1,4 @@
-"""What is shown of a text that was found: the sentence that answers, those around it, and the words to mark."""
+"""Extract the matching sentence of a search result and highlight the query's words."""
 
 from __future__ import annotations
 
@@ -6,79 +6,85 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 
-from secretariat.search.rules.questions import Question
-from secretariat.search.rules.words import spans
+from secretariat.search.rules.query_parser import SearchQuery
+from secretariat.search.rules.tokenizer import find_token_spans
 
-# « M. Besson » and « 2. Budget » go on behind their points.
-_ENDS = re.compile(r"(?<=[.!?…])(?<!\bM\.)(?<!\bMM\.)(?<!\bart\.)(?<!^\d\.)(?<!^\d\d\.)\s+(?![a-zà-ÿ»])|\s*\n\s*", re.M)
+# The full stops in « M. Besson » and « 2. Budget » do not end a sentence.
+_SENTENCE_END = re.compile(
+    r"(?<=[.!?…])(?<!\bM\.)(?<!\bMM\.)(?<!\bart\.)(?<!^\d\.)(?<!^\d\d\.)\s+(?![a-zà-ÿ»])|\s*\n\s*", re.M
+)
 _MARKDOWN = re.compile(r"\\(.)|^ *(?:#+|>+|[-+*]) +|^[ |:-]+$|[*`]+|(?<!\w)_+|_+(?!\w)", re.M)
 _CELLS = re.compile(r"^\| *| *\|$|( *\| *)", re.M)
-_HOUR = re.compile(r"\[[\d\sh:]+\]")
-_BEFORE = 40  # letters of a line that may stand before the first word sought
-_LINE = 200
+_TIMESTAMP = re.compile(r"\[[\d\sh:]+\]")
+_LEAD_LENGTH = 40  # characters kept before the first match
+_MAX_LINE_LENGTH = 200
 
 Span = tuple[int, int]
 
 
 @dataclass(frozen=True, slots=True)
-class Marked:
-    """A text, and from where to where the words sought stand in it."""
+class HighlightedText:
+    """Hold a text and the (start, end) offsets of the matches in it."""
 
     text: str
     marks: tuple[Span, ...] = ()
 
 
-def marked(text: str, question: Question) -> Marked:
-    """A text with the words of a question; of a number that is only begun, the figures that were typed."""
-    marks, (whole, begun), dialled = [], question.sought, question.dialled
-    for start, end, token in spans(text):
-        if not (token in whole or token.startswith(begun) or (dialled and token.endswith(dialled))):
+def highlight_matches(text: str, query: SearchQuery) -> HighlightedText:
+    """Locate the query's words in a text; in a partly typed number, only the typed digits."""
+    marks, (exact, prefixes), dialled = [], query.highlight_terms, query.phone_digits
+    for start, end, token in find_token_spans(text):
+        if not (token in exact or token.startswith(prefixes) or (dialled and token.endswith(dialled))):
             continue
-        word = next((each for each in question.words if each.finds(token)), None) if token.isdigit() else None
+        word = (
+            next((candidate for candidate in query.words if candidate.matches(token)), None)
+            if token.isdigit()
+            else None
+        )
         if word is not None:
-            ends = [at + 1 for at in range(start, end) if text[at].isdigit()]
+            ends = [index + 1 for index in range(start, end) if text[index].isdigit()]
             typed = ends[: len(ends) - len(token) + len(word.text)]
             marks.append((start, typed[-1] if typed and token != word.text else end))
         else:
             marks.append((start, end))
-    return Marked(text, tuple(marks))
+    return HighlightedText(text, tuple(marks))
 
 
-def sentences(text: str) -> list[str]:
-    """The sentences of a text; the end of a line ends one."""
-    return [each for each in _ENDS.split(text) if each]
+def split_sentences(text: str) -> list[str]:
+    """Split a text into sentences; a line break also ends one."""
+    return [sentence for sentence in _SENTENCE_END.split(text) if sentence]
 
 
-def best_sentence(said: list[str], question: Question) -> int:
-    """Which of the sentences holds most of the words sought; the first among equals."""
-    if len(said) < 2:
+def find_best_sentence(candidates: list[str], query: SearchQuery) -> int:
+    """Return the index of the first sentence with the most query words."""
+    if len(candidates) < 2:
         return 0
 
-    def held(at: int) -> tuple[int, bool]:
-        there = {token for _start, _end, token in spans(said[at])}
-        return sum(any(map(word.finds, there)) for word in question.words), not there.isdisjoint(question.near_words)
+    def score(index: int) -> tuple[int, bool]:
+        present = {token for _start, _end, token in find_token_spans(candidates[index])}
+        return sum(any(map(word.matches, present)) for word in query.words), not present.isdisjoint(query.synonym_words)
 
-    return max(range(len(said)), key=held)
+    return max(range(len(candidates)), key=score)
 
 
-def line_of(sentence: str, question: Question) -> Marked:
-    """A sentence for one line: from a little before the first word sought."""
-    whole = marked(sentence, question)
-    first = whole.marks[0][0] if whole.marks else 0
-    start = sentence.find(" ", first - _BEFORE, first) + 1 if first > _BEFORE * 3 // 2 else 0
+def build_excerpt(sentence: str, query: SearchQuery) -> HighlightedText:
+    """Shorten a sentence to one highlighted line that starts shortly before the first match."""
+    highlighted = highlight_matches(sentence, query)
+    first = highlighted.marks[0][0] if highlighted.marks else 0
+    start = sentence.find(" ", first - _LEAD_LENGTH, first) + 1 if first > _LEAD_LENGTH * 3 // 2 else 0
     lead = "… " if start else ""
     shift = len(lead) - start
-    marks = tuple((begin + shift, end + shift) for begin, end in whole.marks if end <= start + _LINE)
-    return Marked(lead + sentence[start : start + _LINE], marks)
+    marks = tuple((begin + shift, end + shift) for begin, end in highlighted.marks if end <= start + _MAX_LINE_LENGTH)
+    return HighlightedText(lead + sentence[start : start + _MAX_LINE_LENGTH], marks)
 
 
-def paragraphs(markdown: str) -> Iterator[tuple[str, str]]:
-    """The paragraphs of minutes as they are read, each behind the item that it stands under; an item is one too."""
+def iter_plain_paragraphs(markdown: str) -> Iterator[tuple[str, str]]:
+    """Yield (heading, plain text) for each paragraph of Markdown minutes, headings included."""
     heading = ""
     for block in re.split(r"\n\s*\n|\n(?=#)", markdown):
-        text = _MARKDOWN.sub(lambda found: found[1] or "", block).strip()
-        text = _CELLS.sub(lambda found: " · " if found[1] else "", text) if "|" in text else text
-        if text and not _HOUR.fullmatch(text):
+        text = _MARKDOWN.sub(lambda match: match[1] or "", block).strip()
+        text = _CELLS.sub(lambda match: " · " if match[1] else "", text) if "|" in text else text
+        if text and not _TIMESTAMP.fullmatch(text):
             if block.lstrip().startswith(("# ", "## ")):
                 heading = text.partition("\n")[0]
             yield heading, text

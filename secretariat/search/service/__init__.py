@@ -1,4 +1,4 @@
-"""Answers from an index in memory, which is brought up to date by what the journal says has changed."""
+"""Search an in-memory index that is kept up to date from the journal."""
 
 from __future__ import annotations
 
@@ -12,209 +12,252 @@ from itertools import chain, islice
 
 from sqlalchemy.orm import Session
 
-from secretariat.association.actions import Actions
-from secretariat.base.errors import NotFound, SecretariatError
-from secretariat.base.i18n import language
-from secretariat.base.progress import Progress
-from secretariat.directory.places import Place
-from secretariat.search import reads
-from secretariat.search.reads import callers, written
-from secretariat.search.rows import Answer, Answers, Passage, ToKnow
-from secretariat.search.rules import Fit, Group, rank_of
-from secretariat.search.rules.questions import Question, question_of
-from secretariat.search.rules.words import SLIPS_FROM
-from secretariat.search.service.index import Index
-from secretariat.store.attachments import content_of, keep_text
-from secretariat.store.store import Store
+from secretariat.association.actions import BaseService
+from secretariat.core.errors import NotFoundError, SecretariatError
+from secretariat.core.i18n import get_language
+from secretariat.core.progress import Progress
+from secretariat.db.attachments import load_attachment_content, store_attachment_text
+from secretariat.db.store import Store
+from secretariat.overview.routes import Route
+from secretariat.search import queries
+from secretariat.search.queries import activity_and_documents, caller_briefing
+from secretariat.search.rows import CallerBriefingLine, SearchEntry, SearchResult, SearchResults
+from secretariat.search.rules import MatchQuality, SearchGroup, compute_group_rank
+from secretariat.search.rules.query_parser import SearchQuery, parse_search_query
+from secretariat.search.rules.tokenizer import MIN_TYPO_LENGTH
+from secretariat.search.service.fts_index import SearchIndex
 
-EACH = 5
-"""Answers of one group, unless more are asked for."""
+RESULTS_PER_GROUP = 5
+"""Default number of results in each group."""
 
-_GROUPS = tuple(group for group in Group if group is not Group.ACTIONS)
-_GUESSES = 3  # of each word that may be a slip
-_DOCUMENTS_AT_ONCE = 10
+_GROUPS = tuple(group for group in SearchGroup if group is not SearchGroup.ACTIONS)
+_MAX_CORRECTIONS = 3  # per possibly mistyped word
+_DOCUMENT_BATCH_SIZE = 10
 _log = logging.getLogger(__name__)
 
 
 @dataclass
-class _Known:
-    """All that is held of the file, for one day and one language; ``tables`` are those of each fresh source."""
+class _IndexState:
+    """Hold the index for one date and language; ``tables`` lists the tables of each up-to-date source."""
 
     stamp: tuple[date, str]
-    index: Index
+    index: SearchIndex
     entries: frozenset[int] = frozenset()
     tables: dict[object, set[str]] = field(default_factory=dict)
-    lately: list[Place] = field(default_factory=list)
-    unkept: dict[str, list[str]] = field(default_factory=dict)  # texts of documents that the file could not take
-    unread: list[str] = field(default_factory=list)
+    recent_routes: list[Route] = field(default_factory=list)
+    # extracted texts, in case the database cannot store them
+    unsaved_texts: dict[str, list[str]] = field(default_factory=dict)
+    pending_digests: list[str] = field(default_factory=list)
 
 
-class SearchService(Actions):
-    """Finds what was written anywhere. It records no action, and never makes another one wait."""
+class SearchService(BaseService):
+    """Search the whole database, without writing journal entries or blocking other actions."""
 
     def __init__(self, store: Store) -> None:
         super().__init__(store)
-        self._known: _Known | None = None
-        self._opened: list[Place] = []
-        self._turn = threading.Lock()
-        self._under_way = Progress()
+        self._state: _IndexState | None = None
+        self._opened: list[Route] = []
+        self._update_lock = threading.Lock()
+        self._current_progress = Progress()
 
-    def find(self, text: str, *, group: Group | None = None, most: int = EACH) -> Answers:
-        """What answers a text in the file as it is now; see :meth:`answer`."""
-        self.catch_up()
-        self.read_documents()
-        return self.answer(text, group=group, most=most)
+    def find(self, text: str, *, group: SearchGroup | None = None, limit: int = RESULTS_PER_GROUP) -> SearchResults:
+        """Update the index, including document texts, then search it like ``search_index``."""
+        self.update_index()
+        self.extract_document_texts()
+        return self.search_index(text, group=group, limit=limit)
 
-    def answer(self, text: str, *, group: Group | None = None, most: int = EACH, may_guess: bool = True) -> Answers:
-        """The ``most`` fitting passages of each group, or of one, among those read so far; it reads no table.
+    def search_index(
+        self,
+        text: str,
+        *,
+        group: SearchGroup | None = None,
+        limit: int = RESULTS_PER_GROUP,
+        allow_correction: bool = True,
+    ) -> SearchResults:
+        """Return the best ``limit`` results of each group, or of one, without reading the database.
 
-        Where there are none and it ``may_guess``: those of a word one slip away, or of all the words but one.
+        If nothing matches and ``allow_correction`` is set, retry with a typo corrected or one word dropped.
         """
-        question, known = question_of(text), self._known
-        if known is None or not question.terms:
-            return Answers(question=question)
-        for each in chain([question], _guesses(question, known.index) if may_guess else ()):
-            if sections := known.index.sections(each, [one for one in _GROUPS if group in (None, one)], most):
-                ranks = {one.group: rank_of(one.group, one.answers[0].fit) for one in sections}
-                sections.sort(key=lambda one: ranks[one.group])
-                # « 0047 » is the member of that number; typed in pairs, it is a telephone.
-                if each.dialled == text.strip():
-                    sections.sort(key=lambda one: not (one.group is Group.PEOPLE and one.answers[0].fit is Fit.IS))
-                return Answers(question=each, sections=tuple(sections), instead="" if each is question else each.text)
-        return Answers(question=question)
+        query, state = parse_search_query(text), self._state
+        if state is None or not query.terms:
+            return SearchResults(query=query)
+        for candidate in chain([query], _iter_corrections(query, state.index) if allow_correction else ()):
+            if sections := state.index.search(
+                candidate, [search_group for search_group in _GROUPS if group in (None, search_group)], limit
+            ):
+                ranks = {
+                    section.group: compute_group_rank(section.group, section.results[0].quality) for section in sections
+                }
+                sections.sort(key=lambda section: ranks[section.group])
+                # « 0047 » is first a member number; typed in pairs, it is first a phone number.
+                if candidate.phone_digits == text.strip():
+                    sections.sort(
+                        key=lambda section: (
+                            not (section.group is SearchGroup.PEOPLE and section.results[0].quality is MatchQuality.IS)
+                        )
+                    )
+                return SearchResults(
+                    query=candidate,
+                    sections=tuple(sections),
+                    corrected_text="" if candidate is query else candidate.text,
+                )
+        return SearchResults(query=query)
 
-    def recent(self) -> tuple[Answer, ...]:
-        """The records last opened from here, then those last worked on."""
-        if (known := self._known) is None:
+    def recent_results(self) -> tuple[SearchResult, ...]:
+        """Return the records last opened from the search, then the most recently changed ones."""
+        if (state := self._state) is None:
             return ()
-        held = filter(None, map(known.index.record, dict.fromkeys((*self._opened, *known.lately))))
-        return tuple(Answer(each, question_of(""), each.group, Fit.IS) for each in islice(held, EACH))
+        entries = filter(None, map(state.index.find_by_route, dict.fromkeys((*self._opened, *state.recent_routes))))
+        return tuple(
+            SearchResult(entry, parse_search_query(""), entry.group, MatchQuality.IS)
+            for entry in islice(entries, RESULTS_PER_GROUP)
+        )
 
-    def remember(self, place: Place) -> None:
-        """An answer was opened."""
-        self._opened = [place, *self._opened[: 4 * EACH]]
+    def record_opened(self, route: Route) -> None:
+        """Add an opened result to the recent records."""
+        self._opened = [route, *self._opened[: 4 * RESULTS_PER_GROUP]]
 
-    def sequel(self, answer: Answer) -> Answer | None:
-        """What came of a sentence of the minutes: the first decision since then that answers the same question."""
-        if self._known is None or answer.group is not Group.MINUTES or (day := answer.passage.day) is None:
+    def find_follow_up_decision(self, result: SearchResult) -> SearchResult | None:
+        """Return the first decision on or after a minutes result that matches the same query, or None."""
+        if self._state is None or result.group is not SearchGroup.MINUTES or (day := result.entry.day) is None:
             return None
-        sections = self._known.index.sections(answer.question, (Group.DECISIONS,), 10 * EACH)
-        since = [each for one in sections for each in one.answers if (each.passage.day or day) >= day]
-        return min(since, key=lambda each: each.passage.day or day, default=None)
+        sections = self._state.index.search(result.query, (SearchGroup.DECISIONS,), 10 * RESULTS_PER_GROUP)
+        later = [decision for section in sections for decision in section.results if (decision.entry.day or day) >= day]
+        return min(later, key=lambda decision: decision.entry.day or day, default=None)
 
-    def to_know(self, party_id: int, person_id: int | None = None) -> tuple[ToKnow, ...]:
-        """What to know of a member, or of one of its contacts, before answering the telephone."""
+    def caller_briefing(self, party_id: int, person_id: int | None = None) -> tuple[CallerBriefingLine, ...]:
+        """Return the facts to know when a member, or its contact ``person_id``, phones."""
         with self._store.read() as unit:
-            return callers.to_know(unit.session, party_id, person_id, self._store.clock.now(), self._today(unit))
+            return caller_briefing.load_caller_briefing(
+                unit.session, party_id, person_id, self._store.clock.now(), self._today(unit)
+            )
 
-    def content(self, digest: str) -> bytes:
-        """The bytes of a document that was found. Raises ``NotFound``."""
+    def document_content(self, digest: str) -> bytes:
+        """Return the bytes of a stored document. Raises ``NotFoundError`` for an unknown digest."""
         with self._store.read() as unit:
-            return content_of(unit.session, digest)
+            return load_attachment_content(unit.session, digest)
 
-    # Following the file
+    # Index maintenance
 
-    def catch_up(self, progress: Progress | None = None) -> int:
-        """Read the sources again whose tables were written since, by whoever; how many documents are still unread.
+    def update_index(self, progress: Progress | None = None) -> int:
+        """Reindex the sources whose tables changed; return the number of documents still to extract.
 
-        ``progress`` hears of each source that is done. Raises ``Cancelled``; the next call goes on from there.
+        ``progress`` is updated after each source. If it is cancelled, the next call resumes from there.
         """
-        with self._turn:
-            self._under_way = progress = progress or Progress()
-            known = self._look()
-            now, today = self._store.clock.now(), known.stamp[0]
-            for done, source in enumerate(reads.SOURCES):
-                if source not in known.tables:
-                    self._read(known, source, lambda session: source(session, now, today), progress)  # noqa: B023
+        with self._update_lock:
+            self._current_progress = progress = progress or Progress()
+            state = self._invalidate_changed_sources()
+            now, today = self._store.clock.now(), state.stamp[0]
+            for done, source in enumerate(queries.SOURCES):
+                if source not in state.tables:
+                    self._index_source(state, source, lambda session: source(session, now, today), progress)  # noqa: B023
                     progress.update(done + 1, done + 1)
-            if written.documents not in known.tables:
-                self._read(known, written.documents, partial(_documents, known), progress)
-            return len(known.unread)
+            if activity_and_documents.iter_document_entries not in state.tables:
+                self._index_source(
+                    state, activity_and_documents.iter_document_entries, partial(_iter_documents, state), progress
+                )
+            return len(state.pending_digests)
 
-    def _look(self) -> _Known:
-        """Take for old whatever came from a table that was written since the last look."""
+    def _invalidate_changed_sources(self) -> _IndexState:
+        """Mark sources as outdated if their tables changed since the last call, and return the state."""
         with self._store.read() as unit:
-            stamp, known = (self._today(unit), language()), self._known
-            if known is None or known.stamp != stamp:
-                known = self._known = _Known(stamp, Index(stamp[0]))
-            entries = reads.latest_entries(unit.session, known.entries)
-            if news := entries - known.entries:
-                changed = reads.tables_changed(unit.session, news) if known.tables else set()
-                known.tables = {source: read for source, read in known.tables.items() if read.isdisjoint(changed)}
-                known.entries, known.lately = entries, reads.lately_changed(unit.session)
-            return known
+            stamp, state = (self._today(unit), get_language()), self._state
+            if state is None or state.stamp != stamp:
+                state = self._state = _IndexState(stamp, SearchIndex(stamp[0]))
+            entries = queries.load_recent_journal_ids(unit.session, state.entries)
+            if new_entries := entries - state.entries:
+                changed = queries.load_changed_tables(unit.session, new_entries) if state.tables else set()
+                state.tables = {
+                    source: source_tables
+                    for source, source_tables in state.tables.items()
+                    if source_tables.isdisjoint(changed)
+                }
+                state.entries, state.recent_routes = entries, queries.load_recently_changed_routes(unit.session)
+            return state
 
-    def _read(
-        self, known: _Known, source: object, read: Callable[[Session], Iterable[Passage]], progress: Progress
+    def _index_source(
+        self, state: _IndexState, source: object, read: Callable[[Session], Iterable[SearchEntry]], progress: Progress
     ) -> None:
         tables: set[str] = set()
-        with self._store.readings.noted(progress, tables), self._store.read() as unit:
-            known.index.replace(source, read(unit.session), self._store.readings.go_on)
-        known.tables[source] = tables
+        with self._store.readings.track(progress, tables), self._store.read() as unit:
+            state.index.replace_source(source, read(unit.session), self._store.readings.check_cancelled)
+        state.tables[source] = tables
 
-    def read_documents(self, progress: Progress | None = None, *, is_all: bool = True) -> int:
-        """Read the text of the documents that :meth:`catch_up` left, all or a few; how many are left then.
+    def extract_document_texts(self, progress: Progress | None = None, *, is_all: bool = True) -> int:
+        """Extract and index the text of all pending documents, or of a batch; return how many remain.
 
-        Each is read once, in a process apart, and its text is kept beside it. Raises ``Cancelled``.
+        Each document is parsed once, in a sandbox process, and its text is stored. Can be cancelled through
+        ``progress``.
         """
-        from secretariat.interchange.paper_texts import open_documents
+        from secretariat.formats.text_extraction import extract_document_pages
 
-        with self._turn:
-            self._under_way = progress = progress or Progress()
-            if (known := self._known) is None or not known.unread:
+        with self._update_lock:
+            self._current_progress = progress = progress or Progress()
+            if (state := self._state) is None or not state.pending_digests:
                 return 0
-            digests = known.unread[: None if is_all else _DOCUMENTS_AT_ONCE]
-            for digest, pages in zip(digests, open_documents(map(self._bytes, digests), progress), strict=True):
-                self._keep(known, digest, pages)
-            self._read(known, written.documents, partial(_documents, known), progress)
-            return len(known.unread)
+            digests = state.pending_digests[: None if is_all else _DOCUMENT_BATCH_SIZE]
+            for digest, pages in zip(
+                digests, extract_document_pages(map(self._load_content_or_empty, digests), progress), strict=True
+            ):
+                self._save_text(state, digest, pages)
+            self._index_source(
+                state, activity_and_documents.iter_document_entries, partial(_iter_documents, state), progress
+            )
+            return len(state.pending_digests)
 
-    def _bytes(self, digest: str) -> bytes:
+    def _load_content_or_empty(self, digest: str) -> bytes:
         try:
-            return self.content(digest)
-        except NotFound:
+            return self.document_content(digest)
+        except NotFoundError:
             return b""
 
-    def _keep(self, known: _Known, digest: str, pages: list[str]) -> None:
-        known.unkept[digest] = pages
+    def _save_text(self, state: _IndexState, digest: str, pages: list[str]) -> None:
+        state.unsaved_texts[digest] = pages
         if not self._store.is_read_only:
             try:
                 with self._store.write("") as unit:
-                    keep_text(unit.session, digest, pages)
-            except SecretariatError as error:  # a full disk is told by the next action, not by a search
+                    store_attachment_text(unit.session, digest, pages)
+            # the next user action reports a full disk; a search should not
+            except SecretariatError as error:
                 _log.warning("the text of a document was not kept: %s", type(error).__name__)
 
-    def forget(self) -> None:
-        """Drop all that is held, whatever the journal says; the next question reads the file anew."""
-        self.end()
-        self._known, self._opened = None, []
+    def clear_index(self) -> None:
+        """Drop the index and the recent records; the next update reloads everything."""
+        self.stop_indexing()
+        self._state, self._opened = None, []
 
-    def end(self) -> None:
-        """Stop the reading that is under way in another thread, and wait for it."""
-        self._under_way.cancel()
-        with self._turn:
+    def stop_indexing(self) -> None:
+        """Cancel any indexing in another thread and wait for it to stop."""
+        self._current_progress.cancel()
+        with self._update_lock:
             pass
 
 
-def _documents(known: _Known, session: Session) -> Iterator[Passage]:
-    texts = known.unkept | written.texts_kept(session)
-    unread: dict[str, None] = {}
-    for passage in written.documents(session, texts):
+def _iter_documents(state: _IndexState, session: Session) -> Iterator[SearchEntry]:
+    texts = state.unsaved_texts | activity_and_documents.load_extracted_texts(session)
+    pending: dict[str, None] = {}
+    for passage in activity_and_documents.iter_document_entries(session, texts):
         if passage.file is not None and passage.file.digest not in texts:
-            unread[passage.file.digest] = None
+            pending[passage.file.digest] = None
         yield passage
-    known.unread = list(unread)
+    state.pending_digests = list(pending)
 
 
-def _guesses(question: Question, index: Index) -> Iterator[Question]:
-    """What may have been meant: one word with one letter otherwise; of three words and more, all but one."""
-    words = [word.text for word in question.words]
-    if not all(word.is_open for word in question.words):
+def _iter_corrections(query: SearchQuery, index: SearchIndex) -> Iterator[SearchQuery]:
+    """Yield queries with one typo corrected, then, from three words on, with one word dropped."""
+    words = [word.text for word in query.words]
+    if not all(word.is_open for word in query.words):
         return
-    for at, word in enumerate(words):
-        for other in index.meant(word)[:_GUESSES] if len(word) >= SLIPS_FROM and word.isalpha() else ():
-            yield question_of(" ".join((*words[:at], other, *words[at + 1 :])))
-    # One that is nowhere goes first, then the one that tells least.
-    times = [index.times_held(word) for word in words] if words[2:] else []
-    for at in sorted(range(len(times)), key=lambda at: (times[at] > 0, -times[at])):
-        yield question_of(" ".join((*words[:at], *words[at + 1 :])))
+    for position, word in enumerate(words):
+        for other in (
+            index.suggest_corrections(word)[:_MAX_CORRECTIONS]
+            if len(word) >= MIN_TYPO_LENGTH and word.isalpha()
+            else ()
+        ):
+            yield parse_search_query(" ".join((*words[:position], other, *words[position + 1 :])))
+    # Drop unknown words first, then the most frequent ones.
+    frequencies = [index.get_word_frequency(word) for word in words] if words[2:] else []
+    for position in sorted(
+        range(len(frequencies)), key=lambda position: (frequencies[position] > 0, -frequencies[position])
+    ):
+        yield parse_search_query(" ".join((*words[:position], *words[position + 1 :])))

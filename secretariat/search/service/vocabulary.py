@@ -1,4 +1,4 @@
-"""Which words the index ever held, and in which groups: one that lacks a word of a question is not asked."""
+"""Track which groups contain each indexed word, to skip groups that cannot match a query."""
 
 from __future__ import annotations
 
@@ -7,84 +7,89 @@ from collections import Counter
 from collections.abc import Iterable
 from functools import cache
 
-from secretariat.search.rules import Group
-from secretariat.search.rules.expressions import Held
-from secretariat.search.rules.questions import Question
-from secretariat.search.rules.words import forms, slips
+from secretariat.search.rules import SearchGroup
+from secretariat.search.rules.fts_expressions import QueryCoverage
+from secretariat.search.rules.query_parser import SearchQuery
+from secretariat.search.rules.tokenizer import generate_typos, generate_word_forms
 
-# Where a word stands is one number: a bit for each group, then again for its titles, then for its whole names.
-_BIT = {group: 1 << at for at, group in enumerate(Group)}
-_TITLE, _WHOLE = len(_BIT), 2 * len(_BIT)
+# A word's locations are a bit mask: one bit per group for any column, for titles, and for whole names.
+_BIT = {group: 1 << index for index, group in enumerate(SearchGroup)}
+_TITLE_SHIFT, _WHOLE_SHIFT = len(_BIT), 2 * len(_BIT)
 _EVERYWHERE = -1
-_LOOKED_AT = 24  # words of one beginning; where there are more, it may be anywhere
+_MAX_PREFIX_SCAN = 24  # a prefix of more words than this is assumed to occur everywhere
 
 
-class Vocabulary:
-    """Nothing is forgotten: a word that is gone only costs a question that finds nothing."""
+class SearchVocabulary:
+    """Record every word ever indexed; an obsolete word only costs a query without results."""
 
     def __init__(self) -> None:
-        self.times: Counter[str] = Counter()
-        self._where: dict[str, int] = {}
-        self._in_order: list[str] = []
+        self.frequencies: Counter[str] = Counter()
+        self._masks: dict[str, int] = {}
+        self._sorted_words: list[str] = []
 
-    def add(self, group: Group, wholes: list[str], titles: list[str], others: list[str]) -> None:
-        """A group has these folded words from now on: as whole names or numbers, in titles, elsewhere."""
-        where, bit = self._where, _BIT[group]
-        for words, bits in ((wholes, bit << _WHOLE), (titles, bit | bit << _TITLE), (others, bit)):
+    def add(self, group: SearchGroup, wholes: list[str], titles: list[str], others: list[str]) -> None:
+        """Record a group's normalised words: whole names or numbers, title words and other words."""
+        masks, bit = self._masks, _BIT[group]
+        for words, bits in ((wholes, bit << _WHOLE_SHIFT), (titles, bit | bit << _TITLE_SHIFT), (others, bit)):
             for word in set(words):
-                where[word] = where.get(word, 0) | bits
-        self.times.update(titles + others)
+                masks[word] = masks.get(word, 0) | bits
+        self.frequencies.update(titles + others)
 
     def sort(self) -> None:
-        """After adding: until then any beginning may be anywhere."""
-        if len(self._in_order) < len(self._where):
-            self._in_order = sorted([*self._in_order, *list(self._where)[len(self._in_order) :]])
+        """Sort newly added words for prefix lookup; until then any prefix is assumed to occur everywhere."""
+        if len(self._sorted_words) < len(self._masks):
+            self._sorted_words = sorted([*self._sorted_words, *list(self._masks)[len(self._sorted_words) :]])
 
-    def held(self, question: Question) -> Held:
-        """Where the terms of a question are: begun, with another ending or by a synonym."""
-        longer = {word.text: self._longer(word.text) for word in question.typed}
+    def compute_coverage(self, query: SearchQuery) -> QueryCoverage:
+        """Estimate which groups contain the query's terms, as prefixes, inflections or synonyms."""
+        prefix_masks = {word.text: self._compute_prefix_mask(word.text) for word in query.typed}
         with_all, with_any = _EVERYWHERE, 0
-        for term in question.terms:
-            own = _EVERYWHERE
+        for term in query.terms:
+            term_mask = _EVERYWHERE
             for word in term.words:
-                own &= self._of_any(word.forms | {word.text}) | longer.get(word.text, _EVERYWHERE)
+                term_mask &= self._combine_masks(word.forms | {word.text}) | prefix_masks.get(word.text, _EVERYWHERE)
             for first, *others in term.synonyms:
-                near = self._of_any(forms(first))
-                for each in others:
-                    near &= self._where.get(each, 0)
-                own |= near
-            with_all, with_any = with_all & own, with_any | own
-        whole = self._where.get(question.whole, 0) >> _WHOLE
-        with_all |= _EVERYWHERE if question.day else whole
-        with_all = with_all & ~_BIT[Group.PHONES] | (_BIT[Group.PHONES] if question.dialled else 0)
-        begun = [word for word, where in longer.items() if where]
-        return Held(self.times.keys(), begun, *map(_groups, (with_all, with_any >> _TITLE | whole, whole)))
+                synonym_mask = self._combine_masks(generate_word_forms(first))
+                for other in others:
+                    synonym_mask &= self._masks.get(other, 0)
+                term_mask |= synonym_mask
+            with_all, with_any = with_all & term_mask, with_any | term_mask
+        whole = self._masks.get(query.concatenated, 0) >> _WHOLE_SHIFT
+        with_all |= _EVERYWHERE if query.day else whole
+        with_all = with_all & ~_BIT[SearchGroup.PHONES] | (_BIT[SearchGroup.PHONES] if query.phone_digits else 0)
+        prefixes = [word for word, mask in prefix_masks.items() if mask]
+        return QueryCoverage(
+            self.frequencies.keys(), prefixes, *map(_decode_groups, (with_all, with_any >> _TITLE_SHIFT | whole, whole))
+        )
 
-    def _of_any(self, words: Iterable[str]) -> int:
-        found = 0
-        for word in self._where.keys() & words:
-            found |= self._where[word]
-        return found
+    def _combine_masks(self, words: Iterable[str]) -> int:
+        mask = 0
+        for word in self._masks.keys() & words:
+            mask |= self._masks[word]
+        return mask
 
-    def _longer(self, word: str) -> int:
-        if len(self._in_order) < len(self._where):
+    def _compute_prefix_mask(self, word: str) -> int:
+        if len(self._sorted_words) < len(self._masks):
             return _EVERYWHERE
-        found, at = 0, bisect_left(self._in_order, word + " ")
-        for each in self._in_order[at : at + _LOOKED_AT]:
-            if not each.startswith(word):
-                return found
-            found |= self._where[each]
-        return _EVERYWHERE if at + _LOOKED_AT < len(self._in_order) else found
+        mask, index = 0, bisect_left(self._sorted_words, word + " ")
+        for candidate in self._sorted_words[index : index + _MAX_PREFIX_SCAN]:
+            if not candidate.startswith(word):
+                return mask
+            mask |= self._masks[candidate]
+        return _EVERYWHERE if index + _MAX_PREFIX_SCAN < len(self._sorted_words) else mask
 
-    def meant(self, word: str) -> list[str]:
-        """The words one slip away from this one, the most frequent first."""
-        return sorted(slips(word) & self.times.keys(), key=lambda each: (-self.times[each], each))
+    def suggest_corrections(self, word: str) -> list[str]:
+        """Return the known words one typo away from a word, most frequent first."""
+        return sorted(
+            generate_typos(word) & self.frequencies.keys(),
+            key=lambda candidate: (-self.frequencies[candidate], candidate),
+        )
 
 
-def _groups(bits: int) -> frozenset[Group]:
-    return _of_bits(bits & (1 << _TITLE) - 1)
+def _decode_groups(bits: int) -> frozenset[SearchGroup]:
+    return _decode_groups_cached(bits & (1 << _TITLE_SHIFT) - 1)
 
 
 @cache
-def _of_bits(bits: int) -> frozenset[Group]:
+def _decode_groups_cached(bits: int) -> frozenset[SearchGroup]:
     return frozenset(group for group, bit in _BIT.items() if bits & bit)

@@ -1,1 +1,1 @@
-"""« Banque »: statements come in, and each of their lines is explained."""
+"""Provide the « Banque » screen for importing statements and matching their lines."""

@@ -1,1 +1,1 @@
-"""The windows that take the whole attention for a moment."""
+"""Provide the modal dialogs shared by all screens."""

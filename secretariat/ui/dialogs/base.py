@@ -1,4 +1,4 @@
-"""The frame of every dialog: a sheet over a veil, its title, its body, its buttons at the bottom right."""
+"""Provide the base dialog: a title, a body and buttons, over a dimmed window."""
 
 from __future__ import annotations
 
@@ -20,20 +20,20 @@ from PySide6.QtGui import (
 )
 from PySide6.QtWidgets import QDialog, QPushButton, QWidget
 
-from secretariat.base.i18n import _
+from secretariat.core.i18n import _
 from secretariat.ui import theme
-from secretariat.ui.drafts import Drafts
-from secretariat.ui.widgets.basics import button, column, icon_button, label, line, row, set_shown
-from secretariat.ui.widgets.draft_pill import DraftPill
-from secretariat.ui.widgets.form import Form
-from secretariat.ui.widgets.recording import records
+from secretariat.ui.form_drafts import FormDrafts
+from secretariat.ui.widgets.basic_controls import button, column, divider_line, icon_button, label, row, set_shown
+from secretariat.ui.widgets.draft_badge import DraftPill
+from secretariat.ui.widgets.form import FormWidget
+from secretariat.ui.widgets.form_commands import is_submit_key
 
-LOW = 600
-"""In a window that is less high, every line counts."""
+SHORT_WINDOW_HEIGHT = 600
+"""Windows below this height use tighter layouts."""
 
 
-class Veil(QWidget):
-    """Dims the window behind a dialog; decoration only."""
+class DialogBackdrop(QWidget):
+    """Dim the window behind a dialog, without intercepting the mouse."""
 
     def __init__(self, window: QWidget) -> None:
         super().__init__(window)
@@ -54,8 +54,8 @@ class Veil(QWidget):
         painter.end()
 
 
-class SheetDialog(QDialog):
-    """A window-modal sheet: fill ``body`` and ``footer``; ``size`` is the design's, less on small windows."""
+class ModalDialog(QDialog):
+    """Show a frameless window-modal dialog. Fill ``body`` and ``footer``; ``size`` shrinks to fit the window."""
 
     def __init__(
         self,
@@ -73,9 +73,9 @@ class SheetDialog(QDialog):
         self.setWindowModality(Qt.WindowModality.WindowModal)
         self.setWindowTitle(title)
         self.setAccessibleName(title)
-        self._veil: Veil | None = None
-        self._wanted, self._was_cornered = size, False
-        self._typed_in: Form | None = None
+        self._backdrop: DialogBackdrop | None = None
+        self._preferred_size, self._was_recentred = size, False
+        self._draft_form: FormWidget | None = None
         self.title = label(title, "title", wrap=True)
         self.subtitle = label(subtitle, "small", wrap=True)
         set_shown(self.subtitle, bool(subtitle))
@@ -85,7 +85,7 @@ class SheetDialog(QDialog):
             self.head.addWidget(close, 0, Qt.AlignmentFlag.AlignTop)
         self.body = column(spacing=12, margins=(26, 4, 26, 20))
         self.footer = row(None, margins=(26, 14, 26, 16))
-        self._rule = line()
+        self._rule = divider_line()
         self.setLayout(column(self.head, (self.body, 1), self._rule, self.footer, spacing=0, margins=(1,)))
 
     def add_button(
@@ -97,52 +97,56 @@ class SheetDialog(QDialog):
         on: Callable[..., Any] | None = None,
         is_default: bool = False,
     ) -> QPushButton:
-        """Add a button at the bottom right, which calls ``on`` when pressed. The default one answers Entrée."""
-        made = button(text, kind, icon=icon, on=on)
-        self.footer.addWidget(made)
+        """Add a footer button that calls ``on`` when pressed. Enter presses the default button."""
+        new_button = button(text, kind, icon=icon, on=on)
+        self.footer.addWidget(new_button)
         if is_default:
-            made.setDefault(True)
-            made.setAutoDefault(True)
-        return made
+            new_button.setDefault(True)
+            new_button.setAutoDefault(True)
+        return new_button
 
     def open(self) -> None:
-        """Stand over the window until it is closed; nothing is left of it then."""
+        """Show the dialog over the window, and delete it once it is closed."""
         self.finished.connect(self.deleteLater)
         super().open()
 
-    def keep_typed(self, drafts: Drafts, name: str, form: Form) -> None:
-        """Keep what is typed in a form until the dialog is accepted or it is forgotten on purpose; called once the form
-        shows what it starts from, over which is shown what was kept before."""
-        pill = DraftPill(drafts, name, form)
-        self._typed_in = form
+    def enable_draft(self, drafts: FormDrafts, name: str, form: FormWidget) -> None:
+        """Save a form's input as a draft until the dialog is accepted or the user discards the draft.
 
-        def forget() -> None:
-            pill.forget()
+        Call it after setting the initial values: an existing draft is restored over them.
+        """
+        pill = DraftPill(drafts, name, form)
+        self._draft_form = form
+
+        def discard_draft() -> None:
+            pill.discard()
             self.reject()
 
-        drop = button(_("Forget it"), "quiet", compact=True, on=forget, tip=_("Close and forget what was typed"))
-        for at, widget in enumerate((pill, drop), 1):
-            self.head.insertWidget(at, widget, 0, Qt.AlignmentFlag.AlignTop)
-        set_shown(drop, not pill.isHidden())
-        form.changed.connect(lambda _key: drop.setVisible(not pill.isHidden()))
-        self.accepted.connect(pill.forget)
+        discard_button = button(
+            _("Forget it"), "quiet", compact=True, on=discard_draft, tip=_("Close and forget what was typed")
+        )
+        for index, widget in enumerate((pill, discard_button), 1):
+            self.head.insertWidget(index, widget, 0, Qt.AlignmentFlag.AlignTop)
+        set_shown(discard_button, not pill.isHidden())
+        form.changed.connect(lambda _key: discard_button.setVisible(not pill.isHidden()))
+        self.accepted.connect(pill.discard)
         if (find := getattr(self.parentWidget(), "find_everywhere", None)) is not None:
 
-            def answer_call() -> None:
-                """The telephone does not wait, and nothing is lost by closing."""
+            def close_and_search() -> None:
+                """Close the dialog and open the global search, e.g. for a phone call. The draft is kept."""
                 self.reject()
                 find()
 
-            QShortcut(QKeySequence("Ctrl+K"), self, autoRepeat=False).activated.connect(answer_call)
+            QShortcut(QKeySequence("Ctrl+K"), self, autoRepeat=False).activated.connect(close_and_search)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        if self._typed_in is not None and records(event):  # from beside the form too
-            self._typed_in.submitted.emit()
+        if self._draft_form is not None and is_submit_key(event):  # also when the focus is outside the form
+            self._draft_form.submitted.emit()
         else:
             super().keyPressEvent(event)
 
     def set_subtitle(self, text: str) -> None:
-        """Say more below the title."""
+        """Set the text below the title; an empty text hides it."""
         self.subtitle.setText(text)
         self.subtitle.setVisible(bool(text))
 
@@ -159,35 +163,35 @@ class SheetDialog(QDialog):
         super().showEvent(event)
         window = self.parentWidget()
         if window is not None and window.isVisible():
-            is_low = window.height() < theme.current().px(LOW)
-            room = window.size() - QSize(48, 12 if is_low else 48)
-            hint = self._wanted or self.sizeHint().expandedTo(QSize(440, 0))
-            self.resize(hint.boundedTo(room).expandedTo(self.minimumSizeHint().boundedTo(room)))
+            is_low = window.height() < theme.current().px(SHORT_WINDOW_HEIGHT)
+            available = window.size() - QSize(48, 12 if is_low else 48)
+            hint = self._preferred_size or self.sizeHint().expandedTo(QSize(440, 0))
+            self.resize(hint.boundedTo(available).expandedTo(self.minimumSizeHint().boundedTo(available)))
             self.move(window.mapToGlobal(window.rect().center()) - self.rect().center())
-            if self._veil is None:
-                self._veil = Veil(window)
-        elif self._wanted is not None:
-            self.resize(self._wanted)
+            if self._backdrop is None:
+                self._backdrop = DialogBackdrop(window)
+        elif self._preferred_size is not None:
+            self.resize(self._preferred_size)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """What it comes to hold may make it larger: it stays in the middle, and on the screen."""
+        """Keep the dialog centred when its content makes it grow."""
         super().resizeEvent(event)
         self._centre()
 
     def moveEvent(self, event: QMoveEvent) -> None:
-        """Under X11 a new sheet is at times told to stand in the corner: its lists would open over their fields."""
+        """Recentre a new dialog that X11 reports at (0, 0), or its drop-downs would cover their fields."""
         super().moveEvent(event)
-        if event.pos().isNull() and self._veil is not None and not self._was_cornered:
-            self._was_cornered = True  # once: a window manager may really want it there
+        if event.pos().isNull() and self._backdrop is not None and not self._was_recentred:
+            self._was_recentred = True  # once: a window manager may really want it there
             QTimer.singleShot(0, self, self._centre)
 
     def _centre(self) -> None:
-        if self._veil is not None and (window := self.parentWidget()) is not None:
+        if self._backdrop is not None and (window := self.parentWidget()) is not None:
             self.move(window.mapToGlobal(window.rect().center()) - self.rect().center())
 
     def hideEvent(self, event: QHideEvent) -> None:
         super().hideEvent(event)
-        if self._veil is not None:
-            self._veil.hide()
-            self._veil.deleteLater()
-            self._veil = None
+        if self._backdrop is not None:
+            self._backdrop.hide()
+            self._backdrop.deleteLater()
+            self._backdrop = None

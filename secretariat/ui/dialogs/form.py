@@ -1,4 +1,4 @@
-"""A small form over the window: it makes one request, sends it, and stays open with the sentence when it is refused."""
+"""Provide a dialog that submits one form, and stays open to show any error."""
 
 from __future__ import annotations
 
@@ -8,27 +8,33 @@ from typing import Any
 
 from PySide6.QtCore import QSize
 
-from secretariat.base.errors import Refusal, SamePayment, StaleRecord
-from secretariat.base.i18n import _
-from secretariat.ui.act import is_another, send
-from secretariat.ui.dialogs.base import SheetDialog
-from secretariat.ui.page import Page
-from secretariat.ui.widgets.editor import Problems, overtaken
-from secretariat.ui.widgets.form import Form
+from secretariat.core.errors import DuplicatePaymentError, StaleRecordError, UserError
+from secretariat.core.i18n import _
+from secretariat.ui.actions import confirm_duplicate_payment, submit_form_command
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.form import FormWidget
+from secretariat.ui.widgets.form_commands import build_command_from_form, show_field_errors
 from secretariat.ui.widgets.panels import Panel, ScrollColumn
-from secretariat.ui.widgets.recording import point_at, recorded_command
+from secretariat.ui.widgets.record_editor import FormErrorSummary, format_edit_conflict_message
 
 
-class FormDialog(SheetDialog):
-    """``make`` turns the values into a request (it may raise ``Invalid``), ``send`` is called with it away from the
-    GUI thread, ``then`` once it is done. Under a ``draft_name`` what is typed is kept until recorded or forgotten.
-    It stands over the window of its page, or ``over`` another dialog.
+class FormDialog(ModalDialog):
+    """Show a form in a modal dialog and submit it as a command.
+
+    Args:
+        verb: Label of the submit button.
+        make: Builds the command from the form values; may raise ``ValidationError``.
+        send: Executes the command in a worker thread.
+        then: Called after success.
+        draft_name: Key under which the input is kept until it is saved or discarded.
+        over: Parent dialog; by default the page's window.
     """
 
     def __init__(
         self,
         page: Page,
-        form: Form,
+        form: FormWidget,
         *,
         title: str,
         subtitle: str = "",
@@ -38,7 +44,7 @@ class FormDialog(SheetDialog):
         then: Callable[[], Any] | None = None,
         size: QSize | None = None,
         draft_name: str,
-        over: SheetDialog | None = None,
+        over: ModalDialog | None = None,
     ) -> None:
         super().__init__(over or page, title, subtitle, size=size or QSize(640, 420))
         self._page, self._context = page, page.context
@@ -48,7 +54,7 @@ class FormDialog(SheetDialog):
         body = Panel("surface", margins=(0, 0, 8, 0))
         body.add(form)
         self.body.addWidget(ScrollColumn(body), 1)
-        self.problems = Problems()
+        self.problems = FormErrorSummary()
         self.body.addWidget(self.problems)
         self.cancel = self.add_button(_("Close"), on=self.reject)
         self.cancel.setToolTip(_("Close; what was typed is kept"))
@@ -57,45 +63,49 @@ class FormDialog(SheetDialog):
         self.problems.chosen.connect(form.focus)
 
     def begin(self, values: dict[str, Any]) -> None:
-        """Show what the form starts from and open the dialog."""
+        """Fill the form with initial values, restore any draft and open the dialog."""
         self.form.set_values(values)
-        self.keep_typed(self._context.drafts, self._draft_name, self.form)
-        self.finished.connect(lambda _result: self._page.offer_unfinished())
+        self.enable_draft(self._context.drafts, self._draft_name, self.form)
+        self.finished.connect(lambda _result: self._page.show_pending_drafts())
         self.open()
         self.form.focus_first_empty()
 
     def submit(self) -> None:
-        """Check everything, then send the request."""
-        command = recorded_command(self.form, self._make, on_wrong=self._show_points, on_refused=self.show_refusal)
+        """Validate the form, then submit its command."""
+        command = build_command_from_form(
+            self.form, self._make, on_invalid=self._show_invalid_fields, on_refused=self.show_error
+        )
         if command is not None:
-            self.problems.show_points({})
-            self._record(command)
+            self.problems.show_invalid_fields({})
+            self._submit_command(command)
 
-    def _record(self, command: Any) -> None:
-        def refused(refusal: Refusal) -> None:
-            if isinstance(refusal, SamePayment) and is_another(self._context, self, refusal):
-                self._record(replace(command, is_another=True))
+    def _submit_command(self, command: Any) -> None:
+        def on_error(error: UserError) -> None:
+            if isinstance(error, DuplicatePaymentError) and confirm_duplicate_payment(self._context, self, error):
+                self._submit_command(replace(command, is_another=True))
             else:
-                self.show_refusal(refusal)
+                self.show_error(error)
 
-        send(self._context, self.form, command, self._send, on_done=self.finish, on_refused=refused, owner=self)
+        submit_form_command(
+            self._context, self.form, command, self._send, on_done=self.finish, on_refused=on_error, owner=self
+        )
 
-    def show_refusal(self, refusal: Refusal) -> None:
-        """Say why: beside the fields that are named, else in one sentence."""
-        if isinstance(refusal, StaleRecord):
-            self.problems.show_sentence(overtaken())
+    def show_error(self, error: UserError) -> None:
+        """Show an error next to the fields that it names, or else as one message."""
+        if isinstance(error, StaleRecordError):
+            self.problems.show_message(format_edit_conflict_message())
             return
-        if point_at(self.form, refusal):
-            self._show_points()
-            self.form.focus(self.form.wrong_keys()[0])
+        if show_field_errors(self.form, error):
+            self._show_invalid_fields()
+            self.form.focus(self.form.invalid_keys()[0])
         else:
-            self.problems.show_sentence(str(refusal))
+            self.problems.show_message(str(error))
 
-    def _show_points(self) -> None:
-        self.problems.show_points({key: self.form.fields[key].title.text() for key in self.form.wrong_keys()})
+    def _show_invalid_fields(self) -> None:
+        self.problems.show_invalid_fields({key: self.form.fields[key].title.text() for key in self.form.invalid_keys()})
 
     def finish(self, _result: object = None) -> None:
-        """It is done: close, and tell who waits."""
+        """Close the dialog after success and call the ``then`` callback."""
         then = self._then
         self.accept()
         if then is not None:

@@ -1,1 +1,1 @@
-"""The Cotisations tab: campaigns and their dues, payments, the scale."""
+"""Show the « Cotisations » tab: campaigns, dues, payments and scales."""

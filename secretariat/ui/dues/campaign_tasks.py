@@ -1,31 +1,40 @@
-"""The treasurer's list beside a campaign: whom to call, what is late, promised or disputed."""
+"""Build the treasurer's to-do list for a campaign: members to call, and late, promised or disputed dues."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from functools import partial
 
-from secretariat.base.formats import money
-from secretariat.base.i18n import _, ngettext, pgettext
-from secretariat.dues.rows import CampaignSheet, DueRow
-from secretariat.ui.dues.payment import Task
+from secretariat.core.formatting import format_money
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.dues.rows import CampaignDetail, DueRow
+from secretariat.ui.dues.payment_panel import TreasurerTask
 
 
 def is_promised(row: DueRow) -> bool:
-    """Still owed, with a day given for it."""
+    """Return whether a due is unpaid and has a promised payment date."""
     return row.promised_on is not None and row.balance > 0
 
 
-def campaign_tasks(
-    sheet: CampaignSheet, *, call: Callable[[], None], choose: Callable[[str], None], show_late: Callable[[int], None]
-) -> list[Task]:
-    """What is left to do; ``call`` opens the call of who is missing, ``choose`` a state of the list by its key,
-    ``show_late`` what is late of a year."""
-    tasks: list[Task] = []
-    if sheet.uncalled_count:
-        count = sheet.uncalled_count
+def build_campaign_tasks(
+    campaign_detail: CampaignDetail,
+    *,
+    call: Callable[[], None],
+    choose: Callable[[str], None],
+    show_late: Callable[[int], None],
+) -> list[TreasurerTask]:
+    """Build the treasurer's to-do list for a dues campaign.
+
+    Args:
+        call: Opens the dialog that calls the missing members.
+        choose: Selects a list filter by key.
+        show_late: Shows the overdue dues of a year.
+    """
+    tasks: list[TreasurerTask] = []
+    if campaign_detail.uncalled_count:
+        count = campaign_detail.uncalled_count
         tasks.append(
-            Task(
+            TreasurerTask(
                 icon="people",
                 tone="info",
                 title=ngettext("{count} member to call", "{count} members to call", count),
@@ -34,11 +43,11 @@ def campaign_tasks(
                 call=call,
             )
         )
-    for late in sheet.late:
+    for late in campaign_detail.late:
         count = late.figure.count
-        detail = _("{amount} to ask for", amount=money(late.figure.amount, sheet.currency))
+        detail = _("{amount} to ask for", amount=format_money(late.figure.amount, campaign_detail.currency))
         tasks.append(
-            Task(
+            TreasurerTask(
                 icon="alert",
                 tone="bad",
                 title=ngettext("{count} due is late", "{count} dues are late", count),
@@ -47,26 +56,30 @@ def campaign_tasks(
                 call=partial(show_late, late.year),
             )
         )
-    missed = [row for row in sheet.rows if row.promised_on and row.promised_on < sheet.on and is_promised(row)]
+    missed = [
+        row
+        for row in campaign_detail.rows
+        if row.promised_on and row.promised_on < campaign_detail.on and is_promised(row)
+    ]
     if missed:
         tasks.append(
-            Task(
+            TreasurerTask(
                 icon="clock",
                 tone="plum",
                 title=ngettext("{count} promise not kept", "{count} promises not kept", len(missed)),
-                detail=_names(missed),
+                detail=_format_names(missed),
                 verb=pgettext("task", "See"),
                 call=lambda: choose("promised"),
             )
         )
-    disputed = [row for row in sheet.rows if row.is_disputed and row.balance > 0]
+    disputed = [row for row in campaign_detail.rows if row.is_disputed and row.balance > 0]
     if disputed:
         tasks.append(
-            Task(
+            TreasurerTask(
                 icon="note",
                 tone="warn",
                 title=ngettext("{count} due is disputed", "{count} dues are disputed", len(disputed)),
-                detail=_names(disputed),
+                detail=_format_names(disputed),
                 verb=pgettext("task", "See"),
                 call=lambda: choose("disputed"),
             )
@@ -74,5 +87,5 @@ def campaign_tasks(
     return tasks
 
 
-def _names(rows: list[DueRow]) -> str:
+def _format_names(rows: list[DueRow]) -> str:
     return ", ".join(row.name for row in rows[:3]) + ("…" if len(rows) > 3 else "")

@@ -1,4 +1,4 @@
-"""What may be done with one due, from whichever list, and the short form that does it."""
+"""Build the menu actions for one due and submit the side forms that they open."""
 
 from __future__ import annotations
 
@@ -7,58 +7,74 @@ from datetime import date
 from functools import partial
 from typing import Any
 
-from secretariat.base.i18n import _
-from secretariat.directory.places import Invoicing
+from secretariat.core.i18n import _
 from secretariat.dues.commands import (
     AdjustDue,
     AgreeInstalments,
     CancelDue,
     CreditInvoice,
-    FollowDue,
     IssueInvoices,
-    NoteExchange,
+    RecordDebtorNote,
+    SetDueFollowUp,
 )
 from secretariat.dues.rows import DueRow
-from secretariat.ui.act import act, send
+from secretariat.overview.routes import SendInvoicesRoute
+from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.invoices import Offer
-from secretariat.ui.dues.side import SideForm, adjust_form, cancel_due_form, follow_form, instalments_form
+from secretariat.ui.dues.invoice_actions import DueMenuAction
+from secretariat.ui.dues.side_form import (
+    SideForm,
+    build_adjust_due_form,
+    build_cancel_due_form,
+    build_follow_up_form,
+    build_instalments_form,
+)
 
 
-def due_offers(
+def build_due_actions(
     due: DueRow, code: str, today: date, context: UiContext, show: Callable[[SideForm], object]
-) -> list[Offer]:
-    """The verbs of a due that stands, in the currency of that ``code``; ``show`` is given the form that one opens."""
+) -> list[DueMenuAction]:
+    """Build the (label, callback) menu actions for an uncancelled due.
+
+    ``code`` is the currency code; ``show`` displays the form that an action opens.
+    """
     drafts, dues = context.drafts, context.opened.dues
-    offers: list[Offer] = [(_("Promise, debit or dispute…"), lambda: show(follow_form(due, today, drafts)))]
+    actions: list[DueMenuAction] = [
+        (_("Promise, debit or dispute…"), lambda: show(build_follow_up_form(due, today, drafts)))
+    ]
     if due.balance > 0:
-        offers.append((_("Pay in instalments…"), lambda: show(instalments_form(due, code, today, drafts))))
+        actions.append((_("Pay in instalments…"), lambda: show(build_instalments_form(due, code, today, drafts))))
     if due.balance > 0 and due.instalments:
-        whole = AgreeInstalments(id=due.id, version=due.version)
-        offers.append((_("End the instalments"), partial(act, context, lambda _p: dues.agree_instalments(whole))))
+        end_plan = AgreeInstalments(id=due.id, version=due.version)
+        actions.append((_("End the instalments"), partial(act, context, lambda _p: dues.agree_instalments(end_plan))))
     return [
-        *offers,
-        (_("Change the amount due…"), lambda: show(adjust_form(due, code, drafts))),
-        (_("Cancel the due…"), lambda: show(cancel_due_form(due, drafts))),
+        *actions,
+        (_("Change the amount due…"), lambda: show(build_adjust_due_form(due, code, drafts))),
+        (_("Cancel the due…"), lambda: show(build_cancel_due_form(due, drafts))),
     ]
 
 
-def carry_out(context: UiContext, form: SideForm, command: object) -> None:
-    """Do what a short form asks; it closes then, or says why not."""
+def submit_due_command(context: UiContext, form: SideForm, command: object) -> None:
+    """Execute a side form's dues command, then close the form or show the error.
+
+    Newly issued invoices are opened for sending.
+    """
     dues = context.opened.dues
-    works: dict[type, Callable[[Any], tuple[int, ...] | None]] = {
+    handlers: dict[type, Callable[[Any], tuple[int, ...] | None]] = {
         AdjustDue: dues.adjust_due,
         CancelDue: dues.cancel_due,
-        FollowDue: dues.follow_due,
+        SetDueFollowUp: dues.set_due_follow_up,
         AgreeInstalments: dues.agree_instalments,
         IssueInvoices: dues.issue_invoices,
-        NoteExchange: dues.note_exchange,
-        CreditInvoice: lambda asked: (dues.credit_invoice(asked),),
+        RecordDebtorNote: dues.record_debtor_note,
+        CreditInvoice: lambda request: (dues.credit_invoice(request),),
     }
 
-    def done(invoice_ids: tuple[int, ...] | None) -> None:
-        form.give_up()
+    def on_done(invoice_ids: tuple[int, ...] | None) -> None:
+        form.discard()
         if invoice_ids:
-            context.go_to(Invoicing(invoice_ids))
+            context.go_to(SendInvoicesRoute(invoice_ids))
 
-    send(context, form.form, command, works[type(command)], on_done=done, on_refused=form.show_refusal, owner=form)
+    submit_form_command(
+        context, form.form, command, handlers[type(command)], on_done=on_done, on_refused=form.show_error, owner=form
+    )

@@ -1,51 +1,51 @@
-"""Answers typed in a row: name, Entrée, number, Entrée; what was understood stands below each field."""
+"""Enter headcounts quickly by keyboard (name, Enter, number, Enter), with feedback under each field."""
 
 from __future__ import annotations
 
 from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QKeyEvent
 
-from secretariat.base.errors import Refusal
-from secretariat.base.i18n import _, ngettext
-from secretariat.dues.commands import NoteHeadcounts
-from secretariat.dues.rows.headcounts import HeadcountRow, HeadcountSheet
-from secretariat.dues.rules.headcounts import is_surprising
-from secretariat.dues.rules.scales import bracket_text
-from secretariat.ui.act import act
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _, ngettext
+from secretariat.dues.commands import RecordHeadcounts
+from secretariat.dues.rows.headcounts import DueHeadcountRow, HeadcountDetail
+from secretariat.dues.rules.headcount_corrections import is_suspicious_headcount
+from secretariat.dues.rules.scale_brackets import format_bracket
+from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.headcounts_words import consequence
-from secretariat.ui.dues.payer import PayerEdit
-from secretariat.ui.live import Live
-from secretariat.ui.members.controls import headcount_edit
-from secretariat.ui.widgets.basics import KeyCap, boxed, button, column, label, row
-from secretariat.ui.widgets.form import Form
-from secretariat.ui.widgets.panels import Card
-from secretariat.ui.widgets.recording import recorded_command
+from secretariat.ui.dues.headcount_columns import format_headcount_effect
+from secretariat.ui.dues.member_search_field import PayerEdit
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.members.form_widgets import build_headcount_edit
+from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, row, wrap_layout
+from secretariat.ui.widgets.form import FormWidget
+from secretariat.ui.widgets.form_commands import build_command_from_form
+from secretariat.ui.widgets.panels import CardPanel
 
 _SIDE_WIDTH = 210
 
 
-class AnswerEntry(Card):
-    """``recognised`` gives the line of a file whose member was found and noted here."""
+class HeadcountEntryForm(CardPanel):
+    """Enter a member's headcount; ``recognised`` carries the imported line that was resolved, if any."""
 
     recognised = Signal(object)
 
     def __init__(self, context: UiContext) -> None:
         super().__init__(margins=(16, 10, 16, 8))
         self._context = context
-        self._sheet: HeadcountSheet | None = None
-        self._rows: dict[int, HeadcountRow] = {}
-        self._line: HeadcountRow | None = None  # of a file
-        self._doubted: NoteHeadcounts | None = None
-        self.member, self.count = PayerEdit(marks_first=True), headcount_edit()
-        self.form = Form()
+        self._detail: HeadcountDetail | None = None
+        self._rows: dict[int, DueHeadcountRow] = {}
+        self._imported_line: DueHeadcountRow | None = None
+        self._to_confirm: RecordHeadcounts | None = None
+        self.member, self.count = PayerEdit(marks_first=True), build_headcount_edit()
+        self.form = FormWidget()
         self.form.add(
             "party_id",
             _("Member"),
             self.member,
             8,
             missing=_("Choose the member who answered."),
-            check=self._known,
+            check=self._get_member_hint,
             help=_("Type a name, then Enter"),
         )
         self.form.add(
@@ -53,122 +53,132 @@ class AnswerEntry(Card):
             _("Employees declared"),
             self.count,
             4,
-            check=self._understood,
+            check=self._get_count_hint,
             missing=_("Type a whole number of jobs, for example 38."),
         )
         self.note = button(_("Note it"), "primary", icon="check", on=self.submit)
-        self.said = label("", "small")
-        side = boxed(column(label(" ", "field"), row(self.note, KeyCap("Return"), None), self.said, None, spacing=4))
+        self.effect_label = label("", "small")
+        side = wrap_layout(
+            column(label(" ", "field"), row(self.note, KeyCap("Return"), None), self.effect_label, None, spacing=4)
+        )
         side.setFixedWidth(_SIDE_WIDTH)
         self.add(row((self.form, 1), side, spacing=12))
         self.member.installEventFilter(self)
-        self.member.value_changed.connect(self._go_on)
-        self.count.value_changed.connect(self._follow)
+        self.member.value_changed.connect(self._on_member_changed)
+        self.count.value_changed.connect(self._update_hints)
         self.form.submitted.connect(self.submit)
-        self._members = Live(self, context, lambda app: app.dues.payers(), self.member.set_payers)
+        self._members = LiveQuery(self, context, lambda app: app.dues.payers(), self.member.set_payers)
 
-    def show_sheet(self, sheet: HeadcountSheet) -> None:
-        self._sheet, self._rows = sheet, {each.id: each for each in sheet.rows}
-        self._follow()
+    def show_detail(self, detail: HeadcountDetail) -> None:
+        """Use newly loaded headcounts for the feedback under the fields."""
+        self._detail, self._rows = detail, {entry.id: entry for entry in detail.rows}
+        self._update_hints()
 
-    def begin(self, chosen: HeadcountRow) -> None:
-        """Type the headcount of a member, or say whose a line of a file is."""
+    def begin_entry(self, chosen: DueHeadcountRow) -> None:
+        """Start entering a member's headcount, or choosing the member for an unmatched imported line."""
         self.count.set_value(chosen.declared)
         if chosen.basis is None:
-            self._line = chosen
+            self._imported_line = chosen
             self.member.set_value(None)
             self.form.focus("party_id")
             self.member.insert(chosen.name.partition(" · ")[0])
             self.member.selectAll()
         else:
-            self._line = None
+            self._imported_line = None
             self.member.show_payer(chosen.id, chosen.name, chosen.number)
             self.form.focus("count")
-        self._follow()
+        self._update_hints()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
-        """An Entrée too many does not lead to the number, where the next name would be typed."""
+        """Swallow Enter in an empty form, so that the next name is not typed into the number field."""
         is_enter = isinstance(event, QKeyEvent) and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter)
         return is_enter and not self.member.text() and not self.count.text()
 
-    def _row(self) -> HeadcountRow | None:
+    def _get_member_row(self) -> DueHeadcountRow | None:
         return self._rows.get(self.member.value() or 0)
 
-    def _so_far(self) -> int | None:
-        found = self._row()
-        return None if found is None else found.known if found.declared is None else found.declared
+    def _get_previous_count(self) -> int | None:
+        entry = self._get_member_row()
+        return None if entry is None else entry.known if entry.declared is None else entry.declared
 
-    def _known(self, _party_id: int) -> tuple[str, str]:
-        if (count := self._so_far()) is None:
-            return "help", _("No headcount is known yet") if self._row() else _("It has no call by bracket this year")
+    def _get_member_hint(self, _party_id: int) -> tuple[str, str]:
+        if (count := self._get_previous_count()) is None:
+            return "help", _("No headcount is known yet") if self._get_member_row() else _(
+                "It has no call by bracket this year"
+            )
         return "ok", ngettext("{count} employee so far", "{count} employees so far", count)
 
-    def _understood(self, count: int) -> tuple[str, str] | None:
-        found, so_far = self._row(), self._so_far()
-        if found is None or self._sheet is None:
+    def _get_count_hint(self, count: int) -> tuple[str, str] | None:
+        entry, previous = self._get_member_row(), self._get_previous_count()
+        if entry is None or self._detail is None:
             return None
-        if so_far is not None and self._doubted is not None and self._doubted.counts == {found.id: count}:
+        if previous is not None and self._to_confirm is not None and self._to_confirm.counts == {entry.id: count}:
             return "warning", ngettext(
                 "{count} employee so far: {typed}, is that right?",
                 "{count} employees so far: {typed}, is that right?",
-                so_far,
+                previous,
                 typed=count,
             )
-        return "ok", _("Bracket {bracket}", bracket=bracket_text(self._sheet.at(found, count).bracket))
+        return "ok", _("Bracket {bracket}", bracket=format_bracket(self._detail.apply_headcount(entry, count).bracket))
 
-    def _go_on(self, party_id: int | None) -> None:
-        """Entrée on a name that is offered leads to the number, as on one that is typed whole."""
+    def _on_member_changed(self, party_id: int | None) -> None:
+        """Move to the number field once a member is chosen, including from the suggestions."""
         if party_id is not None and self.member.hasFocus():
             self.form.focus("count")
-        self._follow()
+        self._update_hints()
 
-    def _follow(self, _value: object = None) -> None:
-        """Say what is understood; what is wrong is said when its field is left."""
-        found, count = self._row(), self.count.value()
+    def _update_hints(self, _value: object = None) -> None:
+        """Update the hints; errors appear only when a field loses focus."""
+        entry, count = self._get_member_row(), self.count.value()
         for key, field in self.form.fields.items():
             if self.form.value(key) is None:
                 field.set_state("")
             else:
                 self.form.validate(key)
-        said = ""
-        if self._sheet is not None and count is not None and self.member.value() is not None:
-            said = consequence(self._sheet.at(found, count) if found else None, self._sheet.currency)
-        self.said.setText(said)
+        effect = ""
+        if self._detail is not None and count is not None and self.member.value() is not None:
+            effect = format_headcount_effect(
+                self._detail.apply_headcount(entry, count) if entry else None, self._detail.currency
+            )
+        self.effect_label.setText(effect)
 
     def submit(self) -> None:
-        """Note the answer. The next name is typed at once, without waiting for the file."""
+        """Record the headcount in the background and clear the form for the next one.
+
+        A suspicious value must be submitted twice.
+        """
         if not self.member.text() and not self.count.text():
             self.form.focus("party_id")
             return
-        command = recorded_command(
+        command = build_command_from_form(
             self.form,
-            lambda values: NoteHeadcounts(counts={values["party_id"]: values["count"]}),
-            on_refused=lambda refusal: self.form.set_error("count", str(refusal)),
+            lambda values: RecordHeadcounts(counts={values["party_id"]: values["count"]}),
+            on_refused=lambda error: self.form.set_error("count", str(error)),
         )
         if command is None:
             return
-        typed, so_far, line = self.form.values(), self._so_far(), self._line
-        if so_far is not None and is_surprising(so_far, typed["count"]) and command != self._doubted:
-            self._doubted = command
+        entered, previous, line = self.form.values(), self._get_previous_count(), self._imported_line
+        if previous is not None and is_suspicious_headcount(previous, entered["count"]) and command != self._to_confirm:
+            self._to_confirm = command
             self.form.validate("count")
             self.form.focus("count")
             return
-        self._doubted = self._line = None
-        self.form.set_values(dict.fromkeys(typed))
+        self._to_confirm = self._imported_line = None
+        self.form.set_values(dict.fromkeys(entered))
         self.form.focus("party_id")
-        self._follow()
+        self._update_hints()
 
-        def refused(refusal: Refusal) -> None:
+        def on_error(error: UserError) -> None:
             if not self.member.text():
-                self.form.set_values(typed)
-                self._line = line
-            self._context.notify(str(refusal), kind="refused")
+                self.form.set_values(entered)
+                self._imported_line = line
+            self._context.notify(str(error), kind="refused")
 
         app = self._context.opened
         act(
             self._context,
-            lambda _progress: app.dues.note_headcounts(command),
-            on_refused=refused,
+            lambda _progress: app.dues.record_headcounts(command),
+            on_refused=on_error,
             owner=self,
             on_done=lambda _done: self.recognised.emit(line),
         )

@@ -1,4 +1,4 @@
-"""The Cotisations tab: who owes, the campaign, the payments, the scale, the file for the accountant."""
+"""Show the « Cotisations » tab: debts, campaign, payments, bank, grants, scale and accounting export."""
 
 from __future__ import annotations
 
@@ -10,61 +10,61 @@ from PySide6.QtCore import QEvent, QKeyCombination, QSignalBlocker, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QStackedWidget, QWidget
 
-from secretariat.base.formats import number
-from secretariat.base.i18n import _, pgettext
-from secretariat.directory.places import (
-    Accountant,
-    BankLines,
-    Dues,
-    DuesCall,
-    DuesOf,
-    Headcounts,
-    LateDues,
-    MissingCall,
-    NewPayment,
-    NewSlip,
-    NewSubsidy,
-    OnePayment,
-    Payments,
-    Place,
-    Scales,
-    Subsidies,
-    YearOfDues,
+from secretariat.core.formatting import format_number
+from secretariat.core.i18n import _, pgettext
+from secretariat.grants.rules import NEAR_DAYS
+from secretariat.overview.routes import (
+    AccountingRoute,
+    BankLinesRoute,
+    CallMissingDuesRoute,
+    CampaignYearRoute,
+    DuesRoute,
+    GrantsRoute,
+    HeadcountsRoute,
+    LateDuesRoute,
+    MemberDuesRoute,
+    NewCampaignRoute,
+    NewDepositSlipRoute,
+    NewGrantRoute,
+    NewPaymentRoute,
+    PaymentRoute,
+    PaymentsRoute,
+    Route,
+    ScalesRoute,
 )
-from secretariat.subsidies.rules import NEAR_DAYS
-from secretariat.ui.bank.view import BankView
-from secretariat.ui.books.view import AccountsView
+from secretariat.ui.accounting.view import AccountsView
+from secretariat.ui.bank.reconciliation_view import BankView
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.campaign import CampaignView
-from secretariat.ui.dues.debts import DebtsView
-from secretariat.ui.dues.headcounts import HeadcountsView
-from secretariat.ui.dues.payments import PaymentsView
-from secretariat.ui.dues.pile import PileView
-from secretariat.ui.dues.scale import ScaleView
-from secretariat.ui.live import Live
-from secretariat.ui.page import Page
-from secretariat.ui.subsidies.view import SubsidiesView
-from secretariat.ui.widgets.basics import add_page, column
-from secretariat.ui.widgets.fields import SearchField
+from secretariat.ui.dues.campaign_view import CampaignView
+from secretariat.ui.dues.debts_view import DebtsView
+from secretariat.ui.dues.headcounts_view import HeadcountsView
+from secretariat.ui.dues.payment_batch import PaymentBatchView
+from secretariat.ui.dues.payments_view import PaymentsView
+from secretariat.ui.dues.scale_editor import ScaleView
+from secretariat.ui.grants.view import GrantsView
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.basic_controls import add_page, column
+from secretariat.ui.widgets.form_fields import SearchField
 from secretariat.ui.widgets.subtabs import SubTabs
 
-_Part = (
+_SubView = (
     DebtsView
     | CampaignView
     | PaymentsView
     | BankView
-    | SubsidiesView
+    | GrantsView
     | ScaleView
-    | PileView
+    | PaymentBatchView
     | AccountsView
     | HeadcountsView
 )
 V = TypeVar("V", DebtsView, CampaignView, PaymentsView, ScaleView)
-_IMPORT = QKeyCombination(Qt.KeyboardModifier.ControlModifier, Qt.Key.Key_I)
+_IMPORT_SHORTCUT = QKeyCombination(Qt.KeyboardModifier.ControlModifier, Qt.Key.Key_I)
 
 
 class DuesPage(Page):
-    """The page the main window shows; each part is built when it is first looked at, and kept."""
+    """Host the sub-tabs of dues; each view is built on first use and then kept."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -82,137 +82,147 @@ class DuesPage(Page):
         )
         self._stack = QStackedWidget()
         self.setLayout(column(self.tabs, (self._stack, 1), spacing=0))
-        self._within = ""  # what stands in the place of the chosen part: the pile, the headcounts
-        self.tabs.chosen.connect(lambda _key: self._show_part())
-        self.tabs.pointed.connect(self._enter_part)
-        self._stack.setCurrentWidget(self._current())
-        Live(self, context, lambda app: (*app.dues.owing(), len(app.bank.waiting_days())), self._name_parts).come_last()
-        Live(self, context, lambda app: len(app.subsidies.deadlines(NEAR_DAYS)), self._name_subsidies).come_last()
+        self._nested_view = ""  # batch entry or headcounts, shown instead of the sub-tab's view
+        self.tabs.chosen.connect(lambda _key: self._show_view())
+        self.tabs.activated.connect(self._focus_view)
+        self._stack.setCurrentWidget(self._get_current_view())
+        LiveQuery(
+            self,
+            context,
+            lambda app: (*app.dues.debtor_summary(), len(app.bank.unmatched_dates())),
+            self._update_tab_titles,
+        ).set_low_priority()
+        LiveQuery(
+            self, context, lambda app: len(app.grants.deadlines(NEAR_DAYS)), self._update_grants_title
+        ).set_low_priority()
 
     @cached_property
     def debts(self) -> DebtsView:
-        """Who owes, of every year."""
-        return self._added("debts", DebtsView(self.context))
+        """Return the view of the debtors of all years."""
+        return self._add_view("debts", DebtsView(self.context))
 
     @property
     def help_heading(self) -> str:
-        """A word of the heading under which the help tells of the part that is shown."""
-        words = {"bank": _("Bank"), "accountant": _("Accountant"), "debts": pgettext("dues", "To collect")}
-        return (words | {"subsidies": _("Subsidies")}).get(self.tabs.current(), "")
+        """Return a keyword of the help section for the current sub-tab; empty if there is none."""
+        headings = {"bank": _("Bank"), "accountant": _("Accountant"), "debts": pgettext("dues", "To collect")}
+        return (headings | {"subsidies": _("Subsidies")}).get(self.tabs.current(), "")
 
-    def _show_part(self, within: str = "") -> None:
-        self._within = within
-        self._stack.setCurrentWidget(self._current())
-        self._show_tabs()
+    def _show_view(self, nested_view: str = "") -> None:
+        self._nested_view = nested_view
+        self._stack.setCurrentWidget(self._get_current_view())
+        self._update_tabs_visibility()
 
-    def _show_tabs(self) -> None:
+    def _update_tabs_visibility(self) -> None:
         view = self._stack.currentWidget()
-        self.tabs.setHidden(isinstance(view, SubsidiesView) and view.is_alone)
+        self.tabs.setHidden(isinstance(view, GrantsView) and view.is_alone)
 
-    def _enter_part(self) -> None:
-        """Arrows go on from tab to tab; after a click, one is in the part."""
-        view = self._current()
+    def _focus_view(self) -> None:
+        """Move the focus into the view after a click on its tab; arrow keys stay in the tab bar."""
+        view = self._get_current_view()
         (view.list.table if isinstance(view, (CampaignView, PaymentsView)) else view).setFocus()
         self.activate()
 
-    def _name_parts(self, found: tuple[int, str, int]) -> None:
-        """Each tab says what waits behind it, whichever is shown."""
-        owing, year, waiting = found
-        for key, said, count in (("debts", pgettext("dues", "To collect"), owing), ("bank", _("Bank"), waiting)):
-            self.tabs.set_text(key, f"{said} · {number(count)}" if count else said)
+    def _update_tab_titles(self, summary: tuple[int, str, int]) -> None:
+        """Show the pending counts and the campaign year in the sub-tab titles."""
+        debtor_count, year, waiting = summary
+        for key, title, count in (
+            ("debts", pgettext("dues", "To collect"), debtor_count),
+            ("bank", _("Bank"), waiting),
+        ):
+            self.tabs.set_text(key, f"{title} · {format_number(count)}" if count else title)
         if year and not self.__dict__.keys() & {"campaign", "headcounts"}:
             self.tabs.set_text("campaign", _("Campaign {year}", year=year))
 
-    def _name_subsidies(self, count: int) -> None:
-        self.tabs.set_text("subsidies", " · ".join((_("Subsidies"), number(count))) if count else _("Subsidies"))
+    def _update_grants_title(self, count: int) -> None:
+        self.tabs.set_text("subsidies", " · ".join((_("Subsidies"), format_number(count))) if count else _("Subsidies"))
 
     @cached_property
-    def subsidies(self) -> SubsidiesView:
-        """What funders are asked for, and owed."""
-        made = SubsidiesView(self.context)
-        made.arranged.connect(self._show_tabs)
-        add_page(self._stack, made)
-        return made
+    def grants(self) -> GrantsView:
+        """Return the view of grant applications and their deadlines."""
+        view = GrantsView(self.context)
+        view.arranged.connect(self._update_tabs_visibility)
+        add_page(self._stack, view)
+        return view
 
     @cached_property
     def campaign(self) -> CampaignView:
-        """The dues of a year, and the payment of one of them."""
-        made = CampaignView(self.context)
-        made.scale_asked.connect(lambda: self.tabs.choose("scale"))
-        made.label_changed.connect(lambda text: self.tabs.set_text("campaign", text))
-        made.card.export_asked.connect(self.export_rows)
-        made.card.print_asked.connect(self.print_rows)
-        return self._added("campaign", made)
+        """Return the view of one year's dues."""
+        view = CampaignView(self.context)
+        view.scale_requested.connect(lambda: self.tabs.choose("scale"))
+        view.label_changed.connect(lambda text: self.tabs.set_text("campaign", text))
+        view.card.export_requested.connect(self.export_rows)
+        view.card.print_requested.connect(self.print_rows)
+        return self._add_view("campaign", view)
 
     @cached_property
     def headcounts(self) -> HeadcountsView:
-        """The answers to the latest campaign."""
-        made = HeadcountsView(self.context)
-        made.label_changed.connect(lambda text: self.tabs.set_text("campaign", text))
-        add_page(self._stack, made)
-        return made
+        """Return the view of the headcounts declared for the latest campaign."""
+        view = HeadcountsView(self.context)
+        view.label_changed.connect(lambda text: self.tabs.set_text("campaign", text))
+        add_page(self._stack, view)
+        return view
 
     @cached_property
     def payments(self) -> PaymentsView:
-        """Every payment."""
-        made = PaymentsView(self.context)
-        made.record_asked.connect(lambda: self.go_to(NewPayment()))
-        made.export_asked.connect(self.export_rows)
-        made.print_asked.connect(self.print_rows)
-        return self._added("payments", made)
+        """Return the view that lists all payments."""
+        view = PaymentsView(self.context)
+        view.record_requested.connect(lambda: self.go_to(NewPaymentRoute()))
+        view.export_requested.connect(self.export_rows)
+        view.print_requested.connect(self.print_rows)
+        return self._add_view("payments", view)
 
     @cached_property
-    def pile(self) -> PileView:
-        """Where payments are typed in a row."""
-        made = PileView(self.context)
-        made.closed.connect(self._leave_pile)
-        made.payment_asked.connect(self._leave_pile)
-        add_page(self._stack, made)
-        return made
+    def batch(self) -> PaymentBatchView:
+        """Return the view for batch entry of payments."""
+        view = PaymentBatchView(self.context)
+        view.closed.connect(self._leave_batch)
+        view.payment_requested.connect(self._leave_batch)
+        add_page(self._stack, view)
+        return view
 
-    def _type_pile(self, *, is_joining: bool) -> None:
-        with QSignalBlocker(self.tabs):  # the list of all payments is not read on the way
+    def _open_batch_entry(self, *, with_waiting_cheques: bool) -> None:
+        with QSignalBlocker(self.tabs):  # avoid loading the list of all payments
             self.tabs.choose("payments")
-        self._show_part("pile")
-        self.pile.row.begin_today()
-        self.pile.new_record()
-        if is_joining:
-            self.pile.live.when_shown(self.pile.join)
+        self._show_view("pile")
+        self.batch.row.reset_date()
+        self.batch.new_record()
+        if with_waiting_cheques:
+            self.batch.live.call_when_loaded(self.batch.add_waiting_cheques)
 
-    def _leave_pile(self, sought: str = "") -> None:
-        self._show_part()
+    def _leave_batch(self, search_text: str = "") -> None:
+        self._show_view()
         self.payments.show_all()
-        self.payments.list.search.setText(sought)
+        self.payments.list.search.setText(search_text)
         self.payments.list.table.setFocus()
 
     @cached_property
     def bank(self) -> BankView:
-        """The statements, and what their lines are."""
-        made = BankView(self.context)
-        add_page(self._stack, made)
-        return made
+        """Return the view of bank statements and their matches."""
+        view = BankView(self.context)
+        add_page(self._stack, view)
+        return view
 
     @cached_property
     def scale(self) -> ScaleView:
-        """What each category pays."""
-        return self._added("scale", ScaleView(self.context))
+        """Return the editor of dues scales."""
+        return self._add_view("scale", ScaleView(self.context))
 
     @cached_property
     def accountant(self) -> AccountsView:
-        """The file of a period, and the lock."""
-        made = AccountsView(self.context)
-        add_page(self._stack, made)
-        return made
-
-    def _added(self, key: str, view: V) -> V:
+        """Return the view that exports and locks an accounting period."""
+        view = AccountsView(self.context)
         add_page(self._stack, view)
-        settings = self.context.settings
-        kept = settings.ui.get("dues", {}).get(key) if settings is not None else None
-        if isinstance(kept, dict) and not isinstance(view, ScaleView):
-            view.list.table.restore_columns_state(kept)
         return view
 
-    # What the window asks
+    def _add_view(self, key: str, view: V) -> V:
+        add_page(self._stack, view)
+        settings = self.context.settings
+        saved_state = settings.ui.get("dues", {}).get(key) if settings is not None else None
+        if isinstance(saved_state, dict) and not isinstance(view, ScaleView):
+            view.list.table.restore_columns_state(saved_state)
+        return view
+
+    # Commands from the main window
 
     def activate(self) -> None:
         if self.tabs.current() == "debts":
@@ -222,150 +232,155 @@ class DuesPage(Page):
         elif self.tabs.current() == "accountant":
             self.accountant.period.setFocus()
         elif self.tabs.current() == "subsidies":
-            self.subsidies.activate()
-        elif self._within:
+            self.grants.activate()
+        elif self._nested_view:
             self.new_record()
 
     def search_field(self) -> SearchField | None:
-        """The search of the list shown."""
-        view = self._current()
-        return None if isinstance(view, (ScaleView, PileView, AccountsView, BankView)) else view.list.search
+        """Return the search field of the current view, or None if it has none."""
+        view = self._get_current_view()
+        return None if isinstance(view, (ScaleView, PaymentBatchView, AccountsView, BankView)) else view.list.search
 
     def new_record(self) -> None:
-        """A new scale on the scale's part, elsewhere a payment."""
-        view = self._current()
+        """Start a new record in the current view: a scale, grant, headcount or payment."""
+        view = self._get_current_view()
         if isinstance(view, PaymentsView):
-            self.go_to(NewPayment())
+            self.go_to(NewPaymentRoute())
         else:
             view.new_record()
 
     def edit_record(self) -> None:
-        """Change the chosen due, whose the chosen payment is, or what is known of the chosen debt."""
-        if isinstance(view := self._current(), (DebtsView, CampaignView, PileView, SubsidiesView)):
+        """Edit the selected record of the current view; for a payment, change its member."""
+        if isinstance(view := self._get_current_view(), (DebtsView, CampaignView, PaymentBatchView, GrantsView)):
             view.edit_record()
         elif isinstance(view, PaymentsView):
             view.assign_current()
 
     def repeat_record(self) -> None:
-        """A subsidy for the year that follows; elsewhere the season."""
-        if isinstance(view := self._current(), SubsidiesView):
+        """Copy the selected grant to the next year; on other sub-tabs, repeat the season."""
+        if isinstance(view := self._get_current_view(), GrantsView):
             view.repeat_record()
         else:
             super().repeat_record()
 
     def export_rows(self) -> None:
-        """The list shown; on the accountant's part, the file."""
-        if isinstance(view := self._current(), AccountsView):
+        """Export the current list, or the accounting file on the accountant sub-tab."""
+        if isinstance(view := self._get_current_view(), AccountsView):
             view.export_rows()
         else:
             super().export_rows()
 
     def event(self, event: QEvent) -> bool:
-        """Where a part imports something of its own, Ctrl+I is that, and not the members."""
-        if isinstance(event, QKeyEvent) and event.keyCombination() == _IMPORT and (bring := self._importing()):
+        """Route Ctrl+I to the current view's own import, if it has one, instead of the member import."""
+        if (
+            isinstance(event, QKeyEvent)
+            and event.keyCombination() == _IMPORT_SHORTCUT
+            and (start_import := self._get_import_handler())
+        ):
             event.accept()
             if event.type() == QEvent.Type.KeyPress and not event.isAutoRepeat():
-                bring()
+                start_import()
             return True
         return super().event(event)
 
-    def _importing(self) -> Callable[[], None] | None:
-        view = self._current()
+    def _get_import_handler(self) -> Callable[[], None] | None:
+        view = self._get_current_view()
         if self.context.opened.store.is_read_only:
             return None
-        if isinstance(view, SubsidiesView):
+        if isinstance(view, GrantsView):
             return view.import_expenses
         if isinstance(view, BankView):
-            return view.bringing.choose
+            return view.import_panel.choose_file
         return view.import_answers if isinstance(view, HeadcountsView) else None
 
     def print_rows(self) -> None:
-        """Of a pile of cheques, its slip; of a scale, its page for the assembly."""
-        if self._within == "pile" and self.pile.is_cheques:
-            self.pile.print_slip()
-        elif isinstance(view := self._current(), ScaleView):
-            view.print_page()
+        """Print the current list, the deposit slip of a cheque batch, or the handout of a scale."""
+        if self._nested_view == "pile" and self.batch.is_cheques:
+            self.batch.print_deposit_slip()
+        elif isinstance(view := self._get_current_view(), ScaleView):
+            view.print_handout()
         else:
             super().print_rows()
 
-    def go_to(self, place: Place) -> None:
-        if place in (NewPayment(), NewSlip()):
-            self._type_pile(is_joining=place == NewSlip())
+    def go_to(self, route: Route) -> None:
+        if route in (NewPaymentRoute(), NewDepositSlipRoute()):
+            self._open_batch_entry(with_waiting_cheques=route == NewDepositSlipRoute())
             return
-        self.tabs.choose(self._part_of(place))
-        self._show_part("headcounts" if place == Headcounts() else "")
-        match place:
-            case Headcounts():
-                self.headcounts.live.when_shown(self.headcounts.new_record)
-            case Accountant():
+        self.tabs.choose(self._get_tab_key(route))
+        self._show_view("headcounts" if route == HeadcountsRoute() else "")
+        match route:
+            case HeadcountsRoute():
+                self.headcounts.live.call_when_loaded(self.headcounts.new_record)
+            case AccountingRoute():
                 self.activate()
-            case NewSubsidy():
-                self.subsidies.live.when_shown(self.subsidies.new_record)
-            case Subsidies(int(subsidy_id)):
-                self.subsidies.show_subsidy(subsidy_id)
-            case Subsidies():
-                self.subsidies.live.when_shown(self.subsidies.activate)
-            case YearOfDues(year):
+            case NewGrantRoute():
+                self.grants.live.call_when_loaded(self.subsidies.new_record)
+            case GrantsRoute(int(subsidy_id)):
+                self.grants.show_grant(subsidy_id)
+            case GrantsRoute():
+                self.grants.live.call_when_loaded(self.subsidies.activate)
+            case CampaignYearRoute(year):
                 self.campaign.show_year(year)
-            case OnePayment(int(shown_id)):
-                self._leave_pile()
+            case PaymentRoute(int(shown_id)):
+                self._leave_batch()
                 self.payments.list.clear_filters()
-                self.payments.live.when_shown(lambda: self.payments.list.table.select_id(shown_id))
-            case Payments(payment_id):
-                self._leave_pile()
+                self.payments.live.call_when_loaded(lambda: self.payments.list.table.select_id(shown_id))
+            case PaymentsRoute(payment_id):
+                self._leave_batch()
                 if payment_id is not None:
-                    self.payments.live.when_shown(lambda: self.payments.correct(payment_id))
-            case LateDues():
+                    self.payments.live.call_when_loaded(lambda: self.payments.offer_cancellation(payment_id))
+            case LateDuesRoute():
                 self.debts.list.clear_filters()
-                self.debts.live.when_shown(self.debts.list.table.setFocus)
-            case BankLines(file) if file is not None:
-                self.bank.bringing.take(file)
-            case DuesOf(party_id):
-                self.campaign.live.when_shown(lambda: self.campaign.show_record(party_id))
-            case NewPayment(int(payer_id)):
-                self.campaign.live.when_shown(lambda: self.campaign.type_payment(payer_id))
-            case DuesCall():
-                self.campaign.year.call_year()
-            case MissingCall():
+                self.debts.live.call_when_loaded(self.debts.list.table.setFocus)
+            case BankLinesRoute(file) if file is not None:
+                self.bank.import_panel.import_file(file)
+            case MemberDuesRoute(party_id):
+                self.campaign.live.call_when_loaded(lambda: self.campaign.show_record(party_id))
+            case NewPaymentRoute(int(payer_id)):
+                self.campaign.live.call_when_loaded(lambda: self.campaign.enter_payment(payer_id))
+            case NewCampaignRoute():
+                self.campaign.year_actions.call_year()
+            case CallMissingDuesRoute():
                 self.campaign.show_year(None)
-                self.campaign.live.when_shown(self.campaign.year.call_missing)
-            case Dues() if place == Dues():
+                self.campaign.live.call_when_loaded(self.campaign.year_actions.call_missing)
+            case DuesRoute() if route == DuesRoute():
                 self.campaign.show_year(None)
 
-    def _part_of(self, place: Place) -> str:
-        match place:
-            case LateDues():
+    def _get_tab_key(self, route: Route) -> str:
+        match route:
+            case LateDuesRoute():
                 return "debts"
-            case Payments():
+            case PaymentsRoute():
                 return "payments"
-            case BankLines():
+            case BankLinesRoute():
                 return "bank"
-            case Subsidies():
+            case GrantsRoute():
                 return "subsidies"
-            case Scales():
+            case ScalesRoute():
                 return "scale"
-            case Accountant():
+            case AccountingRoute():
                 return "accountant"
         return "campaign"
 
     def save_state(self) -> None:
-        """Keep the columns of the lists for the next start."""
+        """Save the column layout of the lists in the settings."""
         settings = self.context.settings
         if settings is not None:
             built = {key: getattr(self, key) for key in ("debts", "campaign", "payments") if key in self.__dict__}
             columns = {key: view.list.table.columns_state() for key, view in built.items()}
             settings.ui["dues"] = {**settings.ui.get("dues", {}), **columns}
 
-    def areas(self) -> list[QWidget]:
-        """Where F6 goes."""
-        return [*([] if self.tabs.isHidden() else [self.tabs]), *self._current().areas()]
+    def focus_areas(self) -> list[QWidget]:
+        """Return the widgets that F6 cycles through."""
+        return [*([] if self.tabs.isHidden() else [self.tabs]), *self._get_current_view().focus_areas()]
 
-    def step_back(self) -> None:
-        """Échap."""
-        self._current().step_back()
+    def on_escape(self) -> None:
+        """Pass the Escape key to the current view."""
+        self._get_current_view().on_escape()
 
-    def _current(self) -> _Part:
-        if self._within:
-            return self.pile if self._within == "pile" else self.headcounts
-        view: _Part = getattr(self, self.tabs.current())
+    def _get_current_view(self) -> _SubView:
+        if self._nested_view:
+            return self.batch if self._nested_view == "pile" else self.headcounts
+        key = self.tabs.current()
+        view: _SubView = self.grants if key == "subsidies" else getattr(self, key)
         return view

@@ -1,4 +1,4 @@
-"""Beside a scale: what it would bring and who would pay more, or what it brought; and the list of those who would."""
+"""Show the forecast or actual income of a dues scale, and the comparison member by member."""
 
 from __future__ import annotations
 
@@ -8,60 +8,76 @@ from collections.abc import Sequence
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 
-from secretariat.base.formats import NOTHING, enumeration, money, percent, short_money
-from secretariat.base.i18n import _, ngettext, pgettext
-from secretariat.dues.phrases import signed_money
-from secretariat.dues.phrases.scales import (
-    against_text,
-    basis_text,
-    change_text,
-    left_out_texts,
-    members_text,
-    shares_texts,
-    sums,
-)
-from secretariat.dues.rows.scales import ForecastSheet
+from secretariat.core.formatting import NOTHING, format_list, format_money, format_percent, format_short_money
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.dues.rows.scales import ForecastDetail
 from secretariat.dues.rules import ZERO
-from secretariat.dues.rules.forecast import Compared, Forecast, probable
-from secretariat.dues.rules.scales import bracket_text
+from secretariat.dues.rules.scale_brackets import format_bracket
+from secretariat.dues.rules.scale_forecast import Forecast, PriceComparison, estimate_collected_amount
+from secretariat.dues.text import format_signed_money
+from secretariat.dues.text.scale_forecast import (
+    build_forecast_table,
+    format_amount_change,
+    format_change_counts,
+    format_forecast_basis,
+    format_forecast_comparison,
+    format_forecast_exclusions,
+    format_members_count,
+)
 from secretariat.ui.context import UiContext
-from secretariat.ui.dialogs.base import SheetDialog
+from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.draw import BarPart
-from secretariat.ui.dues.list import ListCard
-from secretariat.ui.shown_list import export_shown, list_of, print_shown
+from secretariat.ui.dues.list_card import FilteredListCard
+from secretariat.ui.list_export import build_exportable_list, export_list_to_file, preview_list_print
 from secretariat.ui.theme import set_prop
-from secretariat.ui.widgets.basics import Picture, Pill, boxed, button, clear, column, icon_button, label, line, row
+from secretariat.ui.widgets.basic_controls import (
+    Pill,
+    ThemedIcon,
+    button,
+    clear_layout,
+    column,
+    divider_line,
+    icon_button,
+    label,
+    row,
+    wrap_layout,
+)
 from secretariat.ui.widgets.charts import Legend, StackBar
-from secretariat.ui.widgets.columns import Column
-from secretariat.ui.widgets.elided import ElidedLabel
+from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.panels import Panel, SidePanel
+from secretariat.ui.widgets.table_column import TableColumn
 
 WIDTH = 376
-_NAMED = 3
+_MAX_NAMES = 3
 _RIGHT = Qt.AlignmentFlag.AlignRight
 
 
-class Total(QWidget):
-    """The sum, what it changes, and against what: one below the other, or on one line."""
+class ForecastTotalLabel(QWidget):
+    """Show the forecast total, its change and the comparison year, stacked or on one line."""
 
     def __init__(self, *, is_line: bool) -> None:
         super().__init__()
         self.figure, self.change = label(NOTHING, "title" if is_line else "hero"), label("", "strong")
         self.against = ElidedLabel("", "small")
-        said = row(self.change, (self.against, 1), spacing=6)
-        self.setLayout(row(self.figure, (said, 1), spacing=10) if is_line else column(self.figure, said, spacing=2))
+        comparison = row(self.change, (self.against, 1), spacing=6)
+        self.setLayout(
+            row(self.figure, (comparison, 1), spacing=10) if is_line else column(self.figure, comparison, spacing=2)
+        )
 
-    def show_sheet(self, sheet: ForecastSheet | None) -> None:
-        """Without a sheet, the brackets are to be corrected."""
+    def show_detail(self, detail: ForecastDetail | None) -> None:
+        """Show the total of a forecast; None asks the user to correct the brackets."""
         figure, change, against, tone = NOTHING, "", _("Correct the brackets first."), ""
-        if sheet is not None and sheet.served:
-            year = sheet.served[0]
-            figure, against = money(year.called, sheet.currency), _("called for {year}", year=year.label)
-        elif sheet is not None:
-            total = sheet.forecast.total
-            figure, against = money(total.after, sheet.currency), members_text(total.count)
-            if sheet.forecast.former is not None:
-                change, against = change_text(total.change, sheet.currency), against_text(sheet.forecast)
+        if detail is not None and detail.served:
+            year = detail.served[0]
+            figure, against = format_money(year.called, detail.currency), _("called for {year}", year=year.label)
+        elif detail is not None:
+            total = detail.forecast.total
+            figure, against = format_money(total.after, detail.currency), format_members_count(total.count)
+            if detail.forecast.former is not None:
+                change, against = (
+                    format_amount_change(total.change, detail.currency),
+                    format_forecast_comparison(detail.forecast),
+                )
                 tone = "ok" if total.change > 0 else "bad" if total.change else ""
         self.figure.setText(figure)
         self.change.setText(change)
@@ -71,8 +87,8 @@ class Total(QWidget):
         self.setEnabled(True)
 
 
-class Figures(QWidget):
-    """Words at the left and amounts at the right; the first line holds the titles, the last one may be a total."""
+class AmountsGrid(QWidget):
+    """Show labels on the left and amounts on the right, with a header row and an optional total row."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -83,118 +99,126 @@ class Figures(QWidget):
         self._grid.setColumnStretch(0, 1)
 
     def show_lines(self, lines: Sequence[Sequence[str]], *, has_total: bool) -> None:
-        clear(self._grid)
-        for at, (name, *amounts) in enumerate(lines):
-            is_total = has_total and at == len(lines) - 1
+        clear_layout(self._grid)
+        for row_index, (name, *amounts) in enumerate(lines):
+            is_total = has_total and row_index == len(lines) - 1
             if is_total:
-                self._put(line(), at, 0, len(amounts) + 1)
-            self._put(ElidedLabel(name, "strong" if is_total or not at else ""), at + is_total, 0, 1 if amounts else -1)
-            for rank, text in enumerate(amounts, 1):
-                role = "muted" if not at or rank < len(amounts) else "strong" if is_total else "medium"
+                self._add_cell(divider_line(), row_index, 0, len(amounts) + 1)
+            self._add_cell(
+                ElidedLabel(name, "strong" if is_total or not row_index else ""),
+                row_index + is_total,
+                0,
+                1 if amounts else -1,
+            )
+            for column_index, text in enumerate(amounts, 1):
+                role = "muted" if not row_index or column_index < len(amounts) else "strong" if is_total else "medium"
                 cell = label(text, role)
                 cell.setAlignment(_RIGHT)
-                self._put(cell, at + is_total, rank)
+                self._add_cell(cell, row_index + is_total, column_index)
 
-    def _put(self, widget: QWidget, at: int, rank: int, span: int = 1) -> None:
-        self._grid.addWidget(widget, at, rank, 1, span)
+    def _add_cell(self, widget: QWidget, row_index: int, column_index: int, span: int = 1) -> None:
+        self._grid.addWidget(widget, row_index, column_index, 1, span)
         widget.show()
 
 
 class ForecastPanel(SidePanel):
-    """``list_asked`` for the members one by one, ``headcounts_asked`` for those who did not give theirs."""
+    """Show the income forecast of a scale.
 
-    list_asked = Signal()
-    headcounts_asked = Signal()
+    Emits ``list_requested`` for the comparison by member, and ``headcounts_requested`` for missing headcounts.
+    """
+
+    list_requested = Signal()
+    headcounts_requested = Signal()
 
     def __init__(self) -> None:
         super().__init__(WIDTH)
         self.title, self.pill = label("", "sub"), Pill(small=True)
-        self.shut = icon_button("x", _("Close the panel"), on=self.closed.emit, key="Esc")
-        self.set_head(4, self.title, None, self.pill, self.shut, can_close=False)
+        self.close_button = icon_button("x", _("Close the panel"), on=self.closed.emit, key="Esc")
+        self.set_head(4, self.title, None, self.pill, self.close_button, can_close=False)
         self.head.setContentsMargins(12, 12, 12, 0)
-        self.total, self.left_out = Total(is_line=False), label("", "small", tone="warn", wrap=True)
-        self.figures, self.movers, self.basis = Figures(), Figures(), label("", "small", wrap=True)
-        self.see = button(pgettext("task", "See"), "link", on=self.list_asked.emit, compact=True)
-        self._who, self.bar, self.legend = label("", "strong"), StackBar(thickness=8), Legend()
-        self.probable, self._why = label("", "strong"), label("", "small")
-        self.silent = label("", "strong", wrap=True)
-        self.ask = button(pgettext("headcounts", "Ask"), on=self.headcounts_asked.emit, compact=True)
-        kept = label(_("The figures keep the former ones"), "small", wrap=True)
-        self._part(column(self.total, self.left_out), is_first=True)
+        self.total, self.left_out = ForecastTotalLabel(is_line=False), label("", "small", tone="warn", wrap=True)
+        self.figures, self.bracket_changes, self.basis = AmountsGrid(), AmountsGrid(), label("", "small", wrap=True)
+        self.see = button(pgettext("task", "See"), "link", on=self.list_requested.emit, compact=True)
+        self._changes_title, self.bar, self.legend = label("", "strong"), StackBar(thickness=8), Legend()
+        self.estimate_label, self._estimate_basis = label("", "strong"), label("", "small")
+        self.missing_headcounts_label = label("", "strong", wrap=True)
+        self.request_button = button(pgettext("headcounts", "Ask"), on=self.headcounts_requested.emit, compact=True)
+        note = label(_("The figures keep the former ones"), "small", wrap=True)
+        self._add_part(column(self.total, self.left_out), is_first=True)
         self._parts = (
-            self._part(column(self.figures, self.basis)),
-            self._part(column(row(self._who, None, self.see), self.bar, self.legend)),
-            self._part(column(self.movers)),
-            self._part(_noted("info", self.probable, self._why)),
-            self._part(row((_noted("people", self.silent, kept), 1), self.ask)),
+            self._add_part(column(self.figures, self.basis)),
+            self._add_part(column(row(self._changes_title, None, self.see), self.bar, self.legend)),
+            self._add_part(column(self.bracket_changes)),
+            self._add_part(_build_note("info", self.estimate_label, self._estimate_basis)),
+            self._add_part(row((_build_note("people", self.missing_headcounts_label, note), 1), self.request_button)),
         )
         self.body.add(None)
-        self.show_sheet(None)
+        self.show_detail(None)
 
-    def _part(self, content: object, *, is_first: bool = False) -> QWidget:
+    def _add_part(self, content: object, *, is_first: bool = False) -> QWidget:
         inner = Panel("surface", margins=(16, 8 if is_first else 10, 16, 10))
         inner.add(content)  # type: ignore[arg-type]
-        made = boxed(column(*([] if is_first else [line()]), inner, spacing=0))
-        self.body.add(made)
-        return made
+        section = wrap_layout(column(*([] if is_first else [divider_line()]), inner, spacing=0))
+        self.body.add(section)
+        return section
 
-    def show_sheet(self, sheet: ForecastSheet | None) -> None:
-        """Without a sheet there is no figure."""
-        is_used = sheet is not None and bool(sheet.served)
+    def show_detail(self, detail: ForecastDetail | None) -> None:
+        """Show a scale's forecast, or its actual results if it was used; None hides the figures."""
+        is_used = detail is not None and bool(detail.served)
         self.title.setText(_("What it brought") if is_used else _("What it would bring"))
         self.pill.set_state("" if is_used else _("As you type"), "accent")
-        self.total.show_sheet(sheet)
-        self.left_out.setText("\n".join(left_out_texts(sheet.forecast)) if sheet and not is_used else "")
+        self.total.show_detail(detail)
+        self.left_out.setText("\n".join(format_forecast_exclusions(detail.forecast)) if detail and not is_used else "")
         self.left_out.setVisible(bool(self.left_out.text()))
-        self.basis.setText(basis_text(sheet) if sheet and not is_used else "")
+        self.basis.setText(format_forecast_basis(detail) if detail and not is_used else "")
         self.basis.setVisible(bool(self.basis.text()))
-        shown = [False] * len(self._parts)
-        if sheet is not None and is_used:
+        visible = [False] * len(self._parts)
+        if detail is not None and is_used:
             years = [
-                (each.label, money(each.called, sheet.currency), money(each.received, sheet.currency))
-                for each in sheet.served
+                (year.label, format_money(year.called, detail.currency), format_money(year.received, detail.currency))
+                for year in detail.served
             ]
             titles = (_("By year"), pgettext("dues", "Called"), pgettext("dues", "Received"))
             self.figures.show_lines([titles, *years], has_total=False)
-            shown[0] = True
-        elif sheet is not None:
-            found = sheet.forecast
-            self.figures.show_lines(sums(found, sheet.currency), has_total=True)
-            self.silent.setText(
+            visible[0] = True
+        elif detail is not None:
+            forecast = detail.forecast
+            self.figures.show_lines(build_forecast_table(forecast, detail.currency), has_total=True)
+            self.missing_headcounts_label.setText(
                 ngettext(
                     "{count} headcount was not given again",
                     "{count} headcounts were not given again",
-                    sheet.silent_count,
+                    detail.silent_count,
                 )
             )
-            shown = [
-                bool(found.rows),
-                self._say_shares(found),
-                self._say_movers(found, sheet.currency),
-                self._say_probable(sheet),
-                bool(sheet.silent_count),
+            visible = [
+                bool(forecast.rows),
+                self._show_change_counts(forecast),
+                self._show_bracket_changes(forecast, detail.currency),
+                self._show_estimate(detail),
+                bool(detail.silent_count),
             ]
-        for part, is_shown in zip(self._parts, shown, strict=True):
+        for part, is_shown in zip(self._parts, visible, strict=True):
             part.setVisible(is_shown)
 
-    def _say_shares(self, found: Forecast) -> bool:
-        self._who.setText(_("Who will pay more, who less") if found.former else _("Who will pay what"))
+    def _show_change_counts(self, forecast: Forecast) -> bool:
+        self._changes_title.setText(_("Who will pay more, who less") if forecast.former else _("Who will pay what"))
         tokens = ("info_fill", "neutral_fill", "ok_fill")
         parts = [
             BarPart(value=count, token=token, text=text)
-            for count, token, text in zip(found.shares, tokens, shares_texts(found), strict=True)
+            for count, token, text in zip(forecast.change_counts, tokens, format_change_counts(forecast), strict=True)
         ]
-        self.bar.set_parts([each for each in parts if each.value], sentence=", ".join(shares_texts(found)))
+        self.bar.set_parts([part for part in parts if part.value], sentence=", ".join(format_change_counts(forecast)))
         self.legend.set_parts(parts)
-        for each in (self.bar, self.legend):
-            each.setVisible(found.former is not None)
-        return bool(found.rows)
+        for widget in (self.bar, self.legend):
+            widget.setVisible(forecast.former is not None)
+        return bool(forecast.rows)
 
-    def _say_movers(self, found: Forecast, currency: str) -> bool:
-        """Those for whom it changes most are named."""
-        movers = sorted((each for each in found.rows if each.changes_bracket), key=lambda each: -abs(each.change))
-        brackets = {each.price.line.bracket for each in movers}
-        if len(brackets) == 1 and (bracket := bracket_text(brackets.pop())):
+    def _show_bracket_changes(self, forecast: Forecast, currency: str) -> bool:
+        """Name the members most affected by a bracket change; return whether there are any."""
+        movers = sorted((item for item in forecast.rows if item.changes_bracket), key=lambda item: -abs(item.change))
+        brackets = {item.price.line.bracket for item in movers}
+        if len(brackets) == 1 and (bracket := format_bracket(brackets.pop())):
             title = ngettext(
                 "{count} goes to the bracket {bracket}",
                 "{count} go to the bracket {bracket}",
@@ -203,130 +227,145 @@ class ForecastPanel(SidePanel):
             )
         else:
             title = ngettext("{count} changes bracket", "{count} change bracket", len(movers))
-        named = [
-            (each.name, money(each.before, currency), money(each.price.amount, currency)) for each in movers[:_NAMED]
+        top_rows = [
+            (item.name, format_money(item.before, currency), format_money(item.price.amount, currency))
+            for item in movers[:_MAX_NAMES]
         ]
-        self.movers.show_lines([(title,), *named], has_total=False)
+        self.bracket_changes.show_lines([(title,), *top_rows], has_total=False)
         return bool(movers)
 
-    def _say_probable(self, sheet: ForecastSheet) -> bool:
-        if not (sheet.past and sheet.forecast.total.after):
+    def _show_estimate(self, detail: ForecastDetail) -> bool:
+        if not (detail.past and detail.forecast.total.after):
             return False
-        amount = money(probable(sheet.forecast.total.after, sheet.shares), sheet.currency)
-        self.probable.setText(_("Probably received: about {amount}", amount=_without_cents(amount)))
-        share = percent(round(sum(sheet.shares, ZERO) / len(sheet.shares), 2))
-        self._why.setText(_("{share}, as in {years}", share=share, years=enumeration([e.label for e in sheet.past])))
+        amount = format_money(
+            estimate_collected_amount(detail.forecast.total.after, detail.collection_rates), detail.currency
+        )
+        self.estimate_label.setText(_("Probably received: about {amount}", amount=_strip_zero_cents(amount)))
+        share = format_percent(round(sum(detail.collection_rates, ZERO) / len(detail.collection_rates), 2))
+        self._estimate_basis.setText(
+            _("{share}, as in {years}", share=share, years=format_list([e.label for e in detail.past]))
+        )
         return True
 
 
-def _without_cents(said: str) -> str:
-    return re.sub(r"[.,]00(?!\d)", "", said)
+def _strip_zero_cents(text: str) -> str:
+    return re.sub(r"[.,]00(?!\d)", "", text)
 
 
-def _noted(icon: str, title: QLabel, detail: QLabel) -> QWidget:
-    return boxed(row((Picture(icon), Qt.AlignmentFlag.AlignTop), (column(title, detail, spacing=2), 1)))
+def _build_note(icon: str, title: QLabel, detail: QLabel) -> QWidget:
+    return wrap_layout(row((ThemedIcon(icon), Qt.AlignmentFlag.AlignTop), (column(title, detail, spacing=2), 1)))
 
 
-class ComparedDialog(SheetDialog):
-    """The members one by one, with what each pays under both scales."""
+class ScaleComparisonDialog(ModalDialog):
+    """List each member's dues under the previous and the new scale."""
 
-    def __init__(self, parent: QWidget, context: UiContext, sheet: ForecastSheet) -> None:
-        found, self._currency = sheet.forecast, sheet.currency
-        title = _("Who would pay what in {year}", year=found.tariff.label)
+    def __init__(self, parent: QWidget, context: UiContext, detail: ForecastDetail) -> None:
+        forecast, self._currency = detail.forecast, detail.currency
+        title = _("Who would pay what in {year}", year=forecast.tariff.label)
         super().__init__(
             parent, title, _("The same members, with the same headcounts, for a whole year."), size=QSize(1060, 660)
         )
         chips = (
-            ("more", _("Pay more"), lambda each: each.change > 0),
-            ("same", _("Pay the same"), lambda each: not each.change),
-            ("less", _("Pay less"), lambda each: each.change < 0),
-            ("moved", _("Change bracket"), lambda each: each.changes_bracket),
+            ("more", _("Pay more"), lambda item: item.change > 0),
+            ("same", _("Pay the same"), lambda item: not item.change),
+            ("less", _("Pay less"), lambda item: item.change < 0),
+            ("moved", _("Change bracket"), lambda item: item.changes_bracket),
         )
-        self.list = ListCard(
-            self._columns(found),
-            (("all", pgettext("debts", "All"), bool), *(chips if found.former else ())),
+        self.list = FilteredListCard(
+            self._build_columns(forecast),
+            (("all", pgettext("debts", "All"), bool), *(chips if forecast.former else ())),
             hint=_("Member"),
             name=title,
             nothing=_("Nobody here"),
         )
-        self._is_compared = found.former is not None
-        self.list.table.notes = lambda rows: self.list.notes(*self._totals(rows))
-        self.list.shown_changed.connect(lambda: self.list.footer.say(*self._totals(self.list.model.shown_rows())))
-        self.list.choose("all")
-        self.list.set_rows(found.rows)
-        self.list.hide_unused(("more", "less", "moved") if found.former else ())
+        self._is_compared = forecast.former is not None
+        self.list.table.notes = lambda rows: self.list.build_print_notes(*self._format_totals(rows))
+        self.list.shown_changed.connect(
+            lambda: self.list.footer.set_texts(*self._format_totals(self.list.model.shown_rows()))
+        )
+        self.list.select_filter("all")
+        self.list.set_rows(forecast.rows)
+        self.list.hide_unused_filters(("more", "less", "moved") if forecast.former else ())
         self.body.addWidget(self.list, 1)
-        self.add_button(_("Export"), icon="download", on=lambda: export_shown(context, self, list_of(self.list.table)))
-        self.add_button(_("Print…"), icon="printer", on=lambda: print_shown(context, self, list_of(self.list.table)))
+        self.add_button(
+            _("Export"),
+            icon="download",
+            on=lambda: export_list_to_file(context, self, build_exportable_list(self.list.table)),
+        )
+        self.add_button(
+            _("Print…"),
+            icon="printer",
+            on=lambda: preview_list_print(context, self, build_exportable_list(self.list.table)),
+        )
         self.add_button(_("Close"), "primary", on=self.reject)
         self.list.search.setFocus()
 
-    def _totals(self, rows: Sequence[Compared]) -> tuple[str, ...]:
+    def _format_totals(self, rows: Sequence[PriceComparison]) -> tuple[str, ...]:
         after, change = (sum(amounts, ZERO) for amounts in ([e.price.amount for e in rows], [e.change for e in rows]))
-        said = (members_text(len(rows)), money(after, self._currency))
-        return (*said, change_text(change, self._currency)) if self._is_compared else said
+        texts = (format_members_count(len(rows)), format_money(after, self._currency))
+        return (*texts, format_amount_change(change, self._currency)) if self._is_compared else texts
 
-    def _columns(self, found: Forecast) -> tuple[Column, ...]:
-        code, former = self._currency, found.former
-        before = Column(
+    def _build_columns(self, forecast: Forecast) -> tuple[TableColumn, ...]:
+        code, former = self._currency, forecast.former
+        before = TableColumn(
             key="before",
             title=lambda: former.label if former else "",
             width=100,
             kind="amount",
-            text=lambda each: short_money(each.before, code),
-            value=lambda each: each.before,
+            text=lambda item: format_short_money(item.before, code),
+            value=lambda item: item.before,
         )
-        change = Column(
+        change = TableColumn(
             key="change",
             title=lambda: _("Difference"),
             width=104,
             kind="amount",
             value=lambda e: e.change,
-            text=lambda each: signed_money(each.change, code) if each.change else "",
+            text=lambda item: format_signed_money(item.change, code) if item.change else "",
         )
         return (
-            Column(
+            TableColumn(
                 key="name",
                 title=lambda: _("Member"),
-                sort=lambda each: each.member.sort_key,
+                sort=lambda item: item.member.sort_key,
                 kind="strong",
                 width=180,
                 min_width=140,
                 stretch=1,
             ),
-            Column(
+            TableColumn(
                 key="headcount",
                 title=lambda: _("Headcount"),
-                value=lambda each: each.member.headcount,
+                value=lambda item: item.member.headcount,
                 width=76,
-                text=lambda each: "" if each.member.headcount is None else str(each.member.headcount),
+                text=lambda item: "" if item.member.headcount is None else str(item.member.headcount),
                 kind="number",
             ),
-            Column(
+            TableColumn(
                 key="bracket",
                 title=lambda: _("Bracket"),
                 width=150,
                 kind="muted",
-                text=lambda each: bracket_text(each.price.line.bracket) or each.member.category,
-                sort=lambda each: (each.member.category, each.price.line.from_headcount),
+                text=lambda item: format_bracket(item.price.line.bracket) or item.member.category,
+                sort=lambda item: (item.member.category, item.price.line.from_headcount),
             ),
-            Column(
+            TableColumn(
                 key="reduction",
                 title=lambda: _("Reduction"),
                 width=130,
                 min_width=90,
                 stretch=1,
                 kind="muted",
-                text=lambda each: each.price.reduction.name if each.price.reduction else "",
+                text=lambda item: item.price.reduction.name if item.price.reduction else "",
             ),
             *([before] if former else []),
-            Column(
+            TableColumn(
                 key="after",
-                title=lambda: found.tariff.label,
+                title=lambda: forecast.tariff.label,
                 width=100,
                 kind="amount",
-                text=lambda each: short_money(each.price.amount, code),
-                value=lambda each: each.price.amount,
+                text=lambda item: format_short_money(item.price.amount, code),
+                value=lambda item: item.price.amount,
             ),
             *([change] if former else []),
         )

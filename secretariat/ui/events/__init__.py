@@ -1,1 +1,1 @@
-"""The Événements tab: the month, the list, one event with its door."""
+"""Show the « Événements » tab: month view, event list, and one event with its check-in."""

@@ -1,4 +1,4 @@
-"""The Événements tab: the month or the list, and one event beside it."""
+"""Show the « Événements » tab: the month or the list, with one event beside it."""
 
 from __future__ import annotations
 
@@ -11,37 +11,44 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
-from secretariat.base import formats
-from secretariat.base.dates import add_months
-from secretariat.base.i18n import _
-from secretariat.base.text import is_found
-from secretariat.directory.places import NewEvent, NextSeason, OneEvent, OneMeeting, Place
+from secretariat.core import formatting
+from secretariat.core.dates import add_months
+from secretariat.core.i18n import _
+from secretariat.core.text_normalization import matches_search_key
+from secretariat.overview.routes import EventRoute, MeetingRoute, NewEventRoute, NextSeasonRoute, Route
+from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext
-from secretariat.ui.events import words
+from secretariat.ui.events import event_text
 from secretariat.ui.events.actions import EventActions
-from secretariat.ui.events.bar import ALL, EventsBar
-from secretariat.ui.events.columns import event_columns
-from secretariat.ui.events.entries import AgendaEntry, YearAgenda, chosen, family, next_event, read_year
-from secretariat.ui.events.sides import EventSides
-from secretariat.ui.live import Live
-from secretariat.ui.scans import TakesScans
-from secretariat.ui.shown_list import ShownList, list_of
-from secretariat.ui.widgets.basics import column
-from secretariat.ui.widgets.fields import SearchField
+from secretariat.ui.events.calendar_entries import (
+    EventCalendarEntry,
+    YearCalendar,
+    filter_entries_by_group,
+    find_next_event,
+    get_filter_group,
+    load_year_calendar,
+)
+from secretariat.ui.events.page_base import EventsPageBase
+from secretariat.ui.events.table_columns import build_event_columns
+from secretariat.ui.events.toolbar import ALL_GROUPS, EventsBar
+from secretariat.ui.list_export import ExportableList, build_exportable_list
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.basic_controls import column
+from secretariat.ui.widgets.form_fields import SearchField
 
 if TYPE_CHECKING:
-    from secretariat.seasons.rules.occasions import Occasion
+    from secretariat.recurrence.rules.pattern_detection import ScheduledOccasion
 
 
-class EventsPage(EventSides, TakesScans):
-    """The page the main window shows; it reads and writes through the application only."""
+class EventsPage(EventsPageBase, ScanHandler):
+    """Show the events page; all reads and writes go through the application."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(context, parent)
         self.bar = EventsBar()
         self.list, self.model = self.views.list, self.views.model
-        self.actions_of = EventActions(context, self)
-        self.live = Live(self, context)
+        self.outbox_actions = EventActions(context, self)
+        self.live = LiveQuery(self, context)
         self.setLayout(column(self.bar, (self._split, 1), spacing=0))
         self.bar.set_month(self.month.day)
         self._connect()
@@ -51,113 +58,116 @@ class EventsPage(EventSides, TakesScans):
     def _connect(self) -> None:
         self.bar.view_chosen.connect(self._show_view)
         self.bar.month_moved.connect(self._move_month)
-        self.bar.today_asked.connect(self._go_to_today)
+        self.bar.today_requested.connect(self._go_to_today)
         self.bar.group_chosen.connect(lambda _key: self._show_entries())
-        self.bar.create_asked.connect(self.new_record)
-        self.bar.repeat_asked.connect(self.repeat_record)
-        self.actions_of.repeat_asked.connect(self._repeat)
+        self.bar.create_requested.connect(self.new_record)
+        self.bar.repeat_requested.connect(self.repeat_record)
+        self.outbox_actions.repeat_requested.connect(self._repeat)
         self.bar.searched.connect(self._search)
-        self.bar.search.left_down.connect(self.list.setFocus)
-        self.month.day_changed.connect(self._day_changed)
+        self.bar.search.list_focus_requested.connect(self.list.setFocus)
+        self.month.day_changed.connect(self._on_day_changed)
         self.month.entry_chosen.connect(self._open_entry)
         self.month.entry_opened.connect(self._enter_entry)
-        self.month.create_asked.connect(self._create_on)
-        self.month.menu_asked.connect(self._open_menu)
-        self.views.create_asked.connect(self.new_record)
-        self.views.repeat_asked.connect(lambda: self._repeat(()))
-        self.views.all_asked.connect(self._show_all)
-        self.views.search_left.connect(self.step_back)
+        self.month.create_requested.connect(self._create_on)
+        self.month.menu_requested.connect(self._open_menu)
+        self.views.create_requested.connect(self.new_record)
+        self.views.repeat_requested.connect(lambda: self._repeat(()))
+        self.views.all_requested.connect(self._show_all)
+        self.views.search_left.connect(self.on_escape)
         self.views.near_chosen.connect(self.bar.search.setText)
-        self.list.current_changed.connect(self._row_chosen)
+        self.list.current_changed.connect(self._on_row_chosen)
         self.list.activated_row.connect(lambda entry: self._enter_entry(entry.id))
-        self.list.edit_asked.connect(lambda _entry: self.edit_record())
-        self.list.remove_asked.connect(self._remove)
-        self.list.menu_asked.connect(self._open_menu_of)
+        self.list.edit_requested.connect(lambda _entry: self.edit_record())
+        self.list.remove_requested.connect(self._remove)
+        self.list.menu_requested.connect(self._open_list_menu)
         self.panel.closed.connect(self._close_panel)
-        self.panel.edit_asked.connect(self.edit_record)
-        self.panel.menu_asked.connect(self._open_menu)
-        self.panel.sheet_asked.connect(self._print_attendance)
+        self.panel.edit_requested.connect(self.edit_record)
+        self.panel.menu_requested.connect(self._open_menu)
+        self.panel.attendance_sheet_requested.connect(self._print_attendance)
 
-    # What the window asks
+    # Page interface used by the main window
 
     def search_field(self) -> SearchField:
-        """The search of the year's events, which shows them as a list."""
+        """Switch to the list view and return the field that searches the year's events."""
         self.bar.segment.choose("list")
         return self.bar.open_search()
 
-    def take_scan(self, code: str) -> bool:
-        """At the door of the event that is shown; over the list, the letters of a code may have chosen another."""
-        door = self.panel.door
-        is_open = door.field.isVisible() and door.field.isEnabled() and not self.list.hasFocus()
+    def handle_scan(self, code: str) -> bool:
+        """Pass a scanned code to the displayed event's check-in; return whether it was accepted.
+
+        It is rejected when the list has the focus, because its letters may have selected another event.
+        """
+        check_in = self.panel.check_in
+        is_open = check_in.field.isVisible() and check_in.field.isEnabled() and not self.list.hasFocus()
         if is_open:
-            door.desk.identify(code)
+            check_in.controller.identify(code)
         return is_open
 
     def new_record(self) -> None:
-        """Type a new event, on the day the keyboard is on."""
+        """Open the form of a new event on the selected date."""
         self._create_on(self.month.day)
 
     def edit_record(self) -> None:
-        """Edit the event beside the list."""
-        sheet = self.panel.sheet
-        if sheet is not None and self._loaded is not None and not self._right.isHidden():
-            self.editor.open_sheet(sheet, self._loaded)
+        """Open the form of the event shown in the side panel."""
+        detail = self.panel.detail
+        if detail is not None and self._loaded is not None and not self._right.isHidden():
+            self.editor.open_existing(detail, self._loaded)
             self._show_right(self.editor)
 
     def repeat_record(self) -> None:
-        """Do again the lines that are selected, else the event that is shown, else the season of the month."""
-        self.live.when_shown(lambda: self._repeat(self._in_hand()))
+        """Open the repeat dialog for the selected rows, else the displayed event, else the season."""
+        self.live.call_when_loaded(lambda: self._repeat(self._get_selected_ids()))
 
-    def go_to(self, place: Place) -> None:
-        match place:
-            case OneEvent(event_id, registration_id):
-                self._sought = registration_id
+    def go_to(self, route: Route) -> None:
+        match route:
+            case EventRoute(event_id, registration_id):
+                self._registration_to_focus = registration_id
                 self.show_record(event_id)
-            case NewEvent(body_id):
-                self.live.when_shown(lambda: self._create_on(self.month.day, body_id))
-            case NextSeason():
+            case NewEventRoute(body_id):
+                self.live.call_when_loaded(lambda: self._create_on(self.month.day, body_id))
+            case NextSeasonRoute():
                 self._repeat(())
 
     def show_record(self, record_id: int) -> None:
-        """Show one event, whatever its month, with the cursor where names are typed."""
-        self._is_entering = True
-        self._find(record_id)
+        """Show an event in its month and focus its registration field."""
+        self._should_focus_check_in = True
+        self._reveal_event(record_id)
 
-    def menu_in_hand(self) -> tuple[str, QMenu] | None:
-        if (sheet := self.panel.sheet) is None or sheet.row.id != self._chosen:
+    def build_current_record_menu(self) -> tuple[str, QMenu] | None:
+        if (detail := self.panel.detail) is None or detail.row.id != self._selected_event_id:
             return None
-        return sheet.row.title, self.actions_of.menu(sheet, self.edit_record)
+        return detail.row.title, self.outbox_actions.build_menu(detail, self.edit_record)
 
-    def shown_list(self) -> ShownList:
-        """What the list shows, or the month as a list with all its columns."""
-        title = _("Events {month}", month=formats.month_year(self.month.day))
+    def get_exportable_list(self) -> ExportableList:
+        """Return the displayed list for export; in month view, the month's entries with all columns."""
+        title = _("Events {month}", month=formatting.format_month_year(self.month.day))
         if self.views.shows_month:
-            return ShownList(title=title, columns=event_columns(), rows=self._shown())
-        return replace(list_of(self.list), title=title)
+            return ExportableList(title=title, columns=build_event_columns(), rows=self._get_filtered_entries())
+        return replace(build_exportable_list(self.list), title=title)
 
     def export_rows(self) -> None:
-        self.actions_of.export(self.shown_list(), self.month.day)
+        self.outbox_actions.export(self.get_exportable_list(), self.month.day)
 
     def save_state(self) -> None:
-        """Keep the view and the columns for the next start."""
+        """Save the view and the column layout in the settings."""
         settings = self.context.settings
         if settings is not None:
-            self.views.spare_columns(False)
+            self.views.set_compact_columns(False)
             settings.ui["events"] = {"view": self.bar.segment.current(), "columns": self.list.columns_state()}
 
     def _restore_state(self) -> None:
         settings = self.context.settings
-        kept = settings.ui.get("events") if settings is not None else None
-        if kept:
-            self.list.restore_columns_state(kept.get("columns", {}))
-            self.bar.segment.choose(kept.get("view", "month"))
+        saved = settings.ui.get("events") if settings is not None else None
+        if saved:
+            self.list.restore_columns_state(saved.get("columns", {}))
+            self.bar.segment.choose(saved.get("view", "month"))
 
-    def areas(self) -> list[QWidget]:
-        """Where F6 goes."""
+    def focus_areas(self) -> list[QWidget]:
+        """Return the widgets that F6 cycles through."""
         return [self.bar, self.views.focus_target, self._right]
 
-    def step_back(self) -> None:
-        """Échap: empty and leave the search, then close the panel."""
+    def on_escape(self) -> None:
+        """Handle Escape: close the search if it is open, otherwise the side panel or form."""
         if self.bar.is_searching:
             self.bar.close_search()
             self._show_entries()
@@ -170,52 +180,55 @@ class EventsPage(EventSides, TakesScans):
     # Reading
 
     def _load(self, year: int) -> None:
-        self.live.ask(lambda app: read_year(app, year), self._show_loaded)
+        self.live.set_query(lambda app: load_year_calendar(app, year), self._show_loaded)
 
-    def _show_loaded(self, loaded: YearAgenda) -> None:
+    def _show_loaded(self, loaded: YearCalendar) -> None:
         is_first = self._loaded is None
         self._loaded = loaded
         self.month.set_today(loaded.defaults.today)
         self.bar.set_year(loaded.counts)
         if "editor" in vars(self):
-            self.editor.offer(loaded)
+            self.editor.set_choices(loaded)
         if is_first:
             self.month.set_day(loaded.defaults.today)
         self._show_entries()
-        if is_first and self._chosen is None:
+        if is_first and self._selected_event_id is None:
             self._choose_next()
 
     def _choose_next(self) -> None:
-        """What runs or comes next is beside the month from the start, unless it would cover it."""
+        """Open the running or next event in the side panel, unless that would cover the month."""
         if self._split.is_narrow:
             return
-        found = next_event(self._shown(), self._app.clock.now())
-        if found is not None:
-            self._choose(found.record_id)
+        entry = find_next_event(self._get_filtered_entries(), self._app.clock.now())
+        if entry is not None:
+            self._choose(entry.record_id)
 
     # Showing
 
-    def _shown(self) -> tuple[AgendaEntry, ...]:
-        """The entries of the month on screen, of the family chosen; of the whole year while searching."""
-        return tuple(chosen(self._in_view(), self.bar.group))
+    def _get_filtered_entries(self) -> tuple[EventCalendarEntry, ...]:
+        """Return the month's entries in the selected family, or the year's while searching."""
+        return tuple(filter_entries_by_group(self._get_period_entries(), self.bar.group))
 
-    def _in_view(self) -> list[AgendaEntry]:
+    def _get_period_entries(self) -> list[EventCalendarEntry]:
         if self._loaded is None:
             return []
         day = self.month.day
-        return self._loaded.of_year(day.year) if self.bar.is_searching else self._loaded.of_month(day)
+        return self._loaded.get_year_entries(day.year) if self.bar.is_searching else self._loaded.get_month_entries(day)
 
     def _show_entries(self) -> None:
         if self._loaded is None:
             return
         text = self.bar.search.text() if self.bar.is_searching else ""
-        view = [entry for entry in self._in_view() if is_found(text, entry.search_key)]
-        counts = {key: sum(family(entry) == key for entry in view) for key, _word in words.chips()}
-        self.bar.set_counts({ALL: len(view), **counts})
+        view = [entry for entry in self._get_period_entries() if matches_search_key(text, entry.search_key)]
+        counts = {
+            key: sum(get_filter_group(entry) == key for entry in view)
+            for key, _label in event_text.list_group_filters()
+        }
+        self.bar.set_counts({ALL_GROUPS: len(view), **counts})
         self.bar.set_month(self.month.day)
-        self.month.set_entries(chosen(self._loaded.entries, self.bar.group))
-        self.model.replace(self._shown())
-        self.month.set_chosen(f"event:{self._chosen}" if self._chosen is not None else "")
+        self.month.set_entries(filter_entries_by_group(self._loaded.entries, self.bar.group))
+        self.model.replace(self._get_filtered_entries())
+        self.month.set_chosen(f"event:{self._selected_event_id}" if self._selected_event_id is not None else "")
         self._show_view(self.bar.segment.current())
 
     def _show_view(self, view: str) -> None:
@@ -225,13 +238,13 @@ class EventsPage(EventSides, TakesScans):
             self.views.show_month()
             return
         if self._loaded is not None and not self.model.shown_count():
-            named = dict(words.chips()).get(self.bar.group, "")
+            family_name = dict(event_text.list_group_filters()).get(self.bar.group, "")
             text = self.bar.search.text() if self.bar.is_searching else ""
-            self.views.say_empty(text=text, family=named, has_any=bool(self._loaded.entries))
-        self.views.show_list(f"event:{self._chosen}" if self._chosen is not None else "")
+            self.views.update_empty_state(text=text, family=family_name, has_any=bool(self._loaded.entries))
+        self.views.show_list(f"event:{self._selected_event_id}" if self._selected_event_id is not None else "")
 
     def _show_all(self) -> None:
-        self.bar.choose_group(ALL)
+        self.bar.choose_group(ALL_GROUPS)
 
     def _search(self, text: str) -> None:
         self.model.set_search(text)
@@ -245,8 +258,12 @@ class EventsPage(EventSides, TakesScans):
     def _go_to_today(self) -> None:
         self.month.set_day(self._today)
 
-    def _day_changed(self, day: date) -> None:
-        if self._asked is None and self.panel.isVisible() and self.panel.shows_elsewhere(self._chosen, day):
+    def _on_day_changed(self, day: date) -> None:
+        if (
+            self._event_to_reveal is None
+            and self.panel.isVisible()
+            and self.panel.is_event_outside_month(self._selected_event_id, day)
+        ):
             self._close_panel()
         if self._loaded is None or day.year != self._loaded.year:
             self.bar.set_month(day)
@@ -261,58 +278,58 @@ class EventsPage(EventSides, TakesScans):
         if kind == "event":
             self._choose(int(number))
         else:
-            self.context.go_to(OneMeeting(int(number)))
+            self.context.go_to(MeetingRoute(int(number)))
 
     def _enter_entry(self, entry_id: str) -> None:
-        """Open an entry; the cursor goes to its door once its people are there, and not to those of another one."""
-        self._is_entering = entry_id.startswith("event:")
+        """Open an entry, and focus its check-in field only once its own participants are loaded."""
+        self._should_focus_check_in = entry_id.startswith("event:")
         self._open_entry(entry_id)
 
-    def _row_chosen(self, entry: AgendaEntry | None) -> None:
-        if entry is not None and entry.is_event and entry.record_id != self._chosen:
+    def _on_row_chosen(self, entry: EventCalendarEntry | None) -> None:
+        if entry is not None and entry.is_event and entry.record_id != self._selected_event_id:
             self._choose(entry.record_id)
 
     # Actions
 
-    def _remove(self, entries: Sequence[AgendaEntry]) -> None:
-        """Suppr: the gentlest removal, which keeps the event and its registrations."""
+    def _remove(self, entries: Sequence[EventCalendarEntry]) -> None:
+        """Handle the Delete key by cancelling the events, which keeps their registrations."""
         events = [entry for entry in entries if entry.is_event and entry.state.tone != "bad"]
         if events:
-            self.actions_of.cancel([entry.record_id for entry in events])
+            self.outbox_actions.cancel([entry.record_id for entry in events])
 
-    def _in_hand(self) -> list[str]:
+    def _get_selected_ids(self) -> list[str]:
         selected = [] if self.views.shows_month else [entry.id for entry in self.list.selected_rows()]
-        return selected or ([] if self._chosen is None else [f"event:{self._chosen}"])
+        return selected or ([] if self._selected_event_id is None else [f"event:{self._selected_event_id}"])
 
     def _repeat(self, keys: Sequence[str]) -> None:
-        from secretariat.ui.seasons.dialog import RepeatDialog
+        from secretariat.ui.recurrence.dialog import RepeatDialog
 
         dialog = RepeatDialog(self, self.context, keys, self.month.day)
-        dialog.made.connect(self._show_made)
+        dialog.created.connect(self._show_first_copy)
         dialog.open()
 
-    def _show_made(self, first: Occasion) -> None:
-        if first.is_meeting or self._split.is_narrow:  # there its panel would cover the month
+    def _show_first_copy(self, first: ScheduledOccasion) -> None:
+        if first.is_meeting or self._split.is_narrow:  # in a narrow window the panel would cover the month
             self.month.set_day(first.day)
         else:
-            self._find(int(first.key.partition(":")[2]))
+            self._reveal_event(int(first.key.partition(":")[2]))
 
-    def _open_menu_of(self, place: QPoint, entries: Sequence[AgendaEntry]) -> None:
+    def _open_list_menu(self, position: QPoint, entries: Sequence[EventCalendarEntry]) -> None:
         if len(entries) == 1 and entries[0].is_event:
-            self._open_menu(place)
+            self._open_menu(position)
         elif self._loaded is not None:
-            menu = self.list.menu_for(entries)
-            self.actions_of.offer_for_several(menu, entries, self._loaded.groups)
-            menu.popup(place)
+            menu = self.list.create_context_menu(entries)
+            self.outbox_actions.add_bulk_actions(menu, entries, self._loaded.groups)
+            menu.popup(position)
 
-    def _open_menu(self, place: QPoint) -> None:
-        if (in_hand := self.menu_in_hand()) is not None:
-            in_hand[1].popup(place)
+    def _open_menu(self, position: QPoint) -> None:
+        if (titled_menu := self.build_current_record_menu()) is not None:
+            titled_menu[1].popup(position)
 
     def _print_attendance(self) -> None:
-        sheet = self.panel.sheet
-        if sheet is not None:
-            self.actions_of.print_attendance(sheet)
+        detail = self.panel.detail
+        if detail is not None:
+            self.outbox_actions.print_attendance(detail)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         if event.key() in (Qt.Key.Key_PageUp, Qt.Key.Key_PageDown) and self.views.shows_month:

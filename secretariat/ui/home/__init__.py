@@ -1,1 +1,1 @@
-"""The first page, what is to be done today, the search everywhere and the help."""
+"""Provide the dashboard, the welcome page, file recovery and the help."""

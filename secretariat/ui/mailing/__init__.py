@@ -1,1 +1,1 @@
-"""The Courrier tab: what leaves, what has left, and what came back."""
+"""Provide the « Courrier » tab: composing mail and tracking sent and returned messages."""

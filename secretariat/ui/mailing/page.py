@@ -1,4 +1,4 @@
-"""The Courrier tab: every mailing with what became of it, the letter of the week, and the texts that are delivered."""
+"""Show the « Courrier » tab: mailings, weekly newsletter, templates and press."""
 
 from __future__ import annotations
 
@@ -11,64 +11,64 @@ from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
-from secretariat.base.i18n import _, pgettext
-from secretariat.directory.places import (
-    LettersToPost,
-    MailToRedo,
-    Models,
-    OneMailing,
-    Place,
-    Press,
-    WeeklyLetter,
-    Writing,
-)
+from secretariat.core.i18n import _, pgettext
 from secretariat.mailing.rows import MailingRow
-from secretariat.mailing.rules import TO_REDO, MessageState
+from secretariat.mailing.rules import NEEDS_REVIEW_STATES, MessageState
+from secretariat.overview.routes import (
+    ComposerRoute,
+    FailedDeliveriesRoute,
+    LettersToPostRoute,
+    MailingRoute,
+    NewsletterRoute,
+    PressRoute,
+    Route,
+    TemplatesRoute,
+)
 from secretariat.ui.context import UiContext
-from secretariat.ui.live import Live
-from secretariat.ui.mailing import words
-from secretariat.ui.mailing.account import AccountButton, open_kept_account
-from secretariat.ui.mailing.actions import MailingActions
-from secretariat.ui.mailing.card import LeavingCard
-from secretariat.ui.mailing.columns import mailing_columns
-from secretariat.ui.mailing.desk_drafts import BegunLetters
-from secretariat.ui.mailing.left import open_left
-from secretariat.ui.mailing.panel import WIDTH, MailingPanel
-from secretariat.ui.mailing.wordings import WordingList
-from secretariat.ui.page import Page
-from secretariat.ui.widgets.basics import add_page, button, column, stacked
-from secretariat.ui.widgets.chips import ChipBar
-from secretariat.ui.widgets.fields import SearchField
-from secretariat.ui.widgets.panels import EmptyState, Panel, Toolbar, centred, framed
-from secretariat.ui.widgets.plain import PlainMenu
-from secretariat.ui.widgets.rows_model import RowsModel
-from secretariat.ui.widgets.rows_view import RowsView
-from secretariat.ui.widgets.split import PanelSplit
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.mailing import text as mailing_text
+from secretariat.ui.mailing.account_dialog import MailAccountButton, open_saved_account_dialog
+from secretariat.ui.mailing.composer_drafts import LetterDraftsMenu
+from secretariat.ui.mailing.detail_panel import WIDTH, MailingPanel
+from secretariat.ui.mailing.mark_sent_dialog import open_mark_sent_dialog
+from secretariat.ui.mailing.outbox_actions import MailingActions
+from secretariat.ui.mailing.sending_progress_card import SendingProgressCard
+from secretariat.ui.mailing.table_columns import build_mailing_columns
+from secretariat.ui.mailing.template_list import TemplateList
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.basic_controls import add_page, button, column, make_stack
+from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.form_fields import SearchField
+from secretariat.ui.widgets.list_panel_splitter import PanelSplit
+from secretariat.ui.widgets.literal_text_controls import PlainMenu
+from secretariat.ui.widgets.panels import EmptyState, Panel, Toolbar, make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.subtabs import SubTabs
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
 
 if TYPE_CHECKING:
     from secretariat.ui.newsletter.page import NewsletterPage
     from secretariat.ui.press.page import PressPage
 
-_PAUSE_MS, _LEAST = 150, 64
+_DEBOUNCE_MS, _MIN_LIST_HEIGHT = 150, 64
 _FILTERS = {
     "all": lambda _row: True,
-    "redo": lambda row: row.count(TO_REDO) > 0,
+    "redo": lambda row: row.count(NEEDS_REVIEW_STATES) > 0,
     "send": lambda row: row.count((MessageState.DRAFTED,)) > 0,
     "post": lambda row: row.count((MessageState.PRINTED,)) > 0,
 }
 
 
 class MailPage(Page):
-    """« Envois »: search, chips, what is leaving, the list, and one mailing beside it."""
+    """Show the mailings (« Envois ») with filters, a progress card and a side panel, and host the sub-tabs."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.context = context
-        self._wanted: int | None = None
-        self._is_first = True
-        self.actions_of = MailingActions(context, self)
-        self.account = AccountButton(context)
+        self._pending_mailing_id: int | None = None
+        self._is_first_load = True
+        self.outbox_actions = MailingActions(context, self)
+        self.account = MailAccountButton(context)
         tabs = [
             ("outbox", _("Mailings")),
             ("letter", _("The letter")),
@@ -78,18 +78,18 @@ class MailPage(Page):
         self.tabs = SubTabs(tabs, self.account)
         self._build_bar()
         self._build_list()
-        self.panel = MailingPanel(context, self.actions_of)
+        self.panel = MailingPanel(context, self.outbox_actions)
         self.split = PanelSplit(self._left, self.panel, below=self.bar)
-        self._parts = stacked(self.split)
-        self.tabs.chosen.connect(lambda _key: self._show_part())
-        self.tabs.pointed.connect(self.activate)
+        self._parts = make_stack(self.split)
+        self.tabs.chosen.connect(lambda _key: self._show_current_tab())
+        self.tabs.activated.connect(self.activate)
         self.setLayout(column(self.tabs, (self._parts, 1), spacing=0))
-        self.live = Live(self, context, self._read, self._show)
-        Live(self, context, lambda app: app.outbox.held_back(), self.begun.follow)
+        self.live = LiveQuery(self, context, self._load_mailings, self._show)
+        LiveQuery(self, context, lambda app: app.outbox.withdrawn_mailing_ids(), self.drafts_menu.sync_with_outbox)
         self._connect()
 
     def _build_bar(self) -> None:
-        self.search = SearchField(_("Person, subject…"), key="Ctrl+F", delay=_PAUSE_MS, widths=(248, 248))
+        self.search = SearchField(_("Person, subject…"), key="Ctrl+F", delay=_DEBOUNCE_MS, widths=(248, 248))
         self.chips = ChipBar()
         for key, text in (
             ("all", pgettext("mailings", "All")),
@@ -101,178 +101,183 @@ class MailPage(Page):
         self.write = button(_("Write…"), "primary", icon="edit", on=self.new_record)
         self.bar = Toolbar()
         self.bar.add_left(self.search, 8, self.chips)
-        self.begun = BegunLetters(self.context)
-        self.bar.add_right(self.begun.button, self.write)
+        self.drafts_menu = LetterDraftsMenu(self.context)
+        self.bar.add_right(self.drafts_menu.button, self.write)
 
     def _build_list(self) -> None:
-        self.card = LeavingCard(self.context.postman, self.context.opened.store.seat)
-        self.model = RowsModel(
-            mailing_columns(self.context.local, self.context.today),
+        self.card = SendingProgressCard(self.context.postman, self.context.opened.store.workstation)
+        self.model = RowTableModel(
+            build_mailing_columns(self.context.to_local_time, self.context.today),
             search=lambda _row: "",
-            group=lambda row: words.heading(self._day(row), self.context.today()),
+            group=lambda row: mailing_text.build_date_heading(self._get_sending_date(row), self.context.today()),
         )
-        self.table = RowsView(self.model, row_height=46, name=_("Mailings"))
-        self.table.setSelectionMode(RowsView.SelectionMode.SingleSelection)
+        self.table = RowTableView(self.model, row_height=46, name=_("Mailings"))
+        self.table.setSelectionMode(RowTableView.SelectionMode.SingleSelection)
         self.empty = EmptyState("send", "")
-        self._lists = stacked(framed(self.table))
-        add_page(self._lists, centred(self.empty, "window"))
-        self._lists.setMinimumHeight(_LEAST)  # on a low window the card keeps its height
-        shown = Panel("window", margins=(16, 12, 16, 16), spacing=12)
-        shown.add(self.card, (self._lists, 1))
+        self._lists = make_stack(wrap_in_card(self.table))
+        add_page(self._lists, make_centred_panel(self.empty, "window"))
+        self._lists.setMinimumHeight(_MIN_LIST_HEIGHT)  # in a short window the list shrinks, not the card
+        content = Panel("window", margins=(16, 12, 16, 16), spacing=12)
+        content.add(self.card, (self._lists, 1))
         self._left = Panel("window", margins=(0,), spacing=0)
-        self._left.add(self.bar, (shown, 1))
+        self._left.add(self.bar, (content, 1))
 
     def _connect(self) -> None:
-        self.search.searched.connect(lambda _text: self.live.again())
-        self.search.left_down.connect(self.table.setFocus)
-        self.chips.chosen.connect(self._choose)
-        self.model.shown_changed.connect(self._shown)
+        self.search.searched.connect(lambda _text: self.live.reload())
+        self.search.list_focus_requested.connect(self.table.setFocus)
+        self.chips.chosen.connect(self._on_filter_chosen)
+        self.model.shown_changed.connect(self._update_empty_state)
         self.table.current_changed.connect(self._open_row)
         self.table.clicked.connect(lambda _index: self._open_row(self.table.current_row()))
         self.table.activated_row.connect(lambda _row: self.panel.take_focus())
-        self.table.menu_asked.connect(self._open_menu)
+        self.table.menu_requested.connect(self._open_menu)
         self.panel.closed.connect(self.split.hide_panel)
         self.account.clicked.connect(self._open_account)
-        card, acts = self.card, self.actions_of
-        card.pause_asked.connect(acts.pause)
-        card.go_on_asked.connect(acts.go_on)
-        card.give_up_asked.connect(acts.give_up)
-        card.left_asked.connect(acts.record_left)
-        card.print_asked.connect(acts.print_letters)
-        card.some_left_asked.connect(lambda mailing_id: open_left(self, self.context, mailing_id))
+        card, actions = self.card, self.outbox_actions
+        card.pause_requested.connect(actions.pause)
+        card.resume_requested.connect(actions.resume)
+        card.cancel_requested.connect(actions.cancel_remaining)
+        card.mark_sent_requested.connect(actions.mark_sent)
+        card.print_requested.connect(actions.print_letters)
+        card.mark_some_sent_requested.connect(lambda mailing_id: open_mark_sent_dialog(self, self.context, mailing_id))
         card.opened.connect(self._open)
-        card.account_asked.connect(self._open_account)
+        card.account_requested.connect(self._open_account)
 
     @cached_property
-    def letter(self) -> NewsletterPage:
-        """The letter of the week, built when it is first looked at."""
+    def newsletter(self) -> NewsletterPage:
+        """Return the weekly newsletter page, building it on first use."""
         from secretariat.ui.newsletter.page import NewsletterPage
 
-        made = NewsletterPage(self.context)
-        add_page(self._parts, made)
-        return made
+        page = NewsletterPage(self.context)
+        add_page(self._parts, page)
+        return page
 
     @cached_property
-    def wordings(self) -> WordingList:
-        """The texts that are delivered, built when they are first looked at."""
-        made = WordingList(self.context)
-        add_page(self._parts, made)
-        return made
+    def templates(self) -> TemplateList:
+        """Return the list of templates, building it on first use."""
+        page = TemplateList(self.context)
+        add_page(self._parts, page)
+        return page
 
     @cached_property
     def press(self) -> PressPage:
-        """« Presse et partenaires », built when it is first looked at."""
+        """Return the « Presse et partenaires » page, building it on first use."""
         from secretariat.ui.press.page import PressPage
 
-        made = PressPage(self.context)
-        add_page(self._parts, made)
-        return made
+        page = PressPage(self.context)
+        add_page(self._parts, page)
+        return page
 
     @property
     def _is_on_press(self) -> bool:
         return self.tabs.current() == "press"
 
-    def _show_part(self) -> None:
-        shown = {"letter": lambda: self.letter, "wordings": lambda: self.wordings, "press": lambda: self.press}
-        self._parts.setCurrentWidget(shown.get(self.tabs.current(), lambda: self.split)())
-        if self._is_on_letter:
-            self.letter.activate()
+    def _show_current_tab(self) -> None:
+        pages = {"letter": lambda: self.newsletter, "wordings": lambda: self.templates, "press": lambda: self.press}
+        self._parts.setCurrentWidget(pages.get(self.tabs.current(), lambda: self.split)())
+        if self._is_on_newsletter:
+            self.newsletter.activate()
 
     @property
-    def _is_on_letter(self) -> bool:
+    def _is_on_newsletter(self) -> bool:
         return self.tabs.current() == "letter"
 
-    # What the window asks
+    # Page interface called by the window
 
     def activate(self) -> None:
-        self.begun.show()
-        if self._is_on_letter:
-            self.letter.activate()
+        self.drafts_menu.refresh()
+        if self._is_on_newsletter:
+            self.newsletter.activate()
         elif self._is_on_press:
             self.press.activate()
         else:
-            (self.table if self.tabs.current() == "outbox" else self.wordings.table).setFocus()
+            (self.table if self.tabs.current() == "outbox" else self.templates.table).setFocus()
 
     def search_field(self) -> SearchField | None:
-        return None if self._is_on_letter else self.press.search_field() if self._is_on_press else self.search
+        return None if self._is_on_newsletter else self.press.search_field() if self._is_on_press else self.search
 
     def new_record(self) -> None:
-        """« Écrire »."""
+        """Open the composer, or create a record on the press tab."""
         if self._is_on_press:
             self.press.new_record()
         else:
-            self.context.go_to(Writing())
+            self.context.go_to(ComposerRoute())
 
     def print_rows(self) -> None:
-        if self._is_on_letter:
-            self.letter.print_rows()
+        if self._is_on_newsletter:
+            self.newsletter.print_rows()
         else:
             super().print_rows()
 
-    def go_to(self, place: Place) -> None:
+    def go_to(self, route: Route) -> None:
         self.tabs.choose("outbox")
-        match place:
-            case WeeklyLetter():
+        match route:
+            case NewsletterRoute():
                 self.tabs.choose("letter")
-            case Press():
+            case PressRoute():
                 self.tabs.choose("press")
-                self.press.go_to(place)
-            case Models():
+                self.press.go_to(route)
+            case TemplatesRoute():
                 self.tabs.choose("wordings")
-            case OneMailing(mailing_id):
+            case MailingRoute(mailing_id):
                 self.search.clear()
-                self._wanted = mailing_id
-                self.live.again()
-            case MailToRedo():
-                self.live.when_shown(lambda: self._show_first("redo"))
-            case LettersToPost():
-                self.live.when_shown(lambda: self._show_first("post"))
+                self._pending_mailing_id = mailing_id
+                self.live.reload()
+            case FailedDeliveriesRoute():
+                self.live.call_when_loaded(lambda: self._show_first("redo"))
+            case LettersToPostRoute():
+                self.live.call_when_loaded(lambda: self._show_first("post"))
 
-    def areas(self) -> list[QWidget]:
+    def focus_areas(self) -> list[QWidget]:
         if self._is_on_press:
-            return [self.tabs, *self.press.areas()]
-        return [self.tabs, *(self.letter.areas() if self._is_on_letter else (self.bar, self.table, self.panel))]
+            return [self.tabs, *self.press.focus_areas()]
+        return [
+            self.tabs,
+            *(self.newsletter.focus_areas() if self._is_on_newsletter else (self.bar, self.table, self.panel)),
+        ]
 
-    def step_back(self) -> None:
-        """Échap: empty the search, close the panel."""
-        if self._is_on_letter:
-            self.letter.step_back()
+    def on_escape(self) -> None:
+        """Handle Escape: clear the search, or else close the side panel."""
+        if self._is_on_newsletter:
+            self.newsletter.on_escape()
         elif self._is_on_press:
-            self.press.step_back()
+            self.press.on_escape()
         elif self.search.text():
             self.search.clear()
         elif self.split.is_panel_shown:
             self.split.hide_panel()
 
-    # Reading and showing
+    # Loading and display
 
-    def _day(self, row: MailingRow) -> date:
-        return self.context.local(row.created_at).date()
+    def _get_sending_date(self, row: MailingRow) -> date:
+        return self.context.to_local_time(row.created_at).date()
 
-    def _read(self, app: Application) -> tuple[MailingRow, ...]:
+    def _load_mailings(self, app: Application) -> tuple[MailingRow, ...]:
         return app.outbox.mailings(self.search.text().strip())
 
     def _show(self, rows: Sequence[MailingRow]) -> None:
-        """What is leaving stands on the card too, unless something is searched."""
-        waiting = () if self.search.text().strip() else filter(words.is_on_card, reversed(rows))
-        # What leaves by itself comes first: only the card can stop it.
-        self.card.show_row(min(waiting, key=lambda row: (not row.count(words.LEAVING), row.is_paused), default=None))
+        """Show the mailings; unless a search is active, one in progress also appears on the card."""
+        waiting = () if self.search.text().strip() else filter(mailing_text.has_unsent_messages, reversed(rows))
+        # Prefer a mailing that is being sent automatically, so that it can be stopped from the card.
+        self.card.show_mailing(
+            min(waiting, key=lambda row: (not row.count(mailing_text.OUTGOING_STATES), row.is_paused), default=None)
+        )
         self.model.replace(rows)
         self.chips.set_counts({key: sum(map(test, rows)) for key, test in _FILTERS.items()})
         for key in ("redo", "send", "post"):
             self.chips.chip(key).setVisible(any(map(_FILTERS[key], rows)) or self.chips.current() == key)
-        wanted, self._wanted = self._wanted, None
-        if wanted is not None:
-            self._open(wanted)
+        mailing_id, self._pending_mailing_id = self._pending_mailing_id, None
+        if mailing_id is not None:
+            self._open(mailing_id)
         elif self.split.is_panel_shown and (not rows or (self.search.text() and self.table.current_row() is None)):
             self.split.hide_panel()
         elif self.split.is_panel_shown and self.panel.search != self.search.text().strip():
             self._open_row(self.table.current_row())
-        elif self._is_first and not self.split.is_narrow:
+        elif self._is_first_load and not self.split.is_narrow:
             self.table.step(1)
-        self._is_first = False
+        self._is_first_load = False
 
-    def _shown(self) -> None:
+    def _update_empty_state(self) -> None:
         is_empty = not self.model.rowCount()
         self._lists.setCurrentIndex(1 if is_empty else 0)
         if not is_empty:
@@ -290,7 +295,7 @@ class MailPage(Page):
         self.search.clear()
         self.chips.choose("all")
 
-    def _choose(self, key: str) -> None:
+    def _on_filter_chosen(self, key: str) -> None:
         self.model.set_filter("state", _FILTERS[key])
 
     def _show_first(self, key: str) -> None:
@@ -305,14 +310,14 @@ class MailPage(Page):
 
     def _open(self, mailing_id: int, *, select: bool = True) -> None:
         if select and self.table.select_id(mailing_id):
-            return  # the panel follows the list
+            return  # selecting the row opens the panel
         self.panel.show_mailing(mailing_id, self.search.text().strip())
         self.split.show_panel(WIDTH)
 
-    def _open_menu(self, place: QPoint, rows: Sequence[MailingRow]) -> None:
+    def _open_menu(self, position: QPoint, rows: Sequence[MailingRow]) -> None:
         menu = PlainMenu(self)
         self.panel.fill_menu(menu, rows[0])
-        menu.popup(place)
+        menu.popup(position)
 
     def _open_account(self) -> None:
-        open_kept_account(self, self.context)
+        open_saved_account_dialog(self, self.context)

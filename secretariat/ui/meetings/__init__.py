@@ -1,1 +1,1 @@
-"""The Réunions & PV tab."""
+"""Show the « Réunions & PV » tab for meetings and their minutes."""

@@ -1,4 +1,4 @@
-"""The agenda of a meeting: items in order, moved by hand or with Alt ↑ ↓, each opened with Entrée."""
+"""Show a meeting's agenda, whose items are reordered by dragging or Alt+↑/↓ and opened with Enter."""
 
 from __future__ import annotations
 
@@ -20,27 +20,27 @@ from PySide6.QtWidgets import (
 )
 
 from secretariat.association.rules import MeetingKind
-from secretariat.base.i18n import _, ngettext
-from secretariat.meetings.preparing.rows import AgendaOffer
-from secretariat.meetings.preparing.rules.templates import OFFER_LABELS
-from secretariat.meetings.rows import AgendaRow, MeetingSheet
-from secretariat.meetings.rules import Ballot, MeetingState, Part
-from secretariat.meetings.rules.subjects import Subject, own_words
+from secretariat.core.i18n import _, ngettext
+from secretariat.meetings.planning.rows import AgendaSuggestion
+from secretariat.meetings.planning.rules.default_agendas import SUGGESTION_LABELS
+from secretariat.meetings.rows import AgendaRow, MeetingDetail
+from secretariat.meetings.rules import AssemblyPart, Ballot, MeetingState
+from secretariat.meetings.rules.agenda_subjects import AgendaSubject, omit_standard_text
 from secretariat.ui import draw, theme
 from secretariat.ui.icons import icon_pixmap
-from secretariat.ui.meetings import words
-from secretariat.ui.widgets.basics import Pill, boxed, button, label, row
-from secretariat.ui.widgets.panels import Card, SectionTitle
-from secretariat.ui.widgets.plain import PlainMenu
+from secretariat.ui.meetings import status_text
+from secretariat.ui.widgets.basic_controls import Pill, button, label, row, wrap_layout
+from secretariat.ui.widgets.literal_text_controls import PlainMenu
+from secretariat.ui.widgets.panels import CardPanel, SectionTitle
 from secretariat.ui.widgets.text_list import TextList
 
-_ROW = 39
-_DOTS = 40  # at the right of a line, its menu
+_ROW_HEIGHT = 39
+_MENU_BUTTON_WIDTH = 40
 
 
 class _Delegate(QStyledItemDelegate):
     def sizeHint(self, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex) -> QSize:
-        return QSize(200, theme.current().px(_ROW))
+        return QSize(200, theme.current().px(_ROW_HEIGHT))
 
     def paint(
         self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
@@ -60,12 +60,12 @@ class _Delegate(QStyledItemDelegate):
         ratio = painter.device().devicePixelRatioF()
         painter.setFont(look.font("small", 600))
         painter.setPen(look.color("text2"))
-        half, second = box.height() // 2, detail_of(item)
+        half, second = box.height() // 2, format_agenda_item_subtitle(item)
         tall = half if second else box.height()
         painter.drawText(QRect(box.left() + 16, box.top() + 1, 26, tall), middle, str(item.position))
         more = icon_pixmap("more", "text2", 16, ratio)
         painter.drawPixmap(QPoint(box.right() - 31, box.center().y() - 8), more)
-        pill = words.ballot_pill(item.ballot)
+        pill = status_text.build_ballot_pill(item.ballot)
         size = draw.pill_size(pill, True)
         left = box.right() - 40 - size.width()
         painter.drawPixmap(QPoint(left, box.center().y() - size.height() // 2), draw.pill_pixmap(pill, ratio, True))
@@ -74,45 +74,50 @@ class _Delegate(QStyledItemDelegate):
             size = draw.pill_size(late, True)
             left -= size.width() + 6
             painter.drawPixmap(QPoint(left, box.center().y() - size.height() // 2), draw.pill_pixmap(late, ratio, True))
-        room = left - box.left() - 44 - 8
+        text_width = left - box.left() - 44 - 8
         title, small = look.font("bodym"), look.font("small")
         painter.setFont(title)
         painter.setPen(look.color("text"))
-        shown = QFontMetrics(title).elidedText(item.title, Qt.TextElideMode.ElideRight, room)
-        painter.drawText(QRect(box.left() + 44, box.top() + 1, room, tall), middle, shown)
+        elided = QFontMetrics(title).elidedText(item.title, Qt.TextElideMode.ElideRight, text_width)
+        painter.drawText(QRect(box.left() + 44, box.top() + 1, text_width, tall), middle, elided)
         painter.setFont(small)
         painter.setPen(look.color("text2"))
-        shown = QFontMetrics(small).elidedText(second, Qt.TextElideMode.ElideRight, room)
-        painter.drawText(QRect(box.left() + 44, box.top() + half, room, half - 1), middle, shown)
+        elided = QFontMetrics(small).elidedText(second, Qt.TextElideMode.ElideRight, text_width)
+        painter.drawText(QRect(box.left() + 44, box.top() + half, text_width, half - 1), middle, elided)
 
 
-def detail_of(item: AgendaRow) -> str:
-    """« Partie extraordinaire · Présidente · majorité simple »."""
+def format_agenda_item_subtitle(item: AgendaRow) -> str:
+    """Format an agenda item's second line: extraordinary part, presenter and first line of details."""
     details = item.details.strip().split("\n")[0]
-    part = _("Extraordinary part") if item.part is Part.EXTRAORDINARY else ""
-    return " · ".join(each for each in (part, item.presenter, details) if each)
+    part = _("Extraordinary part") if item.part is AssemblyPart.EXTRAORDINARY else ""
+    return " · ".join(text for text in (part, item.presenter, details) if text)
 
 
-def _accessible_text(item: AgendaRow) -> str:
-    parts = (str(item.position), item.title, detail_of(item), words.ballot_pill(item.ballot).text)
+def _format_accessible_text(item: AgendaRow) -> str:
+    parts = (
+        str(item.position),
+        item.title,
+        format_agenda_item_subtitle(item),
+        status_text.build_ballot_pill(item.ballot).text,
+    )
     return ", ".join(filter(None, parts))
 
 
 class AgendaList(TextList):
-    """``moved`` gives an item's id and its new place from 1; ``opened`` and ``removed`` its row.
+    """List agenda items. ``moved`` carries an item's id and its new position, from 1.
 
-    So do ``resolution_asked`` and ``election_asked``; ``part_asked`` gives its row and the part of a mixed assembly
-    that it goes to.
+    ``opened``, ``removed``, ``resolution_requested`` and ``election_requested`` carry the item's row;
+    ``part_requested`` also the target part of a mixed assembly.
     """
 
     moved = Signal(int, int)
     opened = Signal(object)
     removed = Signal(object)
-    resolution_asked = Signal(object)
-    election_asked = Signal(object)
-    report_asked = Signal()
-    part_asked = Signal(object, object)
-    add_asked = Signal()
+    resolution_requested = Signal(object)
+    election_requested = Signal(object)
+    report_requested = Signal()
+    part_requested = Signal(object, object)
+    add_requested = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -130,16 +135,16 @@ class AgendaList(TextList):
         self._is_fixed = self._is_mixed = False
 
     def set_items(self, items: Sequence[AgendaRow], *, is_fixed: bool, is_mixed: bool = False) -> None:
-        """Show the agenda; ``is_fixed`` when the meeting is over, ``is_mixed`` when it has two parts."""
+        """Show the agenda items; ``is_fixed`` if the meeting is over, ``is_mixed`` if it has two parts."""
         current = self.current_row()
         self._is_fixed, self._is_mixed = is_fixed, is_mixed
         self.setDragEnabled(not is_fixed)
-        # Once the meeting is over, « L’assemblée approuve… » would be read as what it decided.
-        self.rows = [replace(item, details=own_words(item.details)) if is_fixed else item for item in items]
-        self.set_texts([_accessible_text(item) for item in self.rows])
+        # After the meeting, a standard text such as « L’assemblée approuve… » would read as its decision.
+        self.rows = [replace(item, details=omit_standard_text(item.details)) if is_fixed else item for item in items]
+        self.set_texts([_format_accessible_text(item) for item in self.rows])
         if current is not None:
             self.setCurrentRow(next((number for number, item in enumerate(items) if item.id == current.id), -1))
-        self.setFixedHeight(theme.current().px(_ROW) * max(1, len(items)) + 2)
+        self.setFixedHeight(theme.current().px(_ROW_HEIGHT) * max(1, len(items)) + 2)
 
     def current_row(self) -> AgendaRow | None:
         return self.rows[self.currentRow()] if self.currentIndex().isValid() else None
@@ -158,10 +163,10 @@ class AgendaList(TextList):
             super().keyPressEvent(event)
 
     def dropEvent(self, event: QDropEvent) -> None:
-        row, place = self.current_row(), event.position().toPoint()
-        index = self.indexAt(place)
+        row, point = self.current_row(), event.position().toPoint()
+        index = self.indexAt(point)
         target = index.row() if index.isValid() else self.count()
-        if index.isValid() and place.y() > self.visualRect(index).center().y():
+        if index.isValid() and point.y() > self.visualRect(index).center().y():
             target += 1
         event.setDropAction(Qt.DropAction.IgnoreAction)
         event.accept()
@@ -172,35 +177,35 @@ class AgendaList(TextList):
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
         super().mouseReleaseEvent(event)
-        row, place = self.current_row(), event.position().toPoint()
-        is_on_dots = place.x() >= self.viewport().width() - _DOTS and self.indexAt(place).isValid()
+        row, point = self.current_row(), event.position().toPoint()
+        is_on_dots = point.x() >= self.viewport().width() - _MENU_BUTTON_WIDTH and self.indexAt(point).isValid()
         if row is not None and is_on_dots and event.button() is Qt.MouseButton.LeftButton:
-            self.menu_of(row).popup(event.globalPosition().toPoint())
+            self.build_item_menu(row).popup(event.globalPosition().toPoint())
 
     def contextMenuEvent(self, event: Any) -> None:
         row = self.current_row()
         if row is None:
             return
-        self.menu_of(row).exec(event.globalPos())
+        self.build_item_menu(row).exec(event.globalPos())
 
-    def menu_of(self, row: AgendaRow) -> QMenu:
-        """What may be done about one item."""
+    def build_item_menu(self, row: AgendaRow) -> QMenu:
+        """Build the context menu of an agenda item."""
         menu = PlainMenu(self)
         menu.addAction(_("Edit"), lambda: self.opened.emit(row))
-        if row.subject is Subject.ACTIVITY:
-            menu.addAction(_("Open the year’s report"), self.report_asked.emit)
+        if row.subject is AgendaSubject.ACTIVITY:
+            menu.addAction(_("Open the year’s report"), self.report_requested.emit)
         if row.ballot is not Ballot.NONE:
-            menu.addAction(_("Resolution and its rule…"), lambda: self.resolution_asked.emit(row)).setEnabled(
+            menu.addAction(_("Resolution and its rule…"), lambda: self.resolution_requested.emit(row)).setEnabled(
                 not self._is_fixed
             )
-            menu.addAction(_("Election and candidates…"), lambda: self.election_asked.emit(row)).setEnabled(
+            menu.addAction(_("Election and candidates…"), lambda: self.election_requested.emit(row)).setEnabled(
                 not self._is_fixed
             )
         if self._is_mixed:
-            is_ordinary = row.part is Part.ORDINARY
-            other = Part.EXTRAORDINARY if is_ordinary else Part.ORDINARY
-            said = _("Move to the extraordinary part") if is_ordinary else _("Move to the ordinary part")
-            menu.addAction(said, lambda: self.part_asked.emit(row, other)).setEnabled(not self._is_fixed)
+            is_ordinary = row.part is AssemblyPart.ORDINARY
+            other = AssemblyPart.EXTRAORDINARY if is_ordinary else AssemblyPart.ORDINARY
+            text = _("Move to the extraordinary part") if is_ordinary else _("Move to the ordinary part")
+            menu.addAction(text, lambda: self.part_requested.emit(row, other)).setEnabled(not self._is_fixed)
         up = menu.addAction(_("Move up"), lambda: self.moved.emit(row.id, row.position - 1))
         down = menu.addAction(_("Move down"), lambda: self.moved.emit(row.id, row.position + 1))
         up.setEnabled(row.position > 1 and not self._is_fixed)
@@ -209,19 +214,19 @@ class AgendaList(TextList):
         return menu
 
 
-class AgendaCard(Card):
-    """The agenda with its link to add an item, and what earlier meetings offer to it.
+class AgendaCard(CardPanel):
+    """Show the agenda, a link to add an item, and the items suggested by earlier meetings.
 
-    ``offers_taken`` gives the keys of the offers to put on the agenda.
+    ``suggestions_accepted`` carries the keys of the suggestions to add.
     """
 
-    add_asked = Signal()
-    offers_taken = Signal(object)
+    add_requested = Signal()
+    suggestions_accepted = Signal(object)
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(margins=(0, 10, 0, 8), spacing=6, parent=parent)
         self.heading = SectionTitle(
-            _("Agenda"), link=_("Add an item"), on_link=self.add_asked.emit, icon="plus", role="sub"
+            _("Agenda"), link=_("Add an item"), on_link=self.add_requested.emit, icon="plus", role="sub"
         )
         self.heading.setContentsMargins(16, 0, 16, 0)
         self.fixed = Pill(_("Fixed when sent"), "neutral", "none", small=True)
@@ -229,49 +234,53 @@ class AgendaCard(Card):
         self.items = AgendaList()
         self.empty = label(_("No item yet: what is not on the agenda cannot be voted."), "small", wrap=True)
         self.empty.setContentsMargins(16, 0, 16, 6)
-        self._offers: tuple[AgendaOffer, ...] = ()
-        self.offered = button("", "link", icon="undo", compact=True, on=self._show_offers)
-        holder = boxed(row(self.offered, None, margins=(10, 0, 16, 0)))
-        self._offered_line = holder
+        self._suggestions: tuple[AgendaSuggestion, ...] = ()
+        self.suggestions_button = button("", "link", icon="undo", compact=True, on=self._open_suggestions_menu)
+        holder = wrap_layout(row(self.suggestions_button, None, margins=(10, 0, 16, 0)))
+        self._suggestions_row = holder
         self.add(self.heading, self.items, self.empty, holder)
 
-    def show_offers(self, offers: Sequence[AgendaOffer]) -> None:
-        """Say what earlier meetings leave to this agenda."""
-        self._offers = tuple(offers)
-        count = len(self._offers)
-        self.offered.setText(
+    def show_suggestions(self, suggestions: Sequence[AgendaSuggestion]) -> None:
+        """Show how many agenda items earlier meetings left for this one."""
+        self._suggestions = tuple(suggestions)
+        count = len(self._suggestions)
+        self.suggestions_button.setText(
             ngettext("{count} item left by earlier meetings", "{count} items left by earlier meetings", count)
         )
-        self.offered.setToolTip("\n".join(f"{each.title} ({each.why})" for each in self._offers))
-        self._offered_line.setVisible(bool(self._offers))
+        self.suggestions_button.setToolTip(
+            "\n".join(f"{suggestion.title} ({suggestion.why})" for suggestion in self._suggestions)
+        )
+        self._suggestions_row.setVisible(bool(self._suggestions))
 
-    def offers_menu(self) -> QMenu:
-        """All offers at once, or one of them."""
+    def build_suggestions_menu(self) -> QMenu:
+        """Build the menu that adds one or all of the suggested items to the agenda."""
         menu = PlainMenu(self)
-        if len(self._offers) > 1:
+        if len(self._suggestions) > 1:
             menu.addAction(_("Put them all on the agenda")).triggered.connect(
-                lambda: self.offers_taken.emit(tuple(each.key for each in self._offers))
+                lambda: self.suggestions_accepted.emit(tuple(suggestion.key for suggestion in self._suggestions))
             )
             menu.addSeparator()
-        for offer in self._offers:
-            said = f"{_(OFFER_LABELS[offer.kind])} : {offer.title}"
-            menu.addAction(said).triggered.connect(partial(self._take, offer.key))
+        for suggestion in self._suggestions:
+            text = f"{_(SUGGESTION_LABELS[suggestion.kind])} : {suggestion.title}"
+            menu.addAction(text).triggered.connect(partial(self._on_suggestion_chosen, suggestion.key))
         return menu
 
-    def _show_offers(self) -> None:
-        self.offers_menu().popup(self.offered.mapToGlobal(self.offered.rect().bottomLeft()))
+    def _open_suggestions_menu(self) -> None:
+        self.build_suggestions_menu().popup(
+            self.suggestions_button.mapToGlobal(self.suggestions_button.rect().bottomLeft())
+        )
 
-    def _take(self, key: str, _checked: bool = False) -> None:
-        self.offers_taken.emit((key,))
+    def _on_suggestion_chosen(self, key: str, _checked: bool = False) -> None:
+        self.suggestions_accepted.emit((key,))
 
-    def show_sheet(self, sheet: MeetingSheet) -> None:
+    def show_detail(self, detail: MeetingDetail) -> None:
         """Show the agenda of a meeting."""
-        is_over = sheet.state in (MeetingState.CLOSED, MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
-        self.items.set_items(sheet.agenda, is_fixed=is_over, is_mixed=sheet.kind is MeetingKind.MIXED)
-        self.items.setVisible(bool(sheet.agenda))
-        self.empty.setVisible(not sheet.agenda)
+        is_over = detail.state in (MeetingState.CLOSED, MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
+        self.items.set_items(detail.agenda, is_fixed=is_over, is_mixed=detail.kind is MeetingKind.MIXED)
+        self.items.setVisible(bool(detail.agenda))
+        self.empty.setVisible(not detail.agenda)
         self.fixed.set_state(
-            _("Fixed when sent") if sheet.state is MeetingState.DRAFT else _("Fixed"), "neutral", "none"
+            _("Fixed when sent") if detail.state is MeetingState.DRAFT else _("Fixed"), "neutral", "none"
         )
         if self.heading.link is not None:
             self.heading.link.setVisible(not is_over)

@@ -1,4 +1,4 @@
-"""What is done about one meeting: its agenda, its convocations, its documents and papers, its ends."""
+"""Run the user actions on one meeting: agenda, convocations, attachments, printing and closing."""
 
 from __future__ import annotations
 
@@ -11,37 +11,37 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.association.rules import ASSEMBLIES
-from secretariat.base.errors import Refusal
-from secretariat.base.i18n import _
-from secretariat.base.leftovers import passing, passing_folder
-from secretariat.base.paths import safe_file_name
-from secretariat.base.progress import Progress
-from secretariat.base.text import bare
-from secretariat.directory.places import Convening, MeetingStep, YearReport
-from secretariat.documents.target import fault
+from secretariat.core.errors import UserError
+from secretariat.core.file_names import safe_file_name
+from secretariat.core.i18n import _
+from secretariat.core.progress import Progress
+from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
+from secretariat.core.text_normalization import name_key
+from secretariat.db.attachments import read_attachment_file
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument
-from secretariat.meetings.preparing.commands import TakeOffers
-from secretariat.meetings.rows import AgendaRow, DocumentRow, MeetingSheet
-from secretariat.meetings.rules import MeetingState, Part, awaits_closing
+from secretariat.meetings.planning.commands import AcceptAgendaSuggestions
+from secretariat.meetings.rows import AgendaRow, DocumentRow, MeetingDetail
+from secretariat.meetings.rules import AssemblyPart, MeetingState, awaits_closing
 from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.rows import ResolutionRow
-from secretariat.meetings.voting.rules.electorate import ways_in_advance
-from secretariat.store.attachments import read_attached
-from secretariat.ui.act import act
-from secretariat.ui.handing import open_file
-from secretariat.ui.meetings.meeting_papers import MeetingPapers
+from secretariat.meetings.voting.rules.electorate import get_allowed_advance_channels
+from secretariat.overview.routes import MeetingStep, SendConvocationRoute, YearReportRoute
+from secretariat.pdf.output_file import build_pdf_write_error
+from secretariat.ui.actions import act
+from secretariat.ui.evoting.dialog_launcher import open_evoting_dialog
+from secretariat.ui.meetings.print_actions import MeetingPrintActions
 from secretariat.ui.meetings.resolution_editor import ResolutionEditor
-from secretariat.ui.online.opening import open_desk
+from secretariat.ui.open_external import open_file
 from secretariat.ui.printing import preview_print
-from secretariat.ui.widgets.plain import PlainMenu
-from secretariat.ui.written import pdf_kinds, say_written, write_file
+from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved, write_file
+from secretariat.ui.widgets.literal_text_controls import PlainMenu
 
 if TYPE_CHECKING:
     from secretariat.ui.meetings.page import MeetingsPage
 
 
-class MeetingFiles:
-    """The actions on the documents of the meeting shown; each runs away from the window."""
+class MeetingAttachmentActions:
+    """Attach, open and remove the documents of the meeting shown, in the background."""
 
     def __init__(self, page: MeetingsPage) -> None:
         self._page, self._context, self._app = page, page.context, page.app
@@ -54,37 +54,40 @@ class MeetingFiles:
         )
 
     def add(self) -> None:
-        """Choose the file of a new document."""
-        if (path := self._ask()) is not None:
+        """Ask for a file and attach it to the meeting."""
+        if (path := self._choose_file()) is not None:
             self.attach_new(path)
 
     def attach(self, document: DocumentRow) -> None:
-        """Choose the file of a document."""
-        if (path := self._ask()) is not None:
+        """Ask for a file and attach it to an existing document of the meeting."""
+        if (path := self._choose_file()) is not None:
             self._attach(path, document.title, document)
 
-    def _ask(self) -> Path | None:
+    def _choose_file(self) -> Path | None:
         return self._context.ask_open(self._page, _("Attach a file"), [(_("All files"), "*")])
 
     def attach_new(self, path: Path) -> None:
-        """Attach a file under its own name; to the document that was expected under that name, if there is one."""
-        sheet = self._page.view.sheet
-        expected = (each for each in sheet.documents if not each.digest) if sheet is not None else ()
-        found = next((each for each in expected if bare(each.title) == bare(path.stem.replace("_", " "))), None)
-        self._attach(path, found.title if found else path.stem, found)
+        """Attach a file to the expected document of the same name, or else as a new document."""
+        detail = self._page.view.detail
+        expected = (document for document in detail.documents if not document.digest) if detail is not None else ()
+        matching = next(
+            (document for document in expected if name_key(document.title) == name_key(path.stem.replace("_", " "))),
+            None,
+        )
+        self._attach(path, matching.title if matching else path.stem, matching)
 
     def _attach(self, path: Path, title: str, document: DocumentRow | None) -> None:
-        sheet = self._page.view.sheet
-        if sheet is None:
+        detail = self._page.view.detail
+        if detail is None:
             return
 
         def work(progress: Progress) -> Any:
             media_type = mimetypes.guess_type(path.name)[0] or "application/octet-stream"
             return self._app.meetings.save_document(
                 SaveDocument(
-                    meeting_id=sheet.id,
+                    meeting_id=detail.id,
                     title=title,
-                    content=read_attached(path, progress),
+                    content=read_attachment_file(path, progress),
                     file_name=path.name,
                     media_type=media_type,
                     document_id=document.id if document else None,
@@ -95,78 +98,80 @@ class MeetingFiles:
         act(self._context, work, owner=self._page)
 
     def open_document(self, document: DocumentRow) -> None:
-        """Open an attached file in its own program, from a copy."""
+        """Open a temporary copy of an attached file in its default application."""
 
         def work(_progress: Progress) -> Path:
-            folder = passing_folder("documents")
-            copy = passing(folder / safe_file_name(document.file_name or document.title))
+            folder = ensure_private_temp_folder("documents")
+            copy = register_temp_path(folder / safe_file_name(document.file_name or document.title))
             content = self._app.meetings.document_content(document.digest or "")
             try:
                 copy.write_bytes(content)
             except OSError as error:
-                raise fault(error, copy.name, folder=str(folder)) from error
+                raise build_pdf_write_error(error, copy.name, folder=str(folder)) from error
             return copy
 
         act(self._context, work, on_done=partial(open_file, self._context), owner=self._page)
 
 
 class MeetingActions:
-    """The actions of the page; each runs away from the window and tells the notice bar."""
+    """Run the actions of the meetings page in the background and report them in the notice bar."""
 
     def __init__(self, page: MeetingsPage) -> None:
         self._page = page
         self._context = page.context
         self._app = page.app
-        self.papers = MeetingPapers(page.context, page)
-        self.files = MeetingFiles(page)
-        page.view.documents.add_asked.connect(self.files.add)
-        page.view.documents.attach_asked.connect(self.files.attach)
-        page.view.documents.open_asked.connect(self.files.open_document)
-        page.view.documents.remove_asked.connect(self.files.remove_document)
+        self.print_actions = MeetingPrintActions(page.context, page)
+        self.files = MeetingAttachmentActions(page)
+        page.view.documents.add_requested.connect(self.files.add)
+        page.view.documents.attach_requested.connect(self.files.attach)
+        page.view.documents.open_requested.connect(self.files.open_document)
+        page.view.documents.remove_requested.connect(self.files.remove_document)
         page.view.documents.dropped.connect(self.files.attach_new)
-        page.view.quorum.ties_asked.connect(self.show_ties)
-        page.view.agenda.items.resolution_asked.connect(self.edit_resolution)
-        page.view.agenda.items.election_asked.connect(self.edit_election)
-        page.view.agenda.items.part_asked.connect(self.set_part)
-        page.view.agenda.items.report_asked.connect(self.open_report)
-        page.view.documents.report_asked.connect(self.open_report)
+        page.view.quorum.relations_requested.connect(self.show_voter_relations)
+        page.view.agenda.items.resolution_requested.connect(self.edit_resolution)
+        page.view.agenda.items.election_requested.connect(self.edit_election)
+        page.view.agenda.items.part_requested.connect(self.set_part)
+        page.view.agenda.items.report_requested.connect(self.open_report)
+        page.view.documents.report_requested.connect(self.open_report)
 
     @cached_property
     def resolution_editor(self) -> ResolutionEditor:
-        """The form of a resolution, beside its meeting."""
-        made = ResolutionEditor(self._context.drafts)
-        made.recorded.connect(self._save_resolution)
-        made.closed.connect(lambda: self._page.view.show_side(None))
-        return made
+        """Return the resolution editor shown beside the meeting, creating it on first use."""
+        editor = ResolutionEditor(self._context.drafts)
+        editor.recorded.connect(self._save_resolution)
+        editor.closed.connect(lambda: self._page.view.show_side(None))
+        return editor
 
     @property
-    def _sheet(self) -> MeetingSheet | None:
-        return self._page.view.sheet
+    def _detail(self) -> MeetingDetail | None:
+        return self._page.view.detail
 
     # Agenda
 
     def move_item(self, item_id: int, position: int) -> None:
-        self._do(lambda: self._app.meetings.move_agenda_item(item_id, position))
+        self._run_action(lambda: self._app.meetings.move_agenda_item(item_id, position))
 
     def remove_item(self, item: AgendaRow) -> None:
-        self._do(lambda: self._app.meetings.remove_agenda_item(item.id, item.version))
+        self._run_action(lambda: self._app.meetings.remove_agenda_item(item.id, item.version))
 
-    def take_offers(self, keys: tuple[str, ...]) -> None:
-        """Put what earlier meetings left on the agenda."""
-        sheet = self._sheet
-        if sheet is not None:
-            self._do(lambda: self._app.preparing.take_offers(TakeOffers(meeting_id=sheet.id, keys=keys)))
+    def add_suggested_items(self, keys: tuple[str, ...]) -> None:
+        """Add to the agenda the given items left over from earlier meetings."""
+        detail = self._detail
+        if detail is not None:
+            self._run_action(
+                lambda: self._app.planning.accept_suggestions(AcceptAgendaSuggestions(meeting_id=detail.id, keys=keys))
+            )
 
     def open_report(self) -> None:
-        """Go to the report of the year that this meeting hears about."""
-        self._context.go_to(YearReport(meeting_id=self._sheet.id if self._sheet else None))
+        """Go to the annual report presented at this meeting."""
+        self._context.go_to(YearReportRoute(meeting_id=self._detail.id if self._detail else None))
 
-    def set_part(self, item: AgendaRow, part: Part) -> None:
-        """Put an item into the other part of a mixed assembly."""
-        sheet = self._sheet
-        if sheet is not None:
+    def set_part(self, item: AgendaRow, part: AssemblyPart) -> None:
+        """Move an agenda item to the ordinary or extraordinary part of a mixed assembly."""
+        detail = self._detail
+        if detail is not None:
             command = SaveAgendaItem(
-                meeting_id=sheet.id,
+                meeting_id=detail.id,
                 item_id=item.id,
                 version=item.version,
                 title=item.title,
@@ -176,223 +181,237 @@ class MeetingActions:
                 majority=item.majority,
                 part=part,
             )
-            self._do(lambda: self._app.meetings.save_agenda_item(command))
+            self._run_action(lambda: self._app.meetings.save_agenda_item(command))
 
     def edit_resolution(self, item: AgendaRow) -> None:
-        """Type the resolution of an item in the right column."""
-        sheet = self._sheet
-        if sheet is None:
+        """Open the editor for an agenda item's resolution in the right column."""
+        detail = self._detail
+        if detail is None:
             return
 
         def show(resolutions: tuple[ResolutionRow, ...]) -> None:
-            found = next((each for each in resolutions if each.agenda_item_id == item.id), None)
+            existing = next((resolution for resolution in resolutions if resolution.agenda_item_id == item.id), None)
             self._page.view.show_side(self.resolution_editor)
-            self.resolution_editor.open_resolution(sheet, item, found)
+            self.resolution_editor.open_resolution(detail, item, existing)
 
-        act(self._context, lambda _p: self._app.voting.resolutions(sheet.id), on_done=show, owner=self._page)
+        act(self._context, lambda _p: self._app.voting.resolutions(detail.id), on_done=show, owner=self._page)
 
     def edit_election(self, item: AgendaRow) -> None:
-        """Say how many seats are filled and who stands."""
-        from secretariat.ui.meetings.candidates import CandidatesDialog
+        """Open the dialog for the seats and candidates of an agenda item's election."""
+        from secretariat.ui.meetings.candidates_dialog import CandidatesDialog
 
-        if self._sheet is not None:
-            dialog = CandidatesDialog(self._context, self._page, self._sheet, item)
+        if self._detail is not None:
+            dialog = CandidatesDialog(self._context, self._page, self._detail, item)
             dialog.open()
 
     def _save_resolution(self, command: SaveResolution) -> None:
-        self.resolution_editor.carry_out(self._context, command, self._app.voting.save_resolution)
+        self.resolution_editor.execute_command(self._context, command, self._app.voting.save_resolution)
 
     def _open_from_menu(self, document: DocumentRow, _checked: bool = False) -> None:
         self.files.open_document(document)
 
     # The meeting as a whole
 
-    def show_ties(self) -> None:
-        """The confidential page of the assembly shown; from another meeting, that of the next assembly."""
-        from secretariat.ui.meetings.ties import TiesDialog
+    def show_voter_relations(self) -> None:
+        """Open the confidential report on related voters for the assembly shown, or else for the next assembly."""
+        from secretariat.ui.meetings.related_voters_dialog import RelatedVotersDialog
 
-        if (sheet := self._sheet) is not None and sheet.kind in ASSEMBLIES:
-            TiesDialog(self._page, sheet.id).open()
+        if (detail := self._detail) is not None and detail.kind in ASSEMBLIES:
+            RelatedVotersDialog(self._page, detail.id).open()
         else:
-            self._on_next_assembly(lambda meeting_id: TiesDialog(self._page, meeting_id).open())
+            self._call_with_next_assembly(lambda meeting_id: RelatedVotersDialog(self._page, meeting_id).open())
 
-    def _on_next_assembly(self, call: Callable[[int], object]) -> None:
+    def _call_with_next_assembly(self, call: Callable[[int], object]) -> None:
         app = self._app
         act(self._context, lambda _p: app.meetings.find(app.next_assembly_reference()), owner=self._page, on_done=call)
 
-    def menu(self) -> QMenu:
-        """All that may be done about the meeting shown."""
-        page, sheet = self._page, self._sheet
+    def build_menu(self) -> QMenu:
+        """Build the menu of all actions available for the meeting shown."""
+        page, detail = self._page, self._detail
         menu = PlainMenu(page)
-        if sheet is None:
+        if detail is None:
             menu.addAction(_("New meeting"), page.new_record)
             return menu
-        is_over = sheet.state in (MeetingState.CLOSED, MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
+        is_over = detail.state in (MeetingState.CLOSED, MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
         menu.addAction(_("Edit the meeting"), page.edit_record).setEnabled(not is_over)
-        menu.addAction(_("Electoral roll"), lambda: page.go(MeetingStep.ROLL))
-        if sheet.kind in ASSEMBLIES:
-            menu.addAction(_("Ties between voters"), self.show_ties)
-        menu.addAction(_("Register of convocations"), lambda: page.go(MeetingStep.REGISTER))
-        menu.addAction(_("Attendance"), lambda: page.go(MeetingStep.ATTEND))
-        if self.takes_online():
-            menu.addAction(_("Online vote…"), lambda: self.open_online())
-        menu.addAction(_("Minutes"), lambda: page.go(MeetingStep.MINUTES))
-        menu.addAction(_("Decisions of the meeting"), lambda: page.go(MeetingStep.DECISIONS))
-        menu.addAction(_("Follow up a decision…"), lambda: page.go(MeetingStep.FOLLOW))
+        menu.addAction(_("Electoral roll"), lambda: page.go_to_step(MeetingStep.ROLL))
+        if detail.kind in ASSEMBLIES:
+            menu.addAction(_("Ties between voters"), self.show_voter_relations)
+        menu.addAction(_("Register of convocations"), lambda: page.go_to_step(MeetingStep.REGISTER))
+        menu.addAction(_("Attendance"), lambda: page.go_to_step(MeetingStep.ATTEND))
+        if self.accepts_evoting():
+            menu.addAction(_("Online vote…"), lambda: self.open_evoting())
+        menu.addAction(_("Minutes"), lambda: page.go_to_step(MeetingStep.MINUTES))
+        menu.addAction(_("Decisions of the meeting"), lambda: page.go_to_step(MeetingStep.DECISIONS))
+        menu.addAction(_("Follow up a decision…"), lambda: page.go_to_step(MeetingStep.FOLLOW))
         menu.addSeparator()
-        if sheet.to_send_count:
-            menu.addAction(_("Note the sending of the convocations…"), lambda: page.go(MeetingStep.REGISTER))
-        elif sheet.state is MeetingState.DRAFT:
+        if detail.to_send_count:
+            menu.addAction(_("Note the sending of the convocations…"), lambda: page.go_to_step(MeetingStep.REGISTER))
+        elif detail.state is MeetingState.DRAFT:
             menu.addAction(_("Record as convened"), self.record_convened)
-        elif sheet.state is MeetingState.CONVENED and sheet.issued_count:
-            menu.addAction(_("Send everybody a corrected convocation…"), self.correct_all)
-        if not is_over and not awaits_closing(sheet.state, sheet.minutes_state):
-            held = menu.addAction(_("Record as held"), lambda: self.end(MeetingState.CLOSED))
-            failed = menu.addAction(_("Record that the quorum failed"), lambda: self.end(MeetingState.QUORUM_FAILED))
+        elif detail.state is MeetingState.CONVENED and detail.issued_count:
+            menu.addAction(_("Send everybody a corrected convocation…"), self.compose_corrected_convocation)
+        if not is_over and not awaits_closing(detail.state, detail.minutes_state):
+            held = menu.addAction(_("Record as held"), lambda: self.end_meeting(MeetingState.CLOSED))
+            failed = menu.addAction(
+                _("Record that the quorum failed"), lambda: self.end_meeting(MeetingState.QUORUM_FAILED)
+            )
             for action in (held, failed):
-                action.setEnabled(sheet.held_on <= sheet.today)
-            menu.addAction(_("Cancel the meeting"), lambda: self.end(MeetingState.CANCELLED))
-        if sheet.state is MeetingState.DRAFT:
-            menu.addAction(_("Remove the meeting"), self.remove)
+                action.setEnabled(detail.held_on <= detail.today)
+            menu.addAction(_("Cancel the meeting"), lambda: self.end_meeting(MeetingState.CANCELLED))
+        if detail.state is MeetingState.DRAFT:
+            menu.addAction(_("Remove the meeting"), self.remove_meeting)
         menu.addSeparator()
         menu.addAction(_("Planning to my calendar…"), self.export_calendar)
         second = page.view.plan.second if page.view.plan is not None else None
         if second is not None and second.meeting_id is None:
-            menu.addAction(_("Call a second meeting…"), self.call_second)
+            menu.addAction(_("Call a second meeting…"), self.call_second_meeting)
         return menu
 
-    def takes_online(self) -> bool:
-        """Whether votes of the meeting shown may come in a file."""
-        sheet = self._sheet
-        is_held = sheet is not None and sheet.state not in (MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
-        return sheet is not None and is_held and bool(ways_in_advance(sheet.statutes))
+    def accepts_evoting(self) -> bool:
+        """Return whether online votes can be imported from a file for the meeting shown."""
+        detail = self._detail
+        is_held = detail is not None and detail.state not in (MeetingState.CANCELLED, MeetingState.QUORUM_FAILED)
+        return detail is not None and is_held and bool(get_allowed_advance_channels(detail.statutes))
 
-    def find_online(self) -> None:
-        """The desk of the meeting shown if it takes such votes, else that of the next assembly."""
-        if self.takes_online():
-            self.open_online()
+    def open_nearest_evoting(self) -> None:
+        """Open the e-voting dialog for the meeting shown if it accepts online votes, else for the next assembly."""
+        if self.accepts_evoting():
+            self.open_evoting()
         else:
-            self._on_next_assembly(lambda meeting_id: open_desk(self._page, self._context, meeting_id, prepares=True))
+            self._call_with_next_assembly(
+                lambda meeting_id: open_evoting_dialog(self._page, self._context, meeting_id, prepares=True)
+            )
 
-    def open_online(self, files: Sequence[Path] = ()) -> None:
-        """Open the desk of online votes: on the voters' file until the day of the meeting, then on the votes."""
-        if (sheet := self._sheet) is not None:
-            prepares = not files and sheet.held_on > sheet.today
-            open_desk(self._page, self._page.context, sheet.id, files, prepares=prepares)
+    def open_evoting(self, files: Sequence[Path] = ()) -> None:
+        """Open the e-voting dialog for the meeting shown.
 
-    def open_menu(self, at: QWidget) -> None:
-        self.menu().popup(at.mapToGlobal(at.rect().bottomLeft()))
+        It starts on the voter export before the meeting date, and on the vote import from then on or if ``files`` are
+        given.
+        """
+        if (detail := self._detail) is not None:
+            prepares = not files and detail.held_on > detail.today
+            open_evoting_dialog(self._page, self._page.context, detail.id, files, prepares=prepares)
 
-    def open_papers(self, at: QWidget) -> None:
-        """The papers that the meeting gives."""
+    def open_menu(self, anchor: QWidget) -> None:
+        """Open the menu of meeting actions below ``anchor``."""
+        self.build_menu().popup(anchor.mapToGlobal(anchor.rect().bottomLeft()))
+
+    def open_documents_menu(self, anchor: QWidget) -> None:
+        """Open the menu of the meeting's printable and attached documents below ``anchor``."""
         menu = PlainMenu(self._page)
-        menu.addAction(_("Convocations…"), self.convene)
+        menu.addAction(_("Convocations…"), self.compose_convocations)
         menu.addAction(_("Attendance sheet…"), self.print_attendance)
         menu.addAction(_("Minutes as PDF…"), self.print_minutes)
-        if self._sheet is not None:
-            self.papers.fill(menu, self._sheet)
-        if self._sheet is not None and any(document.digest for document in self._sheet.documents):
+        if self._detail is not None:
+            self.print_actions.populate_menu(menu, self._detail)
+        if self._detail is not None and any(document.digest for document in self._detail.documents):
             menu.addSeparator()
-            for document in self._sheet.documents:
+            for document in self._detail.documents:
                 if document.digest:
                     menu.addAction(document.title).triggered.connect(partial(self._open_from_menu, document))
-        menu.popup(at.mapToGlobal(at.rect().bottomLeft()))
+        menu.popup(anchor.mapToGlobal(anchor.rect().bottomLeft()))
 
     def record_convened(self) -> None:
-        sheet = self._sheet
-        if sheet is not None:
-            self._do(lambda: self._app.meetings.convene(sheet.id, sheet.version))
+        """Mark the meeting shown as convened."""
+        detail = self._detail
+        if detail is not None:
+            self._run_action(lambda: self._app.meetings.convene(detail.id, detail.version))
 
-    def end(self, state: MeetingState) -> None:
-        sheet = self._sheet
-        if sheet is not None:
-            self._do(lambda: self._app.meetings.end_meeting(sheet.id, state, sheet.version))
+    def end_meeting(self, state: MeetingState) -> None:
+        """End the meeting shown as held, cancelled or lacking a quorum, according to ``state``."""
+        detail = self._detail
+        if detail is not None:
+            self._run_action(lambda: self._app.meetings.end_meeting(detail.id, state, detail.version))
 
-    def remove(self) -> None:
-        sheet = self._sheet
-        if sheet is not None:
-            self._do(lambda: self._app.meetings.remove_meeting(sheet.id, sheet.version))
+    def remove_meeting(self) -> None:
+        detail = self._detail
+        if detail is not None:
+            self._run_action(lambda: self._app.meetings.remove_meeting(detail.id, detail.version))
 
-    def correct_all(self) -> None:
-        """Convene everybody who was convened once more: only so is an item added since on the agenda of all (AG-10)."""
-        if self._sheet is not None:
-            self._context.go_to(Convening(self._sheet.id, is_erratum=True))
+    def compose_corrected_convocation(self) -> None:
+        """Open the composer to send a corrected convocation to everybody already convened.
 
-    def convene(self) -> None:
-        """Write the convocations."""
-        if self._sheet is not None:
-            self._context.go_to(Convening(self._sheet.id))
+        This is the only way to put an item added since on everybody's agenda (AG-10).
+        """
+        if self._detail is not None:
+            self._context.go_to(SendConvocationRoute(self._detail.id, is_erratum=True))
 
-    def call_second(self) -> None:
-        """Ask when a meeting without a quorum is held again."""
-        from secretariat.ui.meetings.second_call import SecondCallDialog
+    def compose_convocations(self) -> None:
+        """Open the composer for the convocations of the meeting shown."""
+        if self._detail is not None:
+            self._context.go_to(SendConvocationRoute(self._detail.id))
 
-        sheet, plan = self._sheet, self._page.view.plan
-        if sheet is None or plan is None or plan.second is None:
+    def call_second_meeting(self) -> None:
+        """Open the dialog that schedules a second meeting after a failed quorum."""
+        from secretariat.ui.meetings.second_meeting_dialog import SecondCallDialog
+
+        detail, plan = self._detail, self._page.view.plan
+        if detail is None or plan is None or plan.second is None:
             return
-        dialog = SecondCallDialog(self._context, self._page, sheet, plan.second, self._page.show_new)
+        dialog = SecondCallDialog(self._context, self._page, detail, plan.second, self._page.show_new)
         dialog.open()
 
     def export_calendar(self) -> None:
-        """Write the meeting and its deadlines for a calendar program."""
-        sheet = self._sheet
-        if sheet is None:
+        """Export the meeting and its deadlines to an iCalendar file chosen by the user."""
+        detail = self._detail
+        if detail is None:
             return
-        name = _("Planning") + f" {sheet.reference}.ics"
+        name = _("Planning") + f" {detail.reference}.ics"
         target = self._context.ask_save(self._page, _("Planning to my calendar"), name, ((_("Calendar"), "*.ics"),))
         if target is not None:
             write_file(
                 self._context,
                 target,
-                lambda _progress: self._app.preparing.export_calendar(target, [sheet.id]),
+                lambda _progress: self._app.planning.export_calendar(target, [detail.id]),
                 title=_("Planning"),
-                said=lambda _count: _("“{name}” saved", name=target.name),
+                format_message=lambda _count: _("“{name}” saved", name=target.name),
                 owner=self._page,
             )
 
-    # Papers
+    # Printing
 
     def print_attendance(self) -> None:
-        """Show the sheet to sign, to print or to keep."""
-        sheet = self._sheet
-        if sheet is None:
+        """Open a print preview of the attendance sheet."""
+        detail = self._detail
+        if detail is None:
             return
         app = self._app
 
         def work(target: Path, progress: Progress) -> None:
-            app.writing.print_attendance_sheet(sheet.id, target, progress)
+            app.minutes.print_attendance_sheet(detail.id, target, progress)
 
-        name = _("Attendance sheet {reference}", reference=sheet.reference)
+        name = _("Attendance sheet {reference}", reference=detail.reference)
         preview_print(
             self._context,
             self._page,
             work,
             title=name,
-            file_name=f"{sheet.today.isoformat()} {name}.pdf",
-            waiting=_("Attendance sheet"),
+            file_name=f"{detail.today.isoformat()} {name}.pdf",
+            progress_title=_("Attendance sheet"),
         )
 
     def print_minutes(self) -> None:
-        """Save the minutes, and open them."""
-        sheet = self._sheet
-        if sheet is None:
+        """Save the minutes to a PDF file chosen by the user."""
+        detail = self._detail
+        if detail is None:
             return
-        target = self._ask_pdf(_("Minutes {reference}", reference=sheet.reference))
+        target = self._choose_pdf_path(_("Minutes {reference}", reference=detail.reference))
         if target is not None:
 
             def work(progress: Progress) -> Path:
-                self._app.register.print_minutes(sheet.id, target, progress)
+                self._app.minute_book.print_minutes(detail.id, target, progress)
                 return target
 
-            act(self._context, work, on_done=self._saved, owner=self._page, title=_("Minutes"))
+            act(self._context, work, on_done=self._on_saved, owner=self._page, title=_("Minutes"))
 
-    def _ask_pdf(self, name: str) -> Path | None:
-        sheet = self._sheet
-        day = sheet.today.isoformat() if sheet is not None else ""
-        return self._context.ask_save(self._page, name, f"{day} {name}.pdf", pdf_kinds())
+    def _choose_pdf_path(self, name: str) -> Path | None:
+        detail = self._detail
+        day = detail.today.isoformat() if detail is not None else ""
+        return self._context.ask_save(self._page, name, f"{day} {name}.pdf", get_pdf_file_types())
 
-    def _saved(self, target: Path) -> None:
-        say_written(self._context, self._page, _("“{name}” saved", name=target.name), target)
+    def _on_saved(self, target: Path) -> None:
+        notify_file_saved(self._context, self._page, _("“{name}” saved", name=target.name), target)
 
-    def _do(self, work: Callable[[], Any], on_refused: Callable[[Refusal], Any] | None = None) -> None:
+    def _run_action(self, work: Callable[[], Any], on_refused: Callable[[UserError], Any] | None = None) -> None:
         act(self._context, lambda _progress: work(), on_refused=on_refused, owner=self._page)

@@ -1,4 +1,4 @@
-"""What is done from the page of the minutes: a fact added where the cursor is, or the one under it put right."""
+"""Add a meeting fact at the cursor of the minutes editor, or correct the fact under the cursor."""
 
 from __future__ import annotations
 
@@ -9,33 +9,39 @@ from zoneinfo import ZoneInfo
 
 from PySide6.QtCore import QObject
 
-from secretariat.base.i18n import N_, _
-from secretariat.directory.places import Sitting
+from secretariat.core.i18n import N_, _
+from secretariat.meetings.minutes.commands import WriteResolution
+from secretariat.meetings.minutes.rows import MinutesPage
+from secretariat.meetings.minutes.rules.completeness_checks import MinutesCheck, MinutesFixTarget, is_for_or_against
+from secretariat.meetings.minutes.rules.fact_references import MinutesEntry, MinutesEntryKind, find_position_after
+from secretariat.meetings.minutes.rules.meeting_facts import (
+    AnnexFact,
+    ElectionFact,
+    NoteFact,
+    PauseFact,
+    ResolutionFact,
+)
 from secretariat.meetings.rules import MeetingState
-from secretariat.meetings.rules.subjects import standard_text
-from secretariat.meetings.voting.rules.words import ResolutionState
-from secretariat.meetings.writing.commands import WriteResolution
-from secretariat.meetings.writing.rows import MinutesPage
-from secretariat.meetings.writing.rules.checker import Check, Goal, is_for_or_against
-from secretariat.meetings.writing.rules.entries import Entry, Told, spot_at
-from secretariat.meetings.writing.rules.facts import AnnexFact, ElectionFact, NoteFact, PauseFact, ResolutionFact
-from secretariat.ui.act import act
+from secretariat.meetings.rules.agenda_subjects import get_standard_resolution_text
+from secretariat.meetings.voting.rules.enums import ResolutionState
+from secretariat.overview.routes import LiveMeetingRoute
+from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.meetings import minutes_counts as counts
-from secretariat.ui.meetings import minutes_facts as facts
-from secretariat.ui.meetings import minutes_votes as votes
-from secretariat.ui.meetings.minutes_offers import Offer, TextOffers
-from secretariat.ui.meetings.minutes_text import MinutesText
+from secretariat.ui.meetings import minutes_count_corrections as counts
+from secretariat.ui.meetings import minutes_fact_dialogs as facts
+from secretariat.ui.meetings import minutes_vote_dialogs as votes
+from secretariat.ui.meetings.minutes_editor import MinutesTextEdit
+from secretariat.ui.meetings.minutes_suggestions import MinutesCompleter, MinutesSuggestion
 
 _JUST_AFTER = timedelta(milliseconds=1)
-_SENTENCES = (
+_STANDARD_SENTENCES = (
     N_("The floor is given to those present."),
     N_("No question is asked."),
     N_("Nobody asking for the floor any more, the text is put to the vote."),
     N_("This information is noted."),
     N_("This item is put off to the next meeting."),
 )
-_FIELDS = {
+_FIELD_BY_MISSING_ITEM = {
     "who chaired": "chaired_by",
     "who kept the minutes": "secretary",
     "the tellers of the election": "tellers",
@@ -44,179 +50,247 @@ _FIELDS = {
 }
 
 
-class MinutesActions(QObject):
-    """``keep`` is called before each action, so that what was typed is there when the fact arrives."""
+class MinutesFactActions(QObject):
+    """Offer the additions and corrections available at the cursor of the minutes editor.
 
-    def __init__(self, context: UiContext, text: MinutesText, keep: Callable[[], object]) -> None:
+    ``save`` is called before each action, so that the typed text is stored before the fact is inserted.
+    """
+
+    def __init__(self, context: UiContext, text: MinutesTextEdit, save: Callable[[], object]) -> None:
         super().__init__(text)
-        self._context, self._text, self._keep = context, text, keep
+        self._context, self._text, self._save = context, text, save
         self.page: MinutesPage | None = None
-        self.offers = TextOffers(text, hour=self._hour, correct=self.correct)
-        self.offers.correction = lambda: _("Correct in the sitting") if self._corrections() else ""
+        self.suggestions = MinutesCompleter(text, hour=self._compute_cursor_time, correct=self.correct_current_fact)
+        self.suggestions.correction = lambda: (
+            _("Correct in the sitting") if self._build_correction_suggestions() else ""
+        )
 
-    def show_page(self, page: MinutesPage, *, is_woven: bool) -> list[Offer]:
-        """Work on these facts from now on; what can be added to their text."""
-        self.page, self.offers.speakers = page, page.speakers
+    def show_page(self, page: MinutesPage, *, is_linked_to_facts: bool) -> list[MinutesSuggestion]:
+        """Set the facts to work on and return the additions that can be inserted into the text."""
+        self.page, self.suggestions.speakers = page, page.speakers
         is_closed, state = page.sitting.closed_at is not None, page.sitting.meeting.state
         is_held = state not in (MeetingState.OPEN, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED)
         has_texts = any(item.resolutions for item in page.facts.all_items) and not page.facts.has_failed
-        found = [
-            Offer(text, partial(self._add, call), icon=icon, cap=f"/ {letter}")
+        additions = [
+            MinutesSuggestion(text, partial(self._run_at_cursor, call), icon=icon, cap=f"/ {letter}")
             for letter, text, icon, call, is_offered in (
-                ("M", _("Text changed in the sitting"), "edit", self._add_change, is_woven and has_texts),
-                ("P", _("Arrival or departure"), "user", facts.ask_movement, is_woven and is_closed),
-                ("V", _("Forgotten vote"), "vote", self._add_vote, is_woven and is_held),
-                ("S", _("Suspension"), "pause", facts.ask_pause, is_woven and is_closed),
-                ("A", _("Annex"), "file", facts.ask_annex, is_woven),
+                ("M", _("Text changed in the sitting"), "edit", self._add_amendment, is_linked_to_facts and has_texts),
+                ("P", _("Arrival or departure"), "user", facts.open_movement_dialog, is_linked_to_facts and is_closed),
+                ("V", _("Forgotten vote"), "vote", self._add_vote, is_linked_to_facts and is_held),
+                ("S", _("Suspension"), "pause", facts.open_pause_dialog, is_linked_to_facts and is_closed),
+                ("A", _("Annex"), "file", facts.open_annex_dialog, is_linked_to_facts),
                 ("T", _("Standard text"), "list", self._add_sentence, True),
-                ("O", _("Observer"), "people", facts.ask_observer, is_woven),
+                ("O", _("Observer"), "people", facts.open_observer_dialog, is_linked_to_facts),
             )
             if is_offered and not self._text.isReadOnly()
         ]
-        self.offers.additions = found
-        return found
+        self.suggestions.additions = additions
+        return additions
 
-    def _hour(self) -> datetime | None:
+    def _compute_cursor_time(self) -> datetime | None:
         if self.page is None or self.page.sitting.opened_at is None:
             return None
-        before = self._text.facts_before()
-        at = (before[-1].instant if before else None) or self.page.sitting.opened_at
-        return min(at + _JUST_AFTER, self.page.sitting.closed_at or at + _JUST_AFTER)
+        before = self._text.find_preceding_facts()
+        instant = (before[-1].instant if before else None) or self.page.sitting.opened_at
+        return min(instant + _JUST_AFTER, self.page.sitting.closed_at or instant + _JUST_AFTER)
 
-    def _here(self) -> facts.Here:
+    def _save_and_locate_cursor(self) -> facts.MinutesLocation:
         page = self.page
         assert page is not None
-        self._keep()
-        meeting, place = page.sitting.meeting, self._text.place()
-        begun = datetime.combine(meeting.held_on, meeting.starts, ZoneInfo(meeting.time_zone))
-        last = next((each for each in self._text.facts_before() if each.told is not Told.ANNEX), None)
-        return facts.Here(
+        self._save()
+        meeting, position = page.sitting.meeting, self._text.capture_position()
+        starts_at = datetime.combine(meeting.held_on, meeting.starts, ZoneInfo(meeting.time_zone))
+        last = next(
+            (entry for entry in self._text.find_preceding_facts() if entry.kind is not MinutesEntryKind.ANNEX), None
+        )
+        return facts.MinutesLocation(
             context=self._context,
             parent=self._text,
             page=page,
-            at=self._hour() or self._last_vote() or begun,
+            at=self._compute_cursor_time() or self._compute_time_after_last_fact() or starts_at,
             item_id=last.item_id if last else None,
-            spot=spot_at(place.paragraphs[: place.rank + 1]),
+            spot=find_position_after(position.paragraphs[: position.rank + 1]),
         )
 
-    def _last_vote(self) -> datetime | None:
-        before = self._text.facts_before()
+    def _compute_time_after_last_fact(self) -> datetime | None:
+        before = self._text.find_preceding_facts()
         return before[-1].instant + _JUST_AFTER if before and before[-1].instant else None
 
-    def _add(self, call: Callable[[facts.Here], object]) -> None:
+    def _run_at_cursor(self, call: Callable[[facts.MinutesLocation], object]) -> None:
         self._text.setFocus()
-        call(self._here())
+        call(self._save_and_locate_cursor())
 
-    def _choose(self, offers: list[Offer], width: int = 380) -> None:
-        """Ask which, unless there is one only."""
+    def _choose(self, suggestions: list[MinutesSuggestion], width: int = 380) -> None:
+        """Let the user pick one of the suggestions, or run it directly if there is only one."""
 
-        def take(offer: Offer) -> None:
-            self.offers.list.hide()
-            offer.take()
+        def activate(suggestion: MinutesSuggestion) -> None:
+            self.suggestions.list.hide()
+            suggestion.take()
 
-        if len(offers) == 1:
-            offers[0].take()
+        if len(suggestions) == 1:
+            suggestions[0].take()
         else:
             self._text.ensureCursorVisible()
-            self.offers.offer([each._replace(take=partial(take, each)) for each in offers], width)
+            self.suggestions.show_choices(
+                [suggestion._replace(take=partial(activate, suggestion)) for suggestion in suggestions], width
+            )
 
-    def _resolutions(self, here: facts.Here) -> list[ResolutionFact]:
-        """Those of the item of the cursor."""
+    def _find_item_resolutions(self, location: facts.MinutesLocation) -> list[ResolutionFact]:
+        """Return the resolutions of the agenda item that holds the cursor."""
         return [
-            each for item in here.page.facts.all_items if (item.id or None) == here.item_id for each in item.resolutions
+            resolution
+            for item in location.page.facts.all_items
+            if (item.id or None) == location.item_id
+            for resolution in item.resolutions
         ]
 
-    def _add_change(self, here: facts.Here) -> None:
-        found = self._resolutions(here) or [each for item in here.page.facts.all_items for each in item.resolutions]
+    def _add_amendment(self, location: facts.MinutesLocation) -> None:
+        resolutions = self._find_item_resolutions(location) or [
+            resolution for item in location.page.facts.all_items for resolution in item.resolutions
+        ]
         self._choose(
             [
-                Offer(votes.called(each), partial(votes.ask_text, here, each, is_changed=True), icon="edit")
-                for each in found
+                MinutesSuggestion(
+                    votes.format_resolution_label(resolution),
+                    partial(votes.open_resolution_text_dialog, location, resolution, is_changed=True),
+                    icon="edit",
+                )
+                for resolution in resolutions
             ]
         )
 
-    def _add_vote(self, here: facts.Here) -> None:
-        left = [each for each in self._resolutions(here) if each.tally is None and is_for_or_against(each)]
-        offers = [Offer(votes.called(each), partial(votes.ask_vote, here, each), icon="vote") for each in left]
-        self._choose([*offers, Offer(_("Another text"), partial(votes.ask_vote, here), icon="plus")])
+    def _add_vote(self, location: facts.MinutesLocation) -> None:
+        unvoted = [
+            resolution
+            for resolution in self._find_item_resolutions(location)
+            if resolution.tally is None and is_for_or_against(resolution)
+        ]
+        suggestions = [
+            MinutesSuggestion(
+                votes.format_resolution_label(resolution),
+                partial(votes.open_vote_count_dialog, location, resolution),
+                icon="vote",
+            )
+            for resolution in unvoted
+        ]
+        self._choose(
+            [
+                *suggestions,
+                MinutesSuggestion(_("Another text"), partial(votes.open_vote_count_dialog, location), icon="plus"),
+            ]
+        )
 
-    def _add_sentence(self, here: facts.Here) -> None:
-        meeting = here.page.sitting.meeting
-        usual = [standard_text(each.subject, meeting.kind) for each in meeting.agenda if each.id == here.item_id]
-        texts = (*(() if self._resolutions(here) else filter(None, usual)), *map(_, _SENTENCES))
-        self._choose([Offer(each, partial(self._write, each), icon="list") for each in texts], 560)
+    def _add_sentence(self, location: facts.MinutesLocation) -> None:
+        meeting = location.page.sitting.meeting
+        usual = [
+            get_standard_resolution_text(item.subject, meeting.kind)
+            for item in meeting.agenda
+            if item.id == location.item_id
+        ]
+        texts = (*(() if self._find_item_resolutions(location) else filter(None, usual)), *map(_, _STANDARD_SENTENCES))
+        self._choose(
+            [MinutesSuggestion(sentence, partial(self._insert_sentence, sentence), icon="list") for sentence in texts],
+            560,
+        )
 
-    def _write(self, sentence: str) -> None:
-        self._text.make_room()
+    def _insert_sentence(self, sentence: str) -> None:
+        self._text.prepare_insertion()
         cursor = self._text.textCursor()
         before = cursor.block().text()[: cursor.positionInBlock()]
         self._text.insertPlainText(f" {sentence}" if before[-1:].strip() else sentence)
 
-    def correct(self) -> None:
-        """Put right the fact in which the cursor stands."""
-        if offers := self._corrections():
-            self._choose(offers)
+    def correct_current_fact(self) -> None:
+        """Offer the corrections available for the fact under the cursor."""
+        if suggestions := self._build_correction_suggestions():
+            self._choose(suggestions)
 
-    def _corrections(self) -> list[Offer]:
-        entry, page = self._text.fact(), self.page
+    def _build_correction_suggestions(self) -> list[MinutesSuggestion]:
+        entry, page = self._text.current_fact(), self.page
         if entry is None or page is None or self._text.isReadOnly():
             return []
-        return [Offer(text, partial(self._add, call), icon="edit") for text, call in self._ways_to_correct(entry, page)]
+        return [
+            MinutesSuggestion(text, partial(self._run_at_cursor, call), icon="edit")
+            for text, call in self._list_corrections(entry, page)
+        ]
 
-    def _ways_to_correct(self, entry: Entry, page: MinutesPage) -> list[tuple[str, Callable[[facts.Here], object]]]:
+    def _list_corrections(
+        self, entry: MinutesEntry, page: MinutesPage
+    ) -> list[tuple[str, Callable[[facts.MinutesLocation], object]]]:
         fact, is_open = entry.fact, page.sitting.meeting.state is MeetingState.OPEN
         if isinstance(fact, ResolutionFact):
-            ways: list[tuple[str, Callable[[facts.Here], object]]] = [
-                (_("Text of the resolution"), partial(votes.ask_text, fact=fact))
+            corrections: list[tuple[str, Callable[[facts.MinutesLocation], object]]] = [
+                (_("Text of the resolution"), partial(votes.open_resolution_text_dialog, fact=fact))
             ]
             if fact.text and not fact.presented_text:
-                ways.append((_("Text changed in the sitting"), partial(votes.ask_text, fact=fact, is_changed=True)))
-            return ways if is_open else [*ways, *counts.of_resolution(fact)]
+                corrections.append(
+                    (
+                        _("Text changed in the sitting"),
+                        partial(votes.open_resolution_text_dialog, fact=fact, is_changed=True),
+                    )
+                )
+            return corrections if is_open else [*corrections, *counts.iter_resolution_corrections(fact)]
         if isinstance(fact, ElectionFact):
-            return list(counts.of_election(fact))
+            return list(counts.iter_election_corrections(fact))
         if isinstance(fact, NoteFact):
-            return [("", partial(facts.ask_note, note_id=fact.id))]
+            return [("", partial(facts.open_note_dialog, note_id=fact.id))]
         if isinstance(fact, AnnexFact):
-            return [("", partial(facts.ask_annex_title, annex=fact))]
-        if entry.told is Told.ANNEXES:
-            return [(each.title, partial(facts.ask_annex_title, annex=each)) for each in page.facts.annexes]
-        if entry.told in (Told.OPENING, Told.END):
-            return [("", partial(facts.ask_opening, first="closed_at" if entry.told is Told.END else ""))]
-        if entry.told in (Told.MOVEMENT, Told.PAUSE) and is_open:
-            return [("", lambda here: self._context.go_to(Sitting(here.meeting_id)))]
+            return [("", partial(facts.open_annex_title_dialog, annex=fact))]
+        if entry.kind is MinutesEntryKind.ANNEXES:
+            return [(annex.title, partial(facts.open_annex_title_dialog, annex=annex)) for annex in page.facts.annexes]
+        if entry.kind in (MinutesEntryKind.OPENING, MinutesEntryKind.END):
+            return [
+                (
+                    "",
+                    partial(
+                        facts.open_opening_dialog, focus_key="closed_at" if entry.kind is MinutesEntryKind.END else ""
+                    ),
+                )
+            ]
+        if entry.kind in (MinutesEntryKind.MOVEMENT, MinutesEntryKind.PAUSE) and is_open:
+            return [("", lambda location: self._context.go_to(LiveMeetingRoute(location.meeting_id)))]
         if isinstance(fact, PauseFact):
-            return [("", partial(facts.ask_pause, pause_id=fact.id))]
-        if entry.told is Told.MOVEMENT:
-            return [("", partial(facts.ask_movement, movement_id=int(entry.key.split()[1])))]
-        if entry.told is Told.ATTENDANCE and page.sitting.closed_at is not None:
-            return [(_("Arrival or departure"), facts.ask_arrival), (_("Observer"), facts.ask_observer)]
+            return [("", partial(facts.open_pause_dialog, pause_id=fact.id))]
+        if entry.kind is MinutesEntryKind.MOVEMENT:
+            return [("", partial(facts.open_movement_dialog, movement_id=int(entry.key.split()[1])))]
+        if entry.kind is MinutesEntryKind.ATTENDANCE and page.sitting.closed_at is not None:
+            return [
+                (_("Arrival or departure"), facts.open_missed_checkin_dialog),
+                (_("Observer"), facts.open_observer_dialog),
+            ]
         return []
 
-    def mend(self, check: Check) -> None:
-        """Open what completes a thing that is missing in the page."""
-        here = self._here()
-        found = (each for item in here.page.facts.all_items for each in item.resolutions if each.id == check.subject_id)
-        if check.goal is Goal.OPENING:
-            facts.ask_opening(here, _FIELDS.get(check.reason[0], ""))
-        elif check.goal is Goal.CONVOCATION:
-            facts.ask_convocation(here)
-        elif check.goal is Goal.MANDATES:
-            votes.ask_mandates(here, check.subject_id, check.usual if isinstance(check.usual, date) else None)
-        elif check.goal is Goal.RESOLUTION:
-            votes.ask_text(here, next(found))
+    def open_fix(self, check: MinutesCheck) -> None:
+        """Open the dialog or page that supplies the item reported missing by ``check``."""
+        location = self._save_and_locate_cursor()
+        matches = (
+            resolution
+            for item in location.page.facts.all_items
+            for resolution in item.resolutions
+            if resolution.id == check.subject_id
+        )
+        if check.goal is MinutesFixTarget.OPENING:
+            facts.open_opening_dialog(location, _FIELD_BY_MISSING_ITEM.get(check.reason[0], ""))
+        elif check.goal is MinutesFixTarget.CONVOCATION:
+            facts.open_convocation_dialog(location)
+        elif check.goal is MinutesFixTarget.MANDATES:
+            votes.open_mandate_end_dialog(
+                location, check.subject_id, check.suggestion if isinstance(check.suggestion, date) else None
+            )
+        elif check.goal is MinutesFixTarget.RESOLUTION:
+            votes.open_resolution_text_dialog(location, next(matches))
         elif (
-            fact := next(found)
-        ).state is ResolutionState.OPEN or here.page.sitting.meeting.state is MeetingState.OPEN:
-            self._context.go_to(Sitting(here.meeting_id))
+            fact := next(matches)
+        ).state is ResolutionState.OPEN or location.page.sitting.meeting.state is MeetingState.OPEN:
+            self._context.go_to(LiveMeetingRoute(location.meeting_id))
         else:
-            votes.ask_vote(here, fact)
+            votes.open_vote_count_dialog(location, fact)
 
-    def take_usual(self, check: Check) -> None:
-        """Take the standard text, or the usual day."""
-        writing, usual = self._context.opened.writing, check.usual
-        self._keep()
+    def apply_default(self, check: MinutesCheck) -> None:
+        """Fill a missing item with its default: the standard resolution text or the usual mandate end date."""
+        writing, usual = self._context.opened.minutes, check.suggestion
+        self._save()
         if isinstance(usual, date):
-            act(self._context, lambda _p: writing.end_mandates(check.subject_id, usual), owner=self)
+            act(self._context, lambda _p: writing.set_mandate_end(check.subject_id, usual), owner=self)
         elif usual:
             command = WriteResolution(resolution_id=check.subject_id, text=usual)
             act(self._context, lambda _p: writing.write_resolution(command), owner=self)

@@ -1,4 +1,4 @@
-"""The Réunions & PV tab: the list of meetings, and one of them prepared, convened, held and written up."""
+"""Show the « Réunions & PV » tab: the list of meetings and the views of the selected meeting."""
 
 from __future__ import annotations
 
@@ -10,190 +10,197 @@ from PySide6.QtCore import QPoint
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
-from secretariat.base.i18n import _
-from secretariat.directory.places import (
-    AttendanceSheet,
-    Bodies,
-    CertifiedExtract,
-    Decisions,
-    MeetingStep,
-    MinutesRegister,
-    NewMeeting,
-    OneMailing,
-    OneMeeting,
-    OnlineVoting,
-    Place,
-    Sitting,
-    VotersTies,
-    YourStatutes,
-)
+from secretariat.core.i18n import _
 from secretariat.meetings.rows import MeetingRow
-from secretariat.ui.act import act
-from secretariat.ui.bodies.view import BodiesView
+from secretariat.overview.routes import (
+    AttendanceSheetRoute,
+    CertifiedExtractRoute,
+    CommitteesRoute,
+    DecisionsRoute,
+    LiveMeetingRoute,
+    MailingRoute,
+    MeetingRoute,
+    MeetingStep,
+    MinuteBookRoute,
+    NewMeetingRoute,
+    OnlineVotingRoute,
+    RelatedVotersRoute,
+    Route,
+    StatutesRoute,
+)
+from secretariat.ui.actions import act
+from secretariat.ui.barcode_scanner import ScanHandler
+from secretariat.ui.committees.view import CommitteesView
 from secretariat.ui.context import UiContext
-from secretariat.ui.live import Live
-from secretariat.ui.meetings.decisions import DecisionsView
-from secretariat.ui.meetings.editing import MeetingEditing
+from secretariat.ui.evoting.file_drop import VoteFileDropFilter
+from secretariat.ui.list_export import ExportableList, build_exportable_list
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.meetings.decisions_view import DecisionsView
+from secretariat.ui.meetings.editor_controller import MeetingEditorController
+from secretariat.ui.meetings.electoral_roll import RollView
+from secretariat.ui.meetings.lazy_subviews import MeetingSubviewsMixin
 from secretariat.ui.meetings.meeting_actions import MeetingActions
-from secretariat.ui.meetings.meeting_list import MeetingList, list_columns
-from secretariat.ui.meetings.minutes import MinutesView, is_text_only
-from secretariat.ui.meetings.minutes_quoted import Quoting
-from secretariat.ui.meetings.parts import MeetingParts
-from secretariat.ui.meetings.reading import Shown, read_meeting, read_meetings
-from secretariat.ui.meetings.roll import RollView
-from secretariat.ui.meetings.seals import SealsView
-from secretariat.ui.meetings.sheet import MeetingView
-from secretariat.ui.meetings.words import is_of_today
-from secretariat.ui.online.drops import VoteDrops
-from secretariat.ui.page import Page
-from secretariat.ui.scans import TakesScans
-from secretariat.ui.shown_list import ShownList, list_of
-from secretariat.ui.widgets.basics import row, stacked
-from secretariat.ui.widgets.fields import SearchField
-from secretariat.ui.widgets.panels import EmptyState, centred
-from secretariat.ui.widgets.rows_view import RowsView
+from secretariat.ui.meetings.meeting_list import MeetingList, build_meeting_list_columns
+from secretariat.ui.meetings.meeting_overview import MeetingView
+from secretariat.ui.meetings.minute_book import MinuteBookView
+from secretariat.ui.meetings.minutes_search_highlight import MinutesSearchHighlighter
+from secretariat.ui.meetings.minutes_view import MinutesView, is_minutes_only_change
+from secretariat.ui.meetings.page_queries import MeetingOverviewData, load_meeting_list, load_meeting_overview
+from secretariat.ui.meetings.status_text import is_held_today
+from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.basic_controls import make_stack, row
+from secretariat.ui.widgets.form_fields import SearchField
+from secretariat.ui.widgets.panels import EmptyState, make_centred_panel
+from secretariat.ui.widgets.table_view import RowTableView
 
 _NARROW_BELOW = 1100
-_LEAST_RIGHT = 640
+_MIN_DETAIL_WIDTH = 640
 
 
-class MeetingsPage(MeetingParts, Page, TakesScans):
-    """The page the main window shows; it reads and writes through the application only."""
+class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
+    """Show the meetings in the main window. All reads and writes go through the application."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.context = context
         self.app = context.opened
-        self._wanted: int | None = None
-        self._is_writing = False
+        self._requested_id: int | None = None
+        self._is_editing_minutes = False
         self.list = MeetingList()
         self.view = MeetingView()
-        self.actions_of = MeetingActions(self)
-        self.editing = MeetingEditing(self)
+        self.outbox_actions = MeetingActions(self)
+        self.editing = MeetingEditorController(self)
         self._empty = EmptyState("meeting", _("Choose a meeting"), _("Its preparation appears here."))
-        self.right = stacked(centred(self._empty, "window"), self.view)
+        self.right = make_stack(make_centred_panel(self._empty, "window"), self.view)
         self.setLayout(row(self.list, (self.right, 1), spacing=0))
-        # Parts that are not shown do not widen the window.
-        self.right.setMinimumWidth(_LEAST_RIGHT)
-        self._rows, self._chosen = Live(self, context, read_meetings, self._show_rows), Live(self, context)
-        self.right.currentChanged.connect(self._give_room)
-        connect(self)
+        # Keep hidden sub-views from widening the window.
+        self.right.setMinimumWidth(_MIN_DETAIL_WIDTH)
+        self._list_query, self._meeting_query = (
+            LiveQuery(self, context, load_meeting_list, self._show_rows),
+            LiveQuery(self, context),
+        )
+        self.right.currentChanged.connect(self._on_subview_changed)
+        connect_page_signals(self)
 
-    # What the window asks
+    # Called by the main window
 
     def search_field(self) -> SearchField | None:
         return None if self.list.isHidden() else self.list.search
 
-    def take_scan(self, code: str) -> bool:
-        """For the part that is shown."""
-        shown = self.right.currentWidget()
-        return isinstance(shown, TakesScans) and shown.take_scan(code)
+    def handle_scan(self, code: str) -> bool:
+        """Pass a scanned code to the current sub-view. Return whether it was handled."""
+        current = self.right.currentWidget()
+        return isinstance(current, ScanHandler) and current.handle_scan(code)
 
     def is_on_meeting(self) -> bool:
-        """Whether what is shown belongs to one meeting that exists."""
-        shown, built = self.right.currentWidget(), vars(self)
-        if shown is built.get("editor"):
+        """Return whether the current sub-view belongs to one existing meeting."""
+        current, built = self.right.currentWidget(), vars(self)
+        if current is built.get("editor"):
             return not self.editor.is_new
-        return self.view.sheet is not None and shown not in map(built.get, ("bodies", "decisions", "seals"))
+        return self.view.detail is not None and current not in map(built.get, ("committees", "decisions", "seals"))
 
     def new_record(self) -> None:
-        """Type a new meeting; a new decision or hours where those are shown."""
+        """Open the form for a new meeting, or for a new decision or volunteer hours if those are shown."""
         if isinstance(current := self.right.currentWidget(), DecisionsView):
             current.new_decision()
             return
         if getattr(current, "shows_hours", False):
-            self.bodies.hours.entry_asked.emit(None)
+            self.committees.hours.entry_requested.emit(None)
             return
         app = self.app
 
         def read(_progress: object) -> Any:
-            return app.bodies.bodies(), app.clock.today(app.association.sheet().time_zone)
+            return app.committees.committees(), app.clock.today(app.association.detail().time_zone)
 
         act(self.context, read, on_done=self.editing.open_new, owner=self)
 
     def edit_record(self) -> None:
-        """Edit the meeting shown; in its minutes, the fact under the cursor."""
-        sheet, current = self.view.sheet, self.right.currentWidget()
+        """Edit the meeting shown or, in the minutes editor, the fact under the cursor."""
+        detail, current = self.view.detail, self.right.currentWidget()
         if isinstance(current, MinutesView):
-            current.actions_.correct()
-        elif sheet is not None:
-            act(self.context, lambda _p: self.app.bodies.bodies(), on_done=self.editing.open_sheet, owner=self)
+            current.actions_.correct_current_fact()
+        elif detail is not None:
+            act(
+                self.context, lambda _p: self.app.committees.committees(), on_done=self.editing.edit_meeting, owner=self
+            )
 
-    def go_to(self, place: Place) -> None:
-        match place:
-            case OneMeeting(meeting_id, step, decision_id, quoted):
+    def go_to(self, route: Route) -> None:
+        match route:
+            case MeetingRoute(meeting_id, step, decision_id, quoted):
                 if quoted is not None:
-                    Quoting(self.minutes, meeting_id, quoted)
+                    MinutesSearchHighlighter(self.minutes, meeting_id, quoted)
                 if decision_id is not None:
-                    self.decisions.sought = decision_id
-                self._rows.when_shown(lambda: self._go_to_meeting(meeting_id, step))
-            case NewMeeting():
+                    self.decisions.pending_decision_id = decision_id
+                self._list_query.call_when_loaded(lambda: self._go_to_meeting(meeting_id, step))
+            case NewMeetingRoute():
                 self.new_record()
-            case AttendanceSheet():
-                self._with_meeting(self.actions_of.print_attendance)
-            case OnlineVoting():
-                self._with_meeting(self.actions_of.find_online)
-            case VotersTies():
-                self._with_meeting(self.actions_of.show_ties)
-            case CertifiedExtract():
-                self._with_meeting(self._ask_extract)
-            case Decisions(only_late):
-                self._rows.when_shown(self.show_late_decisions if only_late else self.show_decisions)
-            case MinutesRegister():
-                self._rows.when_shown(self.show_seals)
-            case Bodies():
-                self._rows.when_shown(partial(self.show_bodies, place=place))
+            case AttendanceSheetRoute():
+                self._call_when_loaded(self.outbox_actions.print_attendance)
+            case OnlineVotingRoute():
+                self._call_when_loaded(self.outbox_actions.open_nearest_evoting)
+            case RelatedVotersRoute():
+                self._call_when_loaded(self.outbox_actions.show_voter_relations)
+            case CertifiedExtractRoute():
+                self._call_when_loaded(self._ask_extract)
+            case DecisionsRoute(only_late):
+                self._list_query.call_when_loaded(self.show_late_decisions if only_late else self.show_decisions)
+            case MinuteBookRoute():
+                self._list_query.call_when_loaded(self.show_minute_book)
+            case CommitteesRoute():
+                self._list_query.call_when_loaded(partial(self.show_committees, route=route))
 
     def _go_to_meeting(self, meeting_id: int | None, step: MeetingStep) -> None:
         if meeting_id is not None:
             self.show_record(meeting_id)
         if step is not MeetingStep.PREPARE:
-            self._chosen.when_shown(lambda: self._go_on(meeting_id, step))
+            self._meeting_query.call_when_loaded(lambda: self._go_to_step_if_shown(meeting_id, step))
 
-    def _go_on(self, meeting_id: int | None, step: MeetingStep) -> None:
-        """Where the meeting that was asked for is gone, nothing is done to the one that is shown."""
-        if meeting_id is None or (self.view.sheet is not None and self.view.sheet.id == meeting_id):
-            self.go(step)
+    def _go_to_step_if_shown(self, meeting_id: int | None, step: MeetingStep) -> None:
+        """Go to a step, unless the requested meeting no longer exists and another one is shown."""
+        if meeting_id is None or (self.view.detail is not None and self.view.detail.id == meeting_id):
+            self.go_to_step(step)
 
     def _ask_extract(self) -> None:
-        if self.view.sheet is not None:
-            self.actions_of.papers.ask_extract(self.view.sheet)
+        if self.view.detail is not None:
+            self.outbox_actions.print_actions.open_extract_dialog(self.view.detail)
 
-    def _with_meeting(self, call: Callable[[], object]) -> None:
-        """On the meeting that is shown, once it is."""
-        self._rows.when_shown(lambda: self._chosen.when_shown(call))
+    def _call_when_loaded(self, call: Callable[[], object]) -> None:
+        """Call a function once the list and the selected meeting are loaded."""
+        self._list_query.call_when_loaded(lambda: self._meeting_query.call_when_loaded(call))
 
     def show_record(self, record_id: int) -> None:
-        """Show one meeting, whatever the filters."""
-        self._wanted = record_id
-        if not self.list.choose(record_id):
-            self.list.show_everything()
-            self.list.choose(record_id)
+        """Show a meeting, clearing the filters if they hide it."""
+        self._requested_id = record_id
+        if not self.list.select_meeting(record_id):
+            self.list.clear_filters()
+            self.list.select_meeting(record_id)
         self.right.setCurrentWidget(self.view)
 
     def show_new(self, meeting_id: int) -> None:
-        """Show a meeting that was made just now, as soon as the list holds it."""
-        self.list.show_everything()  # which chooses the meeting of before
-        self._wanted = meeting_id
+        """Reload the list and show a newly created meeting."""
+        self.list.clear_filters()  # this reselects the previous meeting, so it must come first
+        self._requested_id = meeting_id
         self.load()
 
     def show_saved(self, meeting_id: int) -> None:
-        """Show a meeting that was recorded."""
-        self.editor.close_recorded()
+        """Close the editor and show the saved meeting."""
+        self.editor.close_after_save()
         self.show_new(meeting_id)
 
-    def come_back(self, row: object) -> None:
-        """The meeting already chosen was clicked: it is wanted in the place of what belongs to no meeting."""
-        is_shown = isinstance(row, MeetingRow) and self.view.sheet is not None and row.id == self.view.sheet.id
-        if is_shown and isinstance(self.right.currentWidget(), (BodiesView, DecisionsView, SealsView)):
+    def on_meeting_clicked(self, row: object) -> None:
+        """Leave the committees, decisions or minute book when the already selected meeting is clicked."""
+        is_shown = isinstance(row, MeetingRow) and self.view.detail is not None and row.id == self.view.detail.id
+        if is_shown and isinstance(self.right.currentWidget(), (CommitteesView, DecisionsView, MinuteBookView)):
             self.show_meeting()
 
-    def shown_list(self) -> ShownList:
-        """The table of the part that is shown, even an empty one; else the meetings."""
+    def get_exportable_list(self) -> ExportableList:
+        """Return the table to print or export: that of the current sub-view, even if empty, or else the meetings."""
         current = self.right.currentWidget()
-        shown = current.shown_list() if isinstance(current, BodiesView) else super().shown_list()
-        shown = shown or next(map(list_of, (current or self.view).findChildren(RowsView)), None)
-        return shown or ShownList(title=_("Meetings"), columns=list_columns(), rows=self.list.shown_rows())
+        table = current.shown_list() if isinstance(current, CommitteesView) else super().get_exportable_list()
+        table = table or next(map(build_exportable_list, (current or self.view).findChildren(RowTableView)), None)
+        return table or ExportableList(
+            title=_("Meetings"), columns=build_meeting_list_columns(), rows=self.list.shown_rows()
+        )
 
     def export_rows(self) -> None:
         if isinstance(current := self.right.currentWidget(), MinutesView):
@@ -207,13 +214,13 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
         else:
             super().print_rows()
 
-    def areas(self) -> list[QWidget]:
-        """Where F6 goes."""
+    def focus_areas(self) -> list[QWidget]:
+        """Return the widgets that F6 cycles through."""
         current = self.right.currentWidget()
-        return current.areas() if isinstance(current, MinutesView) else [self.list, self.right]
+        return current.focus_areas() if isinstance(current, MinutesView) else [self.list, self.right]
 
-    def step_back(self) -> None:
-        """Échap: from a part of a meeting to the meeting, then to the list."""
+    def on_escape(self) -> None:
+        """Handle Escape: go from a sub-view back to the meeting, then to the list."""
         current = self.right.currentWidget()
         if current is self.view:
             self.view.show_side(None)
@@ -221,166 +228,166 @@ class MeetingsPage(MeetingParts, Page, TakesScans):
         elif not (isinstance(current, DecisionsView) and current.close_editor()):
             self.show_meeting()
 
-    # Reading
+    # Loading
 
     def load(self) -> None:
-        """Read the list and the meeting shown."""
-        self._rows.again()
+        """Reload the list of meetings and the meeting shown."""
+        self._list_query.reload()
 
-    def _show_rows(self, found: Any) -> None:
-        rows, today, written = found
-        self.list.show_rows(rows, today, self._wanted, written)
+    def _show_rows(self, loaded: Any) -> None:
+        rows, today, search_texts = loaded
+        self.list.show_rows(rows, today, self._requested_id, search_texts)
 
-    def choose(self, row: MeetingRow | None) -> None:
-        """Read the meeting of the line chosen."""
-        if row is None:  # the first of all meetings may be in the making
-            self.right.setCurrentIndex(0 if self.view.sheet is not None else self.right.currentIndex())
+    def on_meeting_selected(self, row: MeetingRow | None) -> None:
+        """Load and show the meeting selected in the list. ``row`` is None if the list is empty."""
+        if row is None:  # the form of the very first meeting may be open
+            self.right.setCurrentIndex(0 if self.view.detail is not None else self.right.currentIndex())
             return
-        is_other = self.view.sheet is None or self.view.sheet.id != row.id
-        self._wanted = row.id
-        self._chosen.ask(partial(read_meeting, meeting_id=row.id), self._show)
+        is_other = self.view.detail is None or self.view.detail.id != row.id
+        self._requested_id = row.id
+        self._meeting_query.set_query(partial(load_meeting_overview, meeting_id=row.id), self._on_meeting_loaded)
         if is_other:
             self.view.show_side(None)
             if self.right.currentWidget() is not self.view:
                 self.right.setCurrentWidget(self.view)
 
-    def _show(self, shown: Shown) -> None:
-        if shown.sheet.id != self._wanted:
+    def _on_meeting_loaded(self, overview: MeetingOverviewData) -> None:
+        if overview.detail.id != self._requested_id:
             return
-        self.view.show_meeting(shown.sheet, shown.roll, shown.plan, shown.offers)
+        self.view.show_meeting(overview.detail, overview.roll, overview.plan, overview.suggestions)
         if self.right.currentIndex() == 0:
             self.right.setCurrentWidget(self.view)
         current = self.right.currentWidget()
         if isinstance(current, MinutesView):
-            current.open_meeting(shown.sheet)
+            current.open_meeting(overview.detail)
         elif isinstance(current, RollView):
-            current.show_roll(shown.sheet, shown.roll)
+            current.show_roll(overview.detail, overview.roll)
 
-    # Going somewhere
+    # Navigation
 
-    def go(self, step: str) -> None:
-        """Go to a :class:`MeetingStep`; Qt hands them over as plain text."""
-        sheet, step = self.view.sheet, MeetingStep(step)
-        if sheet is None:
+    def go_to_step(self, step: str) -> None:
+        """Go to a :class:`MeetingStep` of the meeting shown. Qt signals pass the step as a plain string."""
+        detail, step = self.view.detail, MeetingStep(step)
+        if detail is None:
             return
         if step is MeetingStep.PREPARE:
             self.view.show_side(None)
             self.view.agenda.items.setFocus()
-        elif step is MeetingStep.CONVENE and sheet.sending_id:
-            self.context.go_to(OneMailing(sheet.sending_id))
-        elif step is MeetingStep.CONVENE and sheet.to_send_count:
-            self.go(MeetingStep.REGISTER)
+        elif step is MeetingStep.CONVENE and detail.sending_id:
+            self.context.go_to(MailingRoute(detail.sending_id))
+        elif step is MeetingStep.CONVENE and detail.to_send_count:
+            self.go_to_step(MeetingStep.REGISTER)
         elif step is MeetingStep.CONVENE:
-            self.actions_of.convene()
+            self.outbox_actions.compose_convocations()
         elif step is MeetingStep.SECOND:
-            self.actions_of.call_second()
+            self.outbox_actions.call_second_meeting()
         elif step is MeetingStep.ROLL:
             if self.view.roll is not None:
-                self.roll.show_roll(sheet, self.view.roll)
+                self.roll.show_roll(detail, self.view.roll)
             self.right.setCurrentWidget(self.roll)
             self.roll.table.setFocus()
         elif step is MeetingStep.PROXIES:
-            self.proxies.open_meeting(sheet)
+            self.proxies.open_meeting(detail)
             self.right.setCurrentWidget(self.proxies)
-        elif step is MeetingStep.SITTING or (step in (MeetingStep.ATTEND, MeetingStep.VOTE) and is_of_today(sheet)):
-            self.context.go_to(Sitting(sheet.id))
-        elif step is MeetingStep.VOTE and self.actions_of.takes_online():
-            self.actions_of.open_online()
+        elif step is MeetingStep.SITTING or (step in (MeetingStep.ATTEND, MeetingStep.VOTE) and is_held_today(detail)):
+            self.context.go_to(LiveMeetingRoute(detail.id))
+        elif step is MeetingStep.VOTE and self.outbox_actions.accepts_evoting():
+            self.outbox_actions.open_evoting()
         elif step is MeetingStep.ATTEND:
-            self.attendance.open_meeting(sheet)
+            self.attendance.open_meeting(detail)
             self.right.setCurrentWidget(self.attendance)
         elif step is MeetingStep.DECISIONS:
             self.right.setCurrentWidget(self.decisions)
-            self.decisions.show_meeting(sheet)
+            self.decisions.show_meeting(detail)
         elif step is MeetingStep.FOLLOW:
             self.right.setCurrentWidget(self.decisions)
-            self.decisions.follow_resolution(sheet)
+            self.decisions.start_follow_up(detail)
         elif step is MeetingStep.REGISTER:
-            self.register.open_meeting(sheet)
+            self.register.open_meeting(detail)
             self.right.setCurrentWidget(self.register)
         else:
             if step is MeetingStep.VOTE:
                 self.context.notify(_("Votes are written in the minutes, under each resolution."))
-            self.minutes.open_meeting(sheet)
+            self.minutes.open_meeting(detail)
             self.right.setCurrentWidget(self.minutes)
             self.minutes.take_focus()
 
     def show_meeting(self) -> None:
-        """Back to the meeting."""
-        self.right.setCurrentIndex(1 if self.view.sheet is not None else 0)
+        """Return to the meeting overview and focus the list."""
+        self.right.setCurrentIndex(1 if self.view.detail is not None else 0)
         self.list.view.setFocus()
 
-    def _give_room(self, _at: int) -> None:
-        """Minutes take the whole tab; while they are typed, nothing else is read again."""
+    def _on_subview_changed(self, _index: int) -> None:
+        """Give the whole tab to the minutes editor, and ignore its autosaves in the other queries."""
         is_writing = isinstance(self.right.currentWidget(), MinutesView)
-        was_writing, self._is_writing = self._is_writing, is_writing
-        self.fit_list()
-        for live in (self._rows, self._chosen):
-            live.is_known = is_text_only if is_writing else lambda _changes: False
+        was_writing, self._is_editing_minutes = self._is_editing_minutes, is_writing
+        self.update_list_visibility()
+        for live in (self._list_query, self._meeting_query):
+            live.is_already_shown = is_minutes_only_change if is_writing else lambda _changes: False
             if was_writing and not is_writing:
                 live.refresh()
 
-    def fit_list(self) -> None:
-        """The meetings give way to minutes, and in a narrow window to the two tables of the hours."""
+    def update_list_visibility(self) -> None:
+        """Hide the meeting list beside the minutes editor, and beside the volunteer hours in a narrow window."""
         is_crowded = self.width() < _NARROW_BELOW and getattr(self.right.currentWidget(), "shows_hours", False)
-        if self.list.isHidden() != (is_hidden := self._is_writing or is_crowded):
+        if self.list.isHidden() != (is_hidden := self._is_editing_minutes or is_crowded):
             self.list.setHidden(is_hidden)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
-        self.fit_list()
+        self.update_list_visibility()
 
     def show_late_decisions(self) -> None:
-        """What was decided in any meeting, and is late."""
+        """Show the late decisions of all meetings."""
         self.right.setCurrentWidget(self.decisions)
         self.decisions.show_late()
         self.decisions.table.setFocus()
 
-    def show_bodies(self, *, place: Bodies | None = None) -> None:
-        """The bodies and who sits in them, the page of a club, or the hours given."""
-        self.right.setCurrentWidget(self.bodies)
-        self.bodies.go_to(place or Bodies())
+    def show_committees(self, *, route: CommitteesRoute | None = None) -> None:
+        """Show the committees and their members, a club's page or the volunteer hours, according to ``route``."""
+        self.right.setCurrentWidget(self.committees)
+        self.committees.go_to(route or CommitteesRoute())
 
     def show_decisions(self) -> None:
-        """What was decided in any meeting, and where it stands."""
+        """Show the decisions of all meetings."""
         self.right.setCurrentWidget(self.decisions)
         self.decisions.show_meeting(None)
 
-    def show_seals(self) -> None:
-        """The register of minutes."""
+    def show_minute_book(self) -> None:
+        """Show the minute book, the list of sealed minutes."""
         self.right.setCurrentWidget(self.seals)
 
-    def open_menu_at(self, place: QPoint) -> None:
-        """The menu of the meeting shown."""
-        self.actions_of.menu().popup(place)
+    def open_menu_at(self, position: QPoint) -> None:
+        """Open the actions menu of the meeting shown at a screen position."""
+        self.outbox_actions.build_menu().popup(position)
 
 
-def connect(page: MeetingsPage) -> None:
-    """Connect the parts of the page with each other and with what is recorded."""
+def connect_page_signals(page: MeetingsPage) -> None:
+    """Connect the signals of the meetings page's widgets to their actions."""
     editing = page.editing
-    page.list.chosen.connect(page.choose)
-    page.view.rules.statutes_asked.connect(lambda: page.context.go_to(YourStatutes()))
-    page.list.clicked.connect(page.come_back)
+    page.list.chosen.connect(page.on_meeting_selected)
+    page.view.rules.statutes_requested.connect(lambda: page.context.go_to(StatutesRoute()))
+    page.list.clicked.connect(page.on_meeting_clicked)
     page.list.entered.connect(lambda _row: page.view.main.setFocus())
-    page.list.create_asked.connect(page.new_record)
-    page.list.edit_asked.connect(page.edit_record)
-    page.list.bodies_asked.connect(page.show_bodies)
-    page.list.decisions_asked.connect(page.show_decisions)
-    page.list.seals_asked.connect(page.show_seals)
-    page.list.place_asked.connect(page.context.go_to)
-    page.list.menu_asked.connect(page.open_menu_at)
+    page.list.create_requested.connect(page.new_record)
+    page.list.edit_requested.connect(page.edit_record)
+    page.list.committees_requested.connect(page.show_committees)
+    page.list.decisions_requested.connect(page.show_decisions)
+    page.list.minute_book_requested.connect(page.show_minute_book)
+    page.list.route_requested.connect(page.context.go_to)
+    page.list.menu_requested.connect(page.open_menu_at)
     view = page.view
-    VoteDrops(page, page.actions_of.open_online, page.is_on_meeting)
-    view.main_asked.connect(page.go)
-    view.step_asked.connect(page.go)
-    view.papers_asked.connect(page.actions_of.open_papers)
-    view.more_asked.connect(page.actions_of.open_menu)
-    view.agenda.add_asked.connect(lambda: editing.edit_item(None))
+    VoteFileDropFilter(page, page.outbox_actions.open_evoting, page.is_on_meeting)
+    view.main_requested.connect(page.go_to_step)
+    view.step_requested.connect(page.go_to_step)
+    view.documents_requested.connect(page.outbox_actions.open_documents_menu)
+    view.more_requested.connect(page.outbox_actions.open_menu)
+    view.agenda.add_requested.connect(lambda: editing.edit_item(None))
     view.agenda.items.opened.connect(editing.edit_item)
-    view.agenda.items.moved.connect(page.actions_of.move_item)
-    view.agenda.items.removed.connect(page.actions_of.remove_item)
-    view.agenda.offers_taken.connect(page.actions_of.take_offers)
-    view.planning.calendar_asked.connect(page.actions_of.export_calendar)
-    view.documents.announce_asked.connect(lambda: editing.edit_document(None))
-    view.documents.rename_asked.connect(editing.edit_document)
-    view.quorum.roll_asked.connect(lambda: page.go(MeetingStep.ROLL))
+    view.agenda.items.moved.connect(page.outbox_actions.move_item)
+    view.agenda.items.removed.connect(page.outbox_actions.remove_item)
+    view.agenda.suggestions_accepted.connect(page.outbox_actions.add_suggested_items)
+    view.planning.calendar_requested.connect(page.outbox_actions.export_calendar)
+    view.documents.announce_requested.connect(lambda: editing.edit_document(None))
+    view.documents.rename_requested.connect(editing.edit_document)
+    view.quorum.roll_requested.connect(lambda: page.go_to_step(MeetingStep.ROLL))

@@ -1,1 +1,1 @@
-"""The Adhérents tab: the list of members, one member beside it, and how members are typed and changed."""
+"""Provide the members tab (« Adhérents »): member list, inspector, editor and dialogs."""

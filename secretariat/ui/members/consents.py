@@ -1,4 +1,4 @@
-"""What somebody agreed to or refused, with its day and its words: the lines of a record, and their form."""
+"""Show the consent history of a party and record a new consent or opt-out."""
 
 from __future__ import annotations
 
@@ -9,62 +9,75 @@ from typing import Any
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QPlainTextEdit, QWidget
 
-from secretariat.base import formats
-from secretariat.base.dates import Tense
-from secretariat.base.i18n import _
+from secretariat.core import formatting
+from secretariat.core.dates import DateTense
+from secretariat.core.i18n import _
 from secretariat.members.commands import AddConsent
 from secretariat.members.rows import ConsentRow
-from secretariat.members.rules import AGREEMENTS, Purpose
+from secretariat.members.rules import DEFAULT_CONSENT_TEXTS, Purpose
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.widgets.basics import boxed, button, column, fill, label, row
-from secretariat.ui.widgets.dates import DateEdit
-from secretariat.ui.widgets.form import Form
+from secretariat.ui.widgets.basic_controls import button, column, fill_layout, label, row, wrap_layout
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.form import FormWidget
 
-PURPOSES: dict[str, str] = {each.value: each.label for each in Purpose}
-_UNLESS_REFUSED = (Purpose.NEWSLETTER, Purpose.TENDERS)
+PURPOSES: dict[str, str] = {purpose.value: purpose.label for purpose in Purpose}
+_OPT_OUT_PURPOSES = (Purpose.NEWSLETTER, Purpose.TENDERS)
 
 
-class ConsentLines(QWidget):
-    """Each purpose with all that was said of it. ``note`` is called with a purpose and whether it is refused."""
+class ConsentHistoryWidget(QWidget):
+    """Show the consent history of each purpose, with buttons that call ``on_record(purpose, is_refused)``."""
 
-    def __init__(self, consents: Sequence[ConsentRow], note: Callable[[str, bool], Any] | None) -> None:
+    def __init__(self, consents: Sequence[ConsentRow], on_record: Callable[[str, bool], Any] | None) -> None:
         super().__init__()
         box = column(spacing=8)
         self.setLayout(box)
-        for purpose in dict.fromkeys((*PURPOSES, *(each.purpose for each in consents))):
-            own = sorted((each for each in consents if each.purpose == purpose), key=lambda each: each.id, reverse=True)
+        for purpose in dict.fromkeys((*PURPOSES, *(consent.purpose for consent in consents))):
+            history = sorted(
+                (consent for consent in consents if consent.purpose == purpose),
+                key=lambda consent: consent.id,
+                reverse=True,
+            )
             name = _(PURPOSES.get(purpose, purpose))
-            said = [label(text, "small", wrap=True) for text in map(_said, own)] or [label(_("Never asked"), "small")]
-            line = row((column(label(name, wrap=True), *said, spacing=1), 1))
-            stands = any(each.withdrawn_on is None for each in own)
-            offers = [(_("Withdraw…"), True)] if stands else [(_("Agrees…"), False)]
-            offers += [(_("Refuses…"), True)] if not own and purpose in _UNLESS_REFUSED else []
-            for text, is_refused in offers:
-                if note is not None:
-                    made = button(text, "link", compact=True, on=partial(note, purpose, is_refused))
-                    made.setAccessibleName(_("{title}: {state}", title=name, state=text))
-                    fill(line, made)
-            fill(box, boxed(line))
+            history_labels = [label(text, "small", wrap=True) for text in map(_format_consent, history)] or [
+                label(_("Never asked"), "small")
+            ]
+            line = row((column(label(name, wrap=True), *history_labels, spacing=1), 1))
+            is_active = any(consent.withdrawn_on is None for consent in history)
+            actions = [(_("Withdraw…"), True)] if is_active else [(_("Agrees…"), False)]
+            actions += [(_("Refuses…"), True)] if not history and purpose in _OPT_OUT_PURPOSES else []
+            for text, is_refused in actions:
+                if on_record is not None:
+                    action_button = button(text, "link", compact=True, on=partial(on_record, purpose, is_refused))
+                    action_button.setAccessibleName(_("{title}: {state}", title=name, state=text))
+                    fill_layout(line, action_button)
+            fill_layout(box, wrap_layout(line))
 
 
-def _said(consent: ConsentRow) -> str:
-    given, words = formats.short_date(consent.given_on), consent.wording and _("“{text}”", text=consent.wording)
+def _format_consent(consent: ConsentRow) -> str:
+    given_on, quoted_text = (
+        formatting.format_short_date(consent.given_on),
+        consent.wording and _("“{text}”", text=consent.wording),
+    )
     if consent.withdrawn_on is None:
-        days = _("Agreed on {date}", date=given)
+        dates_text = _("Agreed on {date}", date=given_on)
     elif consent.withdrawn_on == consent.given_on:
-        days = _("Refused on {date}", date=given)
+        dates_text = _("Refused on {date}", date=given_on)
     else:
-        days = _("Agreed on {date}, withdrawn on {until}", date=given, until=formats.short_date(consent.withdrawn_on))
-    return " · ".join(filter(None, (days, words)))
+        dates_text = _(
+            "Agreed on {date}, withdrawn on {until}",
+            date=given_on,
+            until=formatting.format_short_date(consent.withdrawn_on),
+        )
+    return " · ".join(filter(None, (dates_text, quoted_text)))
 
 
-def open_consent(
+def open_consent_dialog(
     page: Any, party_id: int, name: str, purpose: str, *, is_refused: bool, then: Callable[[], Any] | None = None
 ) -> FormDialog:
-    """Ask for the day of an agreement and for its words; of a refusal, for its day and how it was said."""
+    """Open the dialog that records a consent (date and exact text) or an opt-out (date only)."""
     context = page.context
-    form = Form()
-    form.add("given_on", _("Day"), DateEdit(Tense.PAST, today=context.today), 5, required=True)
+    form = FormWidget()
+    form.add("given_on", _("Day"), DateEdit(DateTense.PAST, today=context.today), 5, required=True)
     if not is_refused:
         form.add(
             "wording",
@@ -86,6 +99,6 @@ def open_consent(
         make=lambda values: AddConsent(party_id=party_id, purpose=purpose, is_refused=is_refused, **values),
         draft_name=f"consent:{party_id}:{purpose}:{is_refused}",
     )
-    words = _(AGREEMENTS[Purpose(purpose)]) if purpose in PURPOSES else ""
-    dialog.begin({"given_on": context.today(), "wording": words})
+    default_text = _(DEFAULT_CONSENT_TEXTS[Purpose(purpose)]) if purpose in PURPOSES else ""
+    dialog.begin({"given_on": context.today(), "wording": default_text})
     return dialog

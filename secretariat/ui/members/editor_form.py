@@ -1,4 +1,4 @@
-"""The form of a member: every field of domain 7.6 in its section, for an organisation or a person."""
+"""Build the member form for an organisation or a person, with every field of domain 7.6."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from typing import Any
 
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
-from secretariat.base import formats
-from secretariat.base.dates import Tense
-from secretariat.base.geography import check_postcode
-from secretariat.base.i18n import _
-from secretariat.base.identifiers import (
+from secretariat.core import formatting
+from secretariat.core.dates import DateTense
+from secretariat.core.geography import check_postcode
+from secretariat.core.i18n import _
+from secretariat.core.identifier_validation import (
     check_ape,
     check_email,
     check_iban,
@@ -20,10 +20,11 @@ from secretariat.base.identifiers import (
     check_ridet,
     check_siret,
 )
-from secretariat.base.text import squeeze
+from secretariat.core.text_normalization import collapse_spaces
+from secretariat.members.importing.importable_fields import ADDRESS, BY_KEY, IDENTITY, MEMBERSHIP, REACH
 from secretariat.members.rules import (
-    AGREEMENTS,
     CHANNEL_LABELS,
+    DEFAULT_CONSENT_TEXTS,
     STATE_LABELS,
     AddressKind,
     Channel,
@@ -31,139 +32,146 @@ from secretariat.members.rules import (
     Purpose,
     State,
 )
-from secretariat.members.rules.extra import PROGRAM_FIELDS, ExtraField, ExtraKind
-from secretariat.members.transfer.fields import ADDRESS, BY_KEY, IDENTITY, MEMBERSHIP, REACH
-from secretariat.ui.members.controls import (
+from secretariat.members.rules.extra_fields import PROGRAM_FIELDS, ExtraField, ExtraKind
+from secretariat.ui.members.form_widgets import (
     CodeEdit,
     MemberField,
-    UsualWordField,
-    extra_control,
-    headcount_edit,
-    legal_form_field,
+    OpenChoiceField,
+    build_extra_field_widget,
+    build_headcount_edit,
+    build_legal_form_field,
 )
-from secretariat.ui.members.setting import EditorData
-from secretariat.ui.widgets.dates import DateEdit
-from secretariat.ui.widgets.fields import ComboField
-from secretariat.ui.widgets.form import Form, judged
-from secretariat.ui.widgets.tags import TagsEdit
+from secretariat.ui.members.page_data import MemberEditorData
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.form import FormWidget, make_field_validator
+from secretariat.ui.widgets.form_fields import ComboField
+from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
 
 CIVILITIES = ("Mme", "M.")
 
 
-class MemberForm(Form):
-    """Fields keyed by the command's names; ``postal_…``, ``billing_…``, ``rep_…`` and ``alt_…`` for the parts."""
+class MemberForm(FormWidget):
+    """Hold the member's input fields, keyed like the fields of the command.
+
+    Addresses use the prefixes ``postal_`` and ``billing_``, representatives ``rep_`` and ``alt_``.
+    """
 
     def __init__(
         self,
-        data: EditorData,
+        data: MemberEditorData,
         names: Mapping[int, str],
         *,
         extras: Mapping[str, QWidget] | None = None,
         parent: QWidget | None = None,
     ) -> None:
-        """``names`` are the members by id; ``extras`` widgets to put after the section of their key."""
+        """Build the form.
+
+        Args:
+            names: Member names by id, for the member pickers.
+            extras: Widgets to insert, by section key.
+        """
         super().__init__(parent)
         self.data = data
         self._extras, self._names = dict(extras or {}), names
         self._territory = data.setting.territory.value
         is_person = data.kind is PartyKind.PERSON
-        self._extra("kinds")
-        self._has_caller = data.is_prospect and not is_person
-        if self._has_caller:
-            self._caller()
+        self._add_extra_widget("kinds")
+        self._has_prospect_section = data.is_prospect and not is_person
+        if self._has_prospect_section:
+            self._add_prospect_section()
         if is_person:
-            self._person()
+            self._add_person_section()
         else:
-            self._organisation(names)
-        self._reach()  # what is corrected most often is in sight
-        self._seat()
+            self._add_organisation_section(names)
+        self._add_contact_details_section()  # near the top: these fields are corrected most often
+        self._add_main_address_section()
         if not is_person:
-            self._people()
-        self._membership()
-        self._other_addresses()
-        self._rest()
+            self._add_contacts_section()
+        self._add_membership_section()
+        self._add_other_address_sections()
+        self._add_notes_and_consents()
 
     # Sections
 
-    def _caller(self) -> None:
-        """All that is known of a prospect after one call."""
-        self.section(_("Who asks"), rule=False)
+    def _add_prospect_section(self) -> None:
+        """Add the few fields that can be filled in after a prospect's first phone call."""
+        self.add_section(_("Who asks"), rule=False)
         self.add("name", _("Legal name"), QLineEdit(), 8, required=True)
-        self.add("phone", _("Phone"), self._phone(), 4)
-        self._contact("rep_", _("Direct line"))
+        self.add("phone", _("Phone"), self._build_phone_edit(), 4)
+        self._add_contact_fields("rep_", _("Direct line"))
         self.add("notes", _("Notes"), QPlainTextEdit(), 12)
 
-    def _organisation(self, names: Mapping[int, str]) -> None:
+    def _add_organisation_section(self, names: Mapping[int, str]) -> None:
         data = self.data
-        self.section(_("Identity"), rule=self._has_caller)
-        if not self._has_caller:
+        self.add_section(_("Identity"), rule=self._has_prospect_section)
+        if not self._has_prospect_section:
             self.add("name", _("Legal name"), QLineEdit(), 9, required=True)
-        self.add("legal_form", _("Legal form"), legal_form_field(), 3)
+        self.add("legal_form", _("Legal form"), build_legal_form_field(), 3)
         if self._territory == "caledonie":
-            self.add("ridet", "RIDET", CodeEdit(check_ridet, formats.ridet), 6)
+            self.add("ridet", "RIDET", CodeEdit(check_ridet, formatting.format_ridet), 6)
         else:
-            self.add("siret", "SIRET", CodeEdit(check_siret, formats.siret), 6)
-        self.add("ape", _("APE code"), CodeEdit(check_ape, formats.ape), 6)
-        self.add("headcount", _("Headcount"), headcount_edit(), 4)
-        self.add("headcount_on", _("Headcount on"), DateEdit(Tense.PAST, today=lambda: data.setting.today), 4)
-        self._college(4)
-        self._declared(IDENTITY)
+            self.add("siret", "SIRET", CodeEdit(check_siret, formatting.format_siret), 6)
+        self.add("ape", _("APE code"), CodeEdit(check_ape, formatting.format_ape), 6)
+        self.add("headcount", _("Headcount"), build_headcount_edit(), 4)
+        self.add("headcount_on", _("Headcount on"), DateEdit(DateTense.PAST, today=lambda: data.setting.today), 4)
+        self._add_college_field(4)
+        self._add_declared_fields(IDENTITY)
         parent = MemberField(names, hint=_("Type the beginning of its name"))
         if data.detail is not None:
-            parent.set_kept(data.detail.parent_id, data.detail.parent)
+            parent.set_stored_member(data.detail.parent_id, data.detail.parent)
         self.add("parent_id", _("Parent group"), parent, 8)
 
-    def _person(self) -> None:
-        self.section(_("Identity"), rule=False)
-        self.add("civility", _("Civility"), UsualWordField(CIVILITIES), 2)
+    def _add_person_section(self) -> None:
+        self.add_section(_("Identity"), rule=False)
+        self.add("civility", _("Civility"), OpenChoiceField(CIVILITIES), 2)
         self.add("first_name", _("First name"), QLineEdit(), 4)
         self.add("last_name", _("Family name"), QLineEdit(), 6, required=True)
-        self._declared(IDENTITY)
-        self._college(6)
+        self._add_declared_fields(IDENTITY)
+        self._add_college_field(6)
 
-    def _declared(self, group: str) -> None:
-        """The facts of a group that need no place of their own, three on a line."""
+    def _add_declared_fields(self, group: str) -> None:
+        """Add the declared fields of a group that need no special layout, three per line."""
         for field in BY_KEY.values():
             if field.group == group and field.form is self.data.kind:
-                control: QWidget = QLineEdit() if field.read is squeeze else CodeEdit(field.read, field.write)
+                control: QWidget = QLineEdit() if field.read is collapse_spaces else CodeEdit(field.read, field.write)
                 if field.tense is not None:
                     control = DateEdit(field.tense, today=lambda: self.data.setting.today)
                 self.add(field.key, field.label, control, 4)
 
-    def _college(self, span: int) -> None:
-        options = [(None, "—"), *((each.id, each.name) for each in self.data.setting.colleges)]
+    def _add_college_field(self, span: int) -> None:
+        options = [(None, "—"), *((college.id, college.name) for college in self.data.setting.colleges)]
         self.add("college_id", _("College"), ComboField(options), span)
 
-    def _seat(self) -> None:
+    def _add_main_address_section(self) -> None:
         person = self.data.kind is PartyKind.PERSON
-        self.section(_("Address") if person else _("Address of the seat"))
-        self._address("")
+        self.add_section(_("Address") if person else _("Address of the seat"))
+        self._add_address_fields("")
         departement = QLineEdit()
         departement.setPlaceholderText(_("From the postcode"))
         self.add("departement", _("Département"), departement, 4)
-        self._declared(ADDRESS)
+        self._add_declared_fields(ADDRESS)
 
-    def _people(self) -> None:
+    def _add_contacts_section(self) -> None:
         if not self.data.is_new:
-            self._extra("contacts")
+            self._add_extra_widget("contacts")
             return
-        if not self._has_caller:
-            self.section(_("Titular representative"))
-            self._contact("rep_")
-        self.section(_("Alternate"))
-        self._contact("alt_")
+        if not self._has_prospect_section:
+            self.add_section(_("Titular representative"))
+            self._add_contact_fields("rep_")
+        self.add_section(_("Alternate"))
+        self._add_contact_fields("alt_")
 
-    def _contact(self, prefix: str, phone: str = "") -> None:
-        self.add(f"{prefix}civility", _("Civility"), UsualWordField(CIVILITIES), 2)
+    def _add_contact_fields(self, prefix: str, phone: str = "") -> None:
+        self.add(f"{prefix}civility", _("Civility"), OpenChoiceField(CIVILITIES), 2)
         self.add(f"{prefix}first_name", _("First name"), QLineEdit(), 3)
         self.add(f"{prefix}last_name", _("Family name"), QLineEdit(), 3)
         self.add(f"{prefix}email", _("E-mail"), CodeEdit(check_email), 4)
-        self.add(f"{prefix}phone", phone or _("Phone"), self._phone(), 4)
+        self.add(f"{prefix}phone", phone or _("Phone"), self._build_phone_edit(), 4)
         self.add(f"{prefix}function", _("Function"), QLineEdit(), 8)
 
-    def _membership(self) -> None:
+    def _add_membership_section(self) -> None:
         data = self.data
-        self.section(_("Membership period"))
+        self.add_section(_("Membership period"))
         self.add(
             "number",
             _("Number"),
@@ -172,91 +180,95 @@ class MemberForm(Form):
             required=not data.is_new,
             help=_("Left empty: {number}", number=data.next_number) if data.is_new else "",
         )
-        categories = [(each.id, each.name) for each in data.setting.categories]
-        where = "" if categories else _("There is none yet: add one in the settings, under Categories and colleges.")
-        self.add("category_id", _("Category"), ComboField(categories), 5, required=True, help=where)
+        categories = [(category.id, category.name) for category in data.setting.categories]
+        help_text = (
+            "" if categories else _("There is none yet: add one in the settings, under Categories and colleges.")
+        )
+        self.add("category_id", _("Category"), ComboField(categories), 5, required=True, help=help_text)
         if data.is_new:
             states = (State.ACTIVE, State.CANDIDATE, State.PROSPECT)
-            self.add("state", _("State"), ComboField([(each, _(STATE_LABELS[each])) for each in states]), 4)
-        self.add("joined_on", _("Member since"), DateEdit(Tense.ENTRY, today=lambda: data.setting.today), 4)
+            self.add("state", _("State"), ComboField([(state, _(STATE_LABELS[state])) for state in states]), 4)
+        self.add("joined_on", _("Member since"), DateEdit(DateTense.ENTRY, today=lambda: data.setting.today), 4)
         self.add("admitted_by", _("Admitted by"), QLineEdit(), 8, help=_("Board of 12 March, assembly…"))
-        self.add("admitted_on", _("Admitted on"), DateEdit(Tense.ORIGIN, today=lambda: data.setting.today), 4)
-        self._declared(MEMBERSHIP)
-        self._beside(PROGRAM_FIELDS)
+        self.add("admitted_on", _("Admitted on"), DateEdit(DateTense.ORIGIN, today=lambda: data.setting.today), 4)
+        self._add_declared_fields(MEMBERSHIP)
+        self._add_extra_fields(PROGRAM_FIELDS)
         if not data.is_new:
             self.add("former_names", _("Formerly called"), TagsEdit(name=_("Formerly called")), 12)
-        self._extra("states")
-        self.section(_("Domains of competence"))
-        known = [each.name for each in data.setting.domains]
-        self.add("domains", _("Domains"), TagsEdit(known=known, name=_("Domains")), 12)
-        if own := data.setting.extra_fields[len(PROGRAM_FIELDS) :]:
-            self.section(_("Fields of the association"))
-            self._beside(own)
+        self._add_extra_widget("states")
+        self.add_section(_("Domains of competence"))
+        domain_names = [domain.name for domain in data.setting.domains]
+        self.add("domains", _("Domains"), TagsEdit(suggestions=domain_names, name=_("Domains")), 12)
+        if custom_fields := data.setting.extra_fields[len(PROGRAM_FIELDS) :]:
+            self.add_section(_("Fields of the association"))
+            self._add_extra_fields(custom_fields)
 
-    def _beside(self, fields: Sequence[ExtraField]) -> None:
-        """What the record keeps beside its columns; two short fields stand on one line."""
+    def _add_extra_fields(self, fields: Sequence[ExtraField]) -> None:
+        """Add inputs for extra fields, which have no database column. Short fields share a line."""
         for field in fields:
-            control = extra_control(field, self._names, lambda: self.data.setting.today)
+            control = build_extra_field_widget(field, self._names, lambda: self.data.setting.today)
             is_long = field.kind in (ExtraKind.TEXT, ExtraKind.MEMBER)
             self.add(f"extra.{field.name}", field.title, control, 8 if is_long else 4)
 
-    def _reach(self) -> None:
-        self.section(_("Contact details"))
+    def _add_contact_details_section(self) -> None:
+        self.add_section(_("Contact details"))
         self.add("email", _("E-mail"), CodeEdit(check_email), 6)
         self.add("website", _("Website"), QLineEdit(), 6)
-        if not self._has_caller:
-            self.add("phone", _("Phone"), self._phone(), 4)
-        self.add("mobile", _("Mobile"), self._phone(), 4)
-        channels = [(each, _(CHANNEL_LABELS[each])) for each in Channel]
+        if not self._has_prospect_section:
+            self.add("phone", _("Phone"), self._build_phone_edit(), 4)
+        self.add("mobile", _("Mobile"), self._build_phone_edit(), 4)
+        channels = [(channel, _(CHANNEL_LABELS[channel])) for channel in Channel]
         self.add("channel", _("Written to by"), ComboField(channels), 4)
-        self.add("iban", "IBAN", CodeEdit(check_iban, formats.iban), 8)
-        self._declared(REACH)
+        self.add("iban", "IBAN", CodeEdit(check_iban, formatting.format_iban), 8)
+        self._add_declared_fields(REACH)
 
-    def _other_addresses(self) -> None:
+    def _add_other_address_sections(self) -> None:
         for kind, title in (
             (AddressKind.POSTAL, _("Postal address, when it is another one")),
             (AddressKind.BILLING, _("Billing address, when it is another one")),
         ):
-            self.section(title)
+            self.add_section(title)
             prefix = f"{kind.value}_"
             self.add(f"{prefix}name", _("Addressee"), QLineEdit(), 6)
             self.add(f"{prefix}attention", _("For the attention of"), QLineEdit(), 6)
-            self._address(prefix)
+            self._add_address_fields(prefix)
 
-    def _rest(self) -> None:
-        if not self._has_caller:
-            self.section(_("Notes"))
+    def _add_notes_and_consents(self) -> None:
+        if not self._has_prospect_section:
+            self.add_section(_("Notes"))
             self.add("notes", _("Notes"), QPlainTextEdit(), 12)
-        self.section(_("Consents"))
+        self.add_section(_("Consents"))
         if self.data.is_new:
-            self.add(Purpose.NEWSLETTER, _("Newsletter"), QCheckBox(_(AGREEMENTS[Purpose.NEWSLETTER])), 12)
-            self.add(Purpose.PUBLICATION, _("Publication"), QCheckBox(_(AGREEMENTS[Purpose.PUBLICATION])), 12)
+            self.add(Purpose.NEWSLETTER, _("Newsletter"), QCheckBox(_(DEFAULT_CONSENT_TEXTS[Purpose.NEWSLETTER])), 12)
+            self.add(
+                Purpose.PUBLICATION, _("Publication"), QCheckBox(_(DEFAULT_CONSENT_TEXTS[Purpose.PUBLICATION])), 12
+            )
         else:
-            self._extra("consents")
+            self._add_extra_widget("consents")
 
-    # Parts
+    # Helpers
 
-    def _address(self, prefix: str) -> None:
+    def _add_address_fields(self, prefix: str) -> None:
         self.add(f"{prefix}street", _("Street"), QLineEdit(), 6)
-        self.add(f"{prefix}postcode", _("Postcode"), QLineEdit(), 2, check=self._postcode_check(prefix))
+        self.add(f"{prefix}postcode", _("Postcode"), QLineEdit(), 2, check=self._build_postcode_check(prefix))
         self.add(f"{prefix}city", _("City"), QLineEdit(), 4)
         self.add(f"{prefix}building", _("Building"), QLineEdit(), 4)
         self.add(f"{prefix}locality", _("P.O. box or locality"), QLineEdit(), 4)
         self.add(f"{prefix}country", _("Country"), QLineEdit(), 4)
 
-    def _postcode_check(self, prefix: str) -> Any:
+    def _build_postcode_check(self, prefix: str) -> Any:
         def check(text: str) -> Any:
             is_abroad = str(self.value(f"{prefix}country") or "FR").upper() not in ("FR", "NC")
-            return None if is_abroad else judged(partial(check_postcode, territory=territory))(text)
+            return None if is_abroad else make_field_validator(partial(check_postcode, territory=territory))(text)
 
         territory = self.data.setting.territory.value
         return check
 
-    def _phone(self) -> CodeEdit:
+    def _build_phone_edit(self) -> CodeEdit:
         territory = self.data.setting.territory
-        return CodeEdit(lambda text: check_phone(text, territory.value), formats.phone)
+        return CodeEdit(lambda text: check_phone(text, territory.value), formatting.format_phone)
 
-    def _extra(self, key: str) -> None:
+    def _add_extra_widget(self, key: str) -> None:
         widget = self._extras.get(key)
         if widget is not None:
             self.add_widget(widget)

@@ -1,4 +1,4 @@
-"""The filters of the members’ list: what they keep, and those in force."""
+"""Define the filters of the member list and track the active ones."""
 
 from __future__ import annotations
 
@@ -10,11 +10,14 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QMenu
 
-from secretariat.base.formats import number
-from secretariat.base.geography import departement_label
-from secretariat.base.i18n import _, ngettext, pgettext
-from secretariat.base.text import fold
-from secretariat.directory.criteria import (
+from secretariat.core.formatting import format_number
+from secretariat.core.geography import departement_label
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.text_normalization import normalize
+from secretariat.members.rows import SavedListRow
+from secretariat.members.rules import CHANNEL_LABELS
+from secretariat.members.rules.filter_criteria import Criterion, CriterionOperator
+from secretariat.overview.criteria import (
     ALL,
     CANDIDATES,
     FORMER,
@@ -22,21 +25,18 @@ from secretariat.directory.criteria import (
     LATE,
     SEARCH,
     UP_TO_DATE,
-    Subject,
-    keeping,
-    listing,
-    plain,
-    state_of,
-    subjects,
+    MemberFilterField,
+    build_filter_fields,
+    build_list_predicate,
+    build_member_predicate,
+    get_member_group,
+    to_criterion_value,
 )
-from secretariat.directory.rows import MemberRow
-from secretariat.directory.rules import STATUS_LABELS
-from secretariat.members.rows import SavedListRow
-from secretariat.members.rules import CHANNEL_LABELS
-from secretariat.members.rules.criteria import Criterion, Relation
-from secretariat.ui.members.columns import other_columns
-from secretariat.ui.members.setting import Setting
-from secretariat.ui.widgets.columns import Column
+from secretariat.overview.rows import MemberRow
+from secretariat.overview.rules import STATUS_LABELS
+from secretariat.ui.members.page_data import MemberPageSettings
+from secretariat.ui.members.table_columns import iter_optional_columns
+from secretariat.ui.widgets.table_column import TableColumn
 
 if TYPE_CHECKING:
     from secretariat.ui.members.page import MembersPage
@@ -44,14 +44,14 @@ if TYPE_CHECKING:
 
 STATES = (ALL, UP_TO_DATE, LATE, CANDIDATES, FORMER)
 
-_HEADCOUNTS = ((0, 9), (10, 25), (26, 50), (51, 250), (251, None))
-_MOST_VALUES = 20
+_HEADCOUNT_RANGES = ((0, 9), (10, 25), (26, 50), (51, 250), (251, None))
+_MAX_CHOICES = 20
 _HEADCOUNT, _LIST = "headcount", "list"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Choice:
-    """One value of a filter: what it is called, and what the rows that it keeps answer."""
+class MemberFilterChoice:
+    """Hold one choice of a filter: its label and the criteria that rows must match."""
 
     value: str
     text: str
@@ -60,23 +60,22 @@ class Choice:
 
 @dataclass(frozen=True, kw_only=True)
 class FieldFilter:
-    """A filter on one field with its choices, found when they are first looked at; only those that some row answers are
-    worth offering."""
+    """Describe a filter on one field. Its choices are computed from the rows on first access."""
 
     key: str
     title: str
-    find: Callable[[], Iterable[Choice]]
+    find: Callable[[], Iterable[MemberFilterChoice]]
 
     @cached_property
-    def choices(self) -> tuple[Choice, ...]:
+    def choices(self) -> tuple[MemberFilterChoice, ...]:
         return tuple(self.find())
 
-    def choice(self, value: str) -> Choice | None:
+    def choice(self, value: str) -> MemberFilterChoice | None:
         return next((choice for choice in self.choices if choice.value == value), None)
 
 
-def state_word(state: str) -> str:
-    """The words of a state chip."""
+def format_state_chip(state: str) -> str:
+    """Return the translated label of a state filter chip."""
     return {
         ALL: pgettext("members", "All"),
         UP_TO_DATE: _("Nothing overdue"),
@@ -86,66 +85,76 @@ def state_word(state: str) -> str:
     }[state]
 
 
-def keeps_state(state: str) -> Callable[[MemberRow], bool]:
-    """What a state chip keeps; « Tous » leaves out only those who left."""
+def build_state_predicate(state: str) -> Callable[[MemberRow], bool]:
+    """Return the row predicate of a state chip. « Tous » excludes only former members."""
     if state == ALL:
         return lambda row: not row.has_left
-    return lambda row: state_of(row) == state
+    return lambda row: get_member_group(row) == state
 
 
 def count_states(rows: Iterable[MemberRow]) -> dict[str, int]:
-    """The numbers of the state chips."""
+    """Count the members of each state chip. The ``ALL`` count excludes former members."""
     counts = dict.fromkeys(STATES, 0)
     for row in rows:
-        state = state_of(row)
+        state = get_member_group(row)
         if state:
             counts[state] += 1
         counts[ALL] += state != FORMER
     return counts
 
 
-def field_filters(rows: Iterable[MemberRow], setting: Setting) -> dict[str, FieldFilter]:
-    """Every field filter, with the choices that the rows call for."""
-    known, asked = tuple(rows), subjects(setting.extra_fields)
+def build_field_filters(rows: Iterable[MemberRow], setting: MemberPageSettings) -> dict[str, FieldFilter]:
+    """Build all field filters by key, with the choices that are relevant to ``rows``."""
+    all_rows, subject_by_key = tuple(rows), build_filter_fields(setting.extra_fields)
 
-    def used(key: str) -> set[Any]:
-        return set(map(asked[key].held, known))
+    def used_values(key: str) -> set[Any]:
+        return set(map(subject_by_key[key].get_value, all_rows))
 
-    def among(key: str, words: Callable[[], Iterable[tuple[Any, str]]]) -> FieldFilter:
-        return FieldFilter(key=key, title=asked[key].title, find=lambda: (_equal(key, *each) for each in words()))
+    def build_filter(key: str, get_options: Callable[[], Iterable[tuple[Any, str]]]) -> FieldFilter:
+        return FieldFilter(
+            key=key,
+            title=subject_by_key[key].title,
+            find=lambda: (_build_equality_choice(key, *option) for option in get_options()),
+        )
 
-    def groups(key: str, of: Iterable[Any]) -> list[tuple[int, str]]:
-        held = used(key)
-        return [(each.id, each.name) for each in of if each.id in held]
+    def used_groups(key: str, candidates: Iterable[Any]) -> list[tuple[int, str]]:
+        used_ids = used_values(key)
+        return [(group.id, group.name) for group in candidates if group.id in used_ids]
 
     filters = (
-        among("departement", lambda: ((code, departement_label(code)) for code in sorted(used("departement") - {""}))),
-        among("college", lambda: groups("college", setting.colleges)),
-        among("category", lambda: groups("category", setting.categories)),
-        among(
+        build_filter(
+            "departement",
+            lambda: ((code, departement_label(code)) for code in sorted(used_values("departement") - {""})),
+        ),
+        build_filter("college", lambda: used_groups("college", setting.colleges)),
+        build_filter("category", lambda: used_groups("category", setting.categories)),
+        build_filter(
             "status",
             lambda: (
                 (status, _(label))
                 for status, label in STATUS_LABELS.items()
-                if any(row.status is status and not row.has_left for row in known)
+                if any(row.status is status and not row.has_left for row in all_rows)
             ),
         ),
-        among("channel", lambda: ((channel, _(label)) for channel, label in CHANNEL_LABELS.items())),
-        among(
+        build_filter("channel", lambda: ((channel, _(label)) for channel, label in CHANNEL_LABELS.items())),
+        build_filter(
             "domain",
             lambda: (
-                (each, each) for each in sorted({domain for row in known for domain in row.domains}, key=str.casefold)
+                (name, name)
+                for name in sorted({domain for row in all_rows for domain in row.domains}, key=str.casefold)
             ),
         ),
         FieldFilter(
             key=_HEADCOUNT,
             title=_("Headcount"),
             find=lambda: (
-                *(_between(low, high) for low, high in _HEADCOUNTS),
-                Choice(value="none", text=_("Not known"), criteria=(Criterion(_HEADCOUNT, Relation.EMPTY),)),
+                *(_build_headcount_choice(low, high) for low, high in _HEADCOUNT_RANGES),
+                MemberFilterChoice(
+                    value="none", text=_("Not known"), criteria=(Criterion(_HEADCOUNT, CriterionOperator.EMPTY),)
+                ),
             ),
         ),
-        among(
+        build_filter(
             "missing",
             lambda: (
                 ("email", _("Without e-mail")),
@@ -155,163 +164,179 @@ def field_filters(rows: Iterable[MemberRow], setting: Setting) -> dict[str, Fiel
                 ("founded_on", _("Without founding day")),
             ),
         ),
-        *(_of_values(each, asked[each.key], known) for each in other_columns(setting.extra_fields)),
+        *(
+            _build_column_filter(column, subject_by_key[column.key], all_rows)
+            for column in iter_optional_columns(setting.extra_fields)
+        ),
     )
-    return {each.key: each for each in filters}
+    return {field_filter.key: field_filter for field_filter in filters}
 
 
-def _of_values(column: Column, subject: Subject, rows: Iterable[MemberRow]) -> FieldFilter:
-    """The texts of a column, unless they are too many to choose from."""
+def _build_column_filter(column: TableColumn, subject: MemberFilterField, rows: Iterable[MemberRow]) -> FieldFilter:
+    """Build a filter on the distinct texts of a column. It has no choices if there is only one, or too many."""
 
-    def choice(text: str, value: str) -> Choice:
-        criterion = Criterion(subject.key, Relation.IS if text else Relation.EMPTY, value)
-        return Choice(value=text, text=text or _("Not filled in"), criteria=(criterion,))
+    def choice(text: str, value: str) -> MemberFilterChoice:
+        criterion = Criterion(subject.key, CriterionOperator.IS if text else CriterionOperator.EMPTY, value)
+        return MemberFilterChoice(value=text, text=text or _("Not filled in"), criteria=(criterion,))
 
-    def find() -> Iterable[Choice]:
-        held: dict[str, str] = {}
+    def find() -> Iterable[MemberFilterChoice]:
+        value_by_text: dict[str, str] = {}
         for row in rows:
-            held[column.text(row)] = plain(subject.held(row))
-            if len(held) > _MOST_VALUES:
+            value_by_text[column.text(row)] = to_criterion_value(subject.get_value(row))
+            if len(value_by_text) > _MAX_CHOICES:
                 return ()
-        texts = sorted(held, key=lambda text: (not text, fold(text))) if len(held) > 1 else ()
-        return (choice(text, held[text]) for text in texts)
+        texts = sorted(value_by_text, key=lambda text: (not text, normalize(text))) if len(value_by_text) > 1 else ()
+        return (choice(text, value_by_text[text]) for text in texts)
 
     return FieldFilter(key=column.key, title=column.title(), find=find)
 
 
-def _equal(key: str, value: Any, text: str) -> Choice:
-    return Choice(value=str(value), text=text, criteria=(Criterion(key, Relation.IS, str(value)),))
+def _build_equality_choice(key: str, value: Any, text: str) -> MemberFilterChoice:
+    return MemberFilterChoice(value=str(value), text=text, criteria=(Criterion(key, CriterionOperator.IS, str(value)),))
 
 
-def _between(low: int, high: int | None) -> Choice:
-    bounds = ((Relation.AT_LEAST, low), (Relation.AT_MOST, high))
+def _build_headcount_choice(low: int, high: int | None) -> MemberFilterChoice:
+    bounds = ((CriterionOperator.AT_LEAST, low), (CriterionOperator.AT_MOST, high))
     criteria = tuple(Criterion(_HEADCOUNT, test, str(bound)) for test, bound in bounds if bound is not None)
     text = _("{low} and more", low=low) if high is None else _("{low} to {high}", low=low, high=high)
-    return Choice(value=f"{low}-{high or ''}", text=text, criteria=criteria)
+    return MemberFilterChoice(value=f"{low}-{high or ''}", text=text, criteria=criteria)
 
 
-class Filtering(QObject):
-    """Puts filters in force and takes them away; the toolbar shows them."""
+class MemberFilterController(QObject):
+    """Apply and remove the filters of the member list, and keep the toolbar in sync."""
 
-    word_of = staticmethod(state_word)
+    state_label = staticmethod(format_state_chip)
 
     def __init__(self, page: MembersPage) -> None:
         super().__init__(page)
         self.page = page
         self.is_archived = False
-        self.subjects = subjects(page.setting.extra_fields)
+        self.subjects = build_filter_fields(page.setting.extra_fields)
         self.criteria: tuple[Criterion, ...] = ()
         self.saved: SavedListRow | None = None
         self._wanted_id: int | None = None
 
-    def follow(self, rows: Iterable[MemberRow]) -> None:
-        """The members were read again: offer what they call for, and ask a list in force as it now is, today."""
+    def refresh_filters(self, rows: Iterable[MemberRow]) -> None:
+        """Rebuild the filter choices from reloaded rows and re-evaluate the active saved list."""
         page = self.page
-        self.subjects, filters = subjects(page.setting.extra_fields), field_filters(rows, page.setting)
-        for removed in page.toolbar.values.keys() - filters.keys():  # an own field that is no more, or has a new name
-            self.set_field(removed, "")
+        self.subjects, filters = build_filter_fields(page.setting.extra_fields), build_field_filters(rows, page.setting)
+        # a custom field was removed or renamed
+        for removed in page.toolbar.values.keys() - filters.keys():
+            self.set_field_filter(removed, "")
         page.toolbar.set_filters(filters)
         wanted, self._wanted_id = self._wanted_id, None
         if wanted is not None:
             self.show_list(wanted)
         elif self.saved is not None:
-            saved = self._saved(self.saved.id)
+            saved = self._find_saved_list(self.saved.id)
             self._set_criteria(saved.criteria if saved else (), saved)
 
     def show_list(self, list_id: int) -> None:
-        """Show those who answer a saved list, and nothing else filters."""
-        if (saved := self._saved(list_id)) is None:
+        """Show the members of a saved list and clear all other filters."""
+        if (saved := self._find_saved_list(list_id)) is None:
             self.page.context.notify(_("This list no longer exists."), kind="refused")
         else:
             self.show_criteria(saved.criteria, saved)
 
-    def follow_list(self, list_id: int) -> None:
-        """The same for one that was just saved, once it is read."""
+    def reload_and_show_list(self, list_id: int) -> None:
+        """Reload the page, then show the members of a list that was just saved."""
         self._wanted_id = list_id
-        self.page.live.again()
+        self.page.live.reload()
 
     def show_criteria(self, criteria: tuple[Criterion, ...], saved: SavedListRow | None = None) -> None:
-        """Show those who answer these criteria, and nothing else filters."""
+        """Show the members that match the criteria and clear all other filters."""
         self.clear()
         self._set_criteria(criteria, saved)
 
-    def drop_criteria(self) -> None:
-        """Leave the list or the criteria; the other filters stay."""
+    def clear_criteria(self) -> None:
+        """Remove the active saved list or criteria, keeping the other filters."""
         self._set_criteria((), None)
 
-    def asked(self) -> tuple[Criterion, ...]:
-        """All that is in force, as criteria."""
+    def collect_active_criteria(self) -> tuple[Criterion, ...]:
+        """Return all active filters, including the state chip and the search text, as criteria."""
         toolbar = self.page.toolbar
         state, typed = toolbar.chips.current(), toolbar.search.text().strip()
         return (
-            *([Criterion(GROUP, Relation.IS, state)] if state != ALL else []),
+            *([Criterion(GROUP, CriterionOperator.IS, state)] if state != ALL else []),
             *self.criteria,
-            *(criterion for choice in self._chosen() for criterion in choice.criteria),
-            *([Criterion(SEARCH, Relation.CONTAINS, typed)] if typed else []),
+            *(criterion for choice in self._active_choices() for criterion in choice.criteria),
+            *([Criterion(SEARCH, CriterionOperator.CONTAINS, typed)] if typed else []),
         )
 
-    def count_of(self, saved: SavedListRow) -> int:
-        """How many answer a saved list today."""
-        return sum(map(listing(saved.criteria, self.subjects, self.page.setting.today), self.page.model.rows))
+    def count_list_members(self, saved: SavedListRow) -> int:
+        """Count the members that match a saved list today."""
+        return sum(
+            map(build_list_predicate(saved.criteria, self.subjects, self.page.setting.today), self.page.model.rows)
+        )
 
-    def _saved(self, list_id: int) -> SavedListRow | None:
-        return next((each for each in self.page.setting.lists if each.id == list_id), None)
+    def _find_saved_list(self, list_id: int) -> SavedListRow | None:
+        return next((saved_list for saved_list in self.page.setting.lists if saved_list.id == list_id), None)
 
     def _set_criteria(self, criteria: tuple[Criterion, ...], saved: SavedListRow | None) -> None:
-        page, had_some = self.page, bool(self.criteria)
+        page, had_criteria = self.page, bool(self.criteria)
         self.criteria, self.saved = criteria, saved
-        said = ngettext("{count} criterion", "{count} criteria", len(criteria)) if criteria else ""
-        page.toolbar.set_listed(saved.name if saved else said)
-        page.model.set_filter(_LIST, listing(criteria, self.subjects, page.setting.today) if criteria else None)
-        if had_some != bool(criteria):
+        count_text = ngettext("{count} criterion", "{count} criteria", len(criteria)) if criteria else ""
+        page.toolbar.set_list_name(saved.name if saved else count_text)
+        page.model.set_filter(
+            _LIST, build_list_predicate(criteria, self.subjects, page.setting.today) if criteria else None
+        )
+        if had_criteria != bool(criteria):
             self.choose_state(page.toolbar.chips.current())
 
-    def _chosen(self) -> list[Choice]:
+    def _active_choices(self) -> list[MemberFilterChoice]:
         toolbar = self.page.toolbar
         return [*filter(None, (toolbar.filters[key].choice(value) for key, value in toolbar.values.items()))]
 
     def search(self, text: str) -> None:
-        """Keep the members that hold every word."""
+        """Show only the members that match every word of ``text``."""
         self.page.model.set_search(text)
 
     def choose_state(self, state: str) -> None:
-        """Keep the members of a chip; a list says by itself whether it holds those who left."""
-        self.page.model.set_filter("state", None if self.criteria and state == ALL else keeps_state(state))
+        """Filter the members by state chip.
 
-    def set_field(self, key: str, value: str) -> None:
-        """Put a field filter in force, or take it away with an empty value."""
+        With active criteria, ``ALL`` filters nothing: the criteria decide whether former members are shown.
+        """
+        self.page.model.set_filter("state", None if self.criteria and state == ALL else build_state_predicate(state))
+
+    def set_field_filter(self, key: str, value: str) -> None:
+        """Apply a field filter, or remove it if ``value`` is empty."""
         toolbar = self.page.toolbar
         values = dict(toolbar.values)
-        each = toolbar.filters.get(key)
-        choice = each.choice(value) if each is not None and value else None
+        field_filter = toolbar.filters.get(key)
+        choice = field_filter.choice(value) if field_filter is not None and value else None
         if choice is None:
             values.pop(key, None)
         else:
             values[key] = value
         toolbar.set_values(values)
-        keeps = None if choice is None else keeping(choice.criteria, self.subjects, self.page.setting.today)
-        self.page.model.set_filter(key, keeps)
+        predicate = (
+            None if choice is None else build_member_predicate(choice.criteria, self.subjects, self.page.setting.today)
+        )
+        self.page.model.set_filter(key, predicate)
 
-    def in_force(self, *typed: str) -> str:
-        """« Filtres en vigueur : En retard, Niort. », with what was ``typed`` if need be; nothing without filters."""
+    def format_active_filters(self, *extra_labels: str) -> str:
+        """Return a sentence that lists the active filters and ``extra_labels``, or "" if there are none.
+
+        Example: « Filtres en vigueur : En retard, Niort. »
+        """
         toolbar = self.page.toolbar
         state = toolbar.chips.current()
-        words = (
-            toolbar.listed,
-            "" if state == ALL else state_word(state),
-            *(each.text for each in self._chosen()),
+        labels = (
+            toolbar.list_name,
+            "" if state == ALL else format_state_chip(state),
+            *(choice.text for choice in self._active_choices()),
             _("Archived records") if self.is_archived else "",
-            *typed,
+            *extra_labels,
         )
-        found = ", ".join(filter(None, words))
-        return _("Filters in force: {filters}.", filters=found) if found else ""
+        joined = ", ".join(filter(None, labels))
+        return _("Filters in force: {filters}.", filters=joined) if joined else ""
 
     def clear(self) -> None:
-        """Show everybody again."""
+        """Remove all filters and the search text."""
         toolbar = self.page.toolbar
         for key in tuple(toolbar.values):
-            self.set_field(key, "")
-        self.drop_criteria()
+            self.set_field_filter(key, "")
+        self.clear_criteria()
         if self.is_archived:
             self.show_archived(False)
         toolbar.search.clear()
@@ -319,29 +344,31 @@ class Filtering(QObject):
         toolbar.chips.choose(ALL)
 
     def show_archived(self, is_archived: bool) -> None:
-        """Show the records that were put away instead of the others."""
+        """Switch the list between archived and current records."""
         if is_archived != self.is_archived:
             self.is_archived = self.page.toolbar.is_archived = is_archived
             self.page.toolbar.fit()
-            self.page.read()
+            self.page.load_members()
 
-    def offer_lists(self, menu: QMenu) -> None:
-        """At the head of « Filtres »: the saved lists with their numbers, and how to make one."""
+    def add_saved_list_actions(self, menu: QMenu) -> None:
+        """Add the saved lists with their counts to the filter menu, and actions to edit or create one."""
 
         def open_list(saved: SavedListRow | None) -> None:
-            from secretariat.ui.members import lists
+            from secretariat.ui.members import saved_list_dialog
 
-            lists.open_list(self.page, saved)
+            saved_list_dialog.open_saved_list_dialog(self.page, saved)
 
         if self.is_archived:
             return
-        for each in self.page.setting.lists:
-            action = menu.addAction(f"{each.name} ({number(self.count_of(each))})")
+        for saved_list in self.page.setting.lists:
+            action = menu.addAction(f"{saved_list.name} ({format_number(self.count_list_members(saved_list))})")
             action.setCheckable(True)
-            action.setChecked(self.saved is not None and self.saved.id == each.id)
-            action.triggered.connect(lambda on, id_=each.id: self.show_list(id_) if on else self.drop_criteria())
+            action.setChecked(self.saved is not None and self.saved.id == saved_list.id)
+            action.triggered.connect(lambda on, id_=saved_list.id: self.show_list(id_) if on else self.clear_criteria())
         if self.saved is not None and not self.page.app.store.is_read_only:
             menu.addAction(_("Change this list…")).triggered.connect(lambda: open_list(self.saved))
-        said = _("Save as a list, or add criteria…") if self.asked() else _("New list, on any field…")
-        menu.addAction(said).triggered.connect(lambda: open_list(None))
+        action_text = (
+            _("Save as a list, or add criteria…") if self.collect_active_criteria() else _("New list, on any field…")
+        )
+        menu.addAction(action_text).triggered.connect(lambda: open_list(None))
         menu.addSeparator()

@@ -1,4 +1,4 @@
-"""The last step of an import: what each line will do, why, and what to do with the doubtful ones."""
+"""Provide the last import step: preview the effect of each line and resolve doubtful ones."""
 
 from __future__ import annotations
 
@@ -11,25 +11,25 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QShortcut
 from PySide6.QtWidgets import QWidget
 
-from secretariat.base.i18n import _
-from secretariat.members.transfer.fields import BY_KEY, KEPT_AS_EXTRA
-from secretariat.members.transfer.rows import STATUS_LABELS, Choice, ImportLine, ImportReport, LineStatus
+from secretariat.core.i18n import _
+from secretariat.members.importing.importable_fields import BY_KEY, KEPT_AS_EXTRA
+from secretariat.members.importing.rows import STATUS_LABELS, ImportLine, ImportReport, LineStatus, MemberImportAction
 from secretariat.ui import theme
-from secretariat.ui.dialogs.base import LOW
-from secretariat.ui.members.import_line import LinePanel
-from secretariat.ui.widgets.basics import KeyCap, boxed, button, column, label, line, row
-from secretariat.ui.widgets.chips import ChipBar
-from secretariat.ui.widgets.columns import Column
-from secretariat.ui.widgets.notices import ResultStrip
-from secretariat.ui.widgets.panels import Panel, ScrollColumn, framed
-from secretariat.ui.widgets.rows_model import RowsModel
-from secretariat.ui.widgets.rows_view import RowsView
+from secretariat.ui.dialogs.base import SHORT_WINDOW_HEIGHT
+from secretariat.ui.members.import_line_panel import ImportLinePanel
+from secretariat.ui.widgets.basic_controls import KeyCap, button, column, divider_line, label, row, wrap_layout
+from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.message_bars import ResultStrip
+from secretariat.ui.widgets.panels import Panel, ScrollColumn, wrap_in_card
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
 
 ALL = "all"
-_NAMED = 5
-_NARROW = 900
-_NOBODY = "nobody"  # the chip of titles and totals
-_KEYS = (("1", "&"), ("2", "é"), ("3", '"'))  # on a French keyboard, figures need the shift key
+_MAX_NAMES = 5
+_NARROW_WIDTH = 900
+_NON_MEMBER_CHIP = "nobody"  # lines that are headings or totals
+_KEYS = (("1", "&"), ("2", "é"), ("3", '"'))  # on a French keyboard, digits need the Shift key
 _TONES = {
     LineStatus.NEW: ("ok", "done"),
     LineStatus.CHANGED: ("info", "part"),
@@ -40,16 +40,16 @@ _TONES = {
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class LineRow:
-    """A line of the file in the table."""
+class ImportReviewRow:
+    """Wrap an imported line as a table row whose id is the line number."""
 
     id: int
     line: ImportLine
 
 
-def _columns() -> tuple[Column, ...]:
+def _build_columns() -> tuple[TableColumn, ...]:
     return (
-        Column(
+        TableColumn(
             key="line",
             title=lambda: _("Line"),
             text=lambda row: str(row.id),
@@ -57,7 +57,7 @@ def _columns() -> tuple[Column, ...]:
             width=64,
             kind="number",
         ),
-        Column(
+        TableColumn(
             key="name",
             title=lambda: _("Name"),
             text=lambda row: row.line.name or "—",
@@ -66,19 +66,19 @@ def _columns() -> tuple[Column, ...]:
             width=200,
             stretch=2,
         ),
-        Column(
+        TableColumn(
             key="status",
             title=lambda: _("What will be done"),
-            text=lambda row: done_with(row.line),
+            text=lambda row: format_line_outcome(row.line),
             kind="pill",
-            tone=lambda row: _look(row.line)[0],
-            sign=lambda row: _look(row.line)[1],
+            tone=lambda row: _pill_style(row.line)[0],
+            sign=lambda row: _pill_style(row.line)[1],
             width=150,
         ),
-        Column(
+        TableColumn(
             key="detail",
             title=lambda: _("Detail"),
-            text=lambda row: _detail(row.line),
+            text=lambda row: _format_detail(row.line),
             kind="muted",
             width=220,
             stretch=5,
@@ -87,27 +87,31 @@ def _columns() -> tuple[Column, ...]:
     )
 
 
-def _detail(line: ImportLine) -> str:
-    """What there is to say of a line; of a new member, what the other columns do not show yet."""
+def _format_detail(line: ImportLine) -> str:
+    """Return a line's summary or, for a new member, the warnings and values not shown in other columns."""
     if not line.is_new or line.reasons:
         return line.summary
-    told = [each.after for each in line.differences if each.after and each.after not in f"{line.name} {line.place}"]
-    return " · ".join((*line.warnings, *told))
+    values = [
+        difference.after
+        for difference in line.differences
+        if difference.after and difference.after not in f"{line.name} {line.place}"
+    ]
+    return " · ".join((*line.warnings, *values))
 
 
-def _chip(line: ImportLine) -> str:
-    """Under which chip a line stands: a title or a total of the list is nobody who was refused."""
-    return _NOBODY if line.done and line.status is LineStatus.REFUSED else str(line.status)
+def _chip_key(line: ImportLine) -> str:
+    """Return the key of a line's filter chip. Headings and totals do not count as rejected."""
+    return _NON_MEMBER_CHIP if line.done and line.status is LineStatus.REFUSED else str(line.status)
 
 
-def _group(row: LineRow) -> tuple[int, str]:
-    """Under which heading a line stands: what asks for somebody comes first, what changes nothing last."""
+def _group_heading(row: ImportReviewRow) -> tuple[int, str]:
+    """Return the ``(rank, title)`` of a line's group. Lines that need attention rank first."""
     line = row.line
     if line.status is LineStatus.DOUBTFUL:
         return 0, _("To decide")
-    if _chip(line) == LineStatus.REFUSED:
+    if _chip_key(line) == LineStatus.REFUSED:
         return 1, _("To correct in the list")
-    is_named = line.may_be_member and bool(line.done)  # a title in capitals, or a firm of which nothing is known
+    is_named = line.may_be_member and bool(line.done)  # a heading in capitals, or a firm with only a name
     if is_named or line.is_held or (line.warnings and not line.done):
         return 2, _("To look at")
     if line.status is LineStatus.CHANGED:
@@ -115,14 +119,14 @@ def _group(row: LineRow) -> tuple[int, str]:
     return (4, _("New")) if line.status is LineStatus.NEW else (5, _("Nothing to do"))
 
 
-def done_with(line: ImportLine) -> str:
-    """The words of the pill: for a doubtful line, what was chosen."""
-    if line.is_asked:
+def format_line_outcome(line: ImportLine) -> str:
+    """Return the label of what the import will do with a line, given the user's choice."""
+    if line.needs_choice:
         return _("To be chosen")
-    if line.done or line.choice is Choice.SKIP:
+    if line.done or line.choice is MemberImportAction.SKIP:
         return line.done or _("Line left out")
     if line.status is LineStatus.DOUBTFUL:
-        return _("To be created") if line.choice is Choice.CREATE else _("To be merged")
+        return _("To be created") if line.choice is MemberImportAction.CREATE else _("To be merged")
     return {
         LineStatus.NEW: _("To be created"),
         LineStatus.CHANGED: _("To be changed"),
@@ -131,95 +135,105 @@ def done_with(line: ImportLine) -> str:
     }[line.status]
 
 
-def _look(line: ImportLine) -> tuple[str, str]:
-    is_left = line.done or (line.choice is Choice.SKIP and line.status is not LineStatus.DOUBTFUL)
-    if line.status is LineStatus.DOUBTFUL and not line.is_asked:
-        chosen = {Choice.CREATE: LineStatus.NEW, Choice.MERGE: LineStatus.CHANGED, Choice.SKIP: LineStatus.UNCHANGED}
+def _pill_style(line: ImportLine) -> tuple[str, str]:
+    is_skipped = line.done or (line.choice is MemberImportAction.SKIP and line.status is not LineStatus.DOUBTFUL)
+    if line.status is LineStatus.DOUBTFUL and not line.needs_choice:
+        chosen = {
+            MemberImportAction.CREATE: LineStatus.NEW,
+            MemberImportAction.MERGE: LineStatus.CHANGED,
+            MemberImportAction.SKIP: LineStatus.UNCHANGED,
+        }
         return _TONES[chosen[line.choice]]
-    if line.warnings and line.is_written and not is_left:
+    if line.warnings and line.is_written and not is_skipped:
         return "warn", "part"
-    return _TONES[LineStatus.UNCHANGED if is_left else line.status]
+    return _TONES[LineStatus.UNCHANGED if is_skipped else line.status]
 
 
-def _kept_aside(report: ImportReport) -> str:
-    """Which columns have no field, and where they are given one."""
+def _format_unmapped_columns(report: ImportReport) -> str:
+    """Return a note that lists the columns kept as other information, or "" if there are none."""
     titles = [title for title, field in report.columns if field == BY_KEY[KEPT_AS_EXTRA].label]
-    named = ", ".join(titles[:_NAMED]) + ("…" if len(titles) > _NAMED else "")
-    said = _("Kept as other information: {columns} (to choose a field for them: “Columns”).", columns=named)
-    return said if titles else ""
+    named = ", ".join(titles[:_MAX_NAMES]) + ("…" if len(titles) > _MAX_NAMES else "")
+    message = _("Kept as other information: {columns} (to choose a field for them: “Columns”).", columns=named)
+    return message if titles else ""
 
 
 class ReviewStep(QWidget):
-    """Chips with counts, the lines, and what there is to say of the chosen one."""
+    """Show the imported lines, filter chips with counts, and the details of the current line."""
 
     choices_changed = Signal()
-    all_changed = Signal()  # by a choice: every line is to be read again
+    recheck_requested = Signal()  # a choice requires checking every line again
     dues_answered = Signal(bool)
-    deciding = Signal(int)  # a line, of which what becomes of it is to be read
+    line_decided = Signal(int)  # number of the line whose outcome must be recomputed
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.report: ImportReport | None = None
-        self._choices: dict[int, Choice] = {}
+        self._choices: dict[int, MemberImportAction] = {}
         self.notes = ResultStrip("info")
         self.chips = ChipBar(wraps=True)
         self.chips.add_state(ALL, _("All"), 0, checked=True)
         for status in LineStatus:
             self.chips.add_state(str(status), _(STATUS_LABELS[status]), 0)
-        self.chips.add_state(_NOBODY, _("Titles and totals"), 0)
-        self.model = RowsModel(_columns(), group=_group, parent=self)
-        self.view = RowsView(self.model, row_height=46, name=_("Lines of the file"))
-        self.panel = LinePanel()
-        self._aside = column(self.panel, spacing=10)
-        right = ScrollColumn(boxed(self._aside))
+        self.chips.add_state(_NON_MEMBER_CHIP, _("Titles and totals"), 0)
+        self.model = RowTableModel(_build_columns(), group=_group_heading, parent=self)
+        self.view = RowTableView(self.model, row_height=46, name=_("Lines of the file"))
+        self.panel = ImportLinePanel()
+        self._side_column = column(self.panel, spacing=10)
+        right = ScrollColumn(wrap_layout(self._side_column))
         right.setMinimumWidth(theme.current().px(260))
         right.setMaximumWidth(theme.current().px(376))
         self.question = DuesQuestion()
         self.question.answered.connect(self.dues_answered)
-        self._left = column((framed(self.view), 1), spacing=10)
-        self._aside.addWidget(self.notes)  # until it is known that the list has room for them
-        both = row((self._left, 2), line(vertical=True), (right, 1), spacing=14)
+        self._left = column((wrap_in_card(self.view), 1), spacing=10)
+        self._side_column.addWidget(self.notes)  # moved above the list if the window is tall enough
+        both = row((self._left, 2), divider_line(vertical=True), (right, 1), spacing=14)
         self.setLayout(column(self.chips, (both, 1), self.question, spacing=10, margins=(0, 8, 0, 0)))
         self.chips.chosen.connect(self._filter)
         self.view.current_changed.connect(self._show_line)
         self.panel.chosen.connect(self._choose)
-        self.view.activated_row.connect(self._enter)
+        self.view.activated_row.connect(self._on_row_activated)
         for card, keys in enumerate(_KEYS):
             for key in keys:
-                shortcut = QShortcut(QKeySequence(key), self, autoRepeat=False)  # held down, it would decide of all
-                shortcut.activated.connect(partial(self._decide, card))
+                # no auto-repeat: a held key would decide every line
+                shortcut = QShortcut(QKeySequence(key), self, autoRepeat=False)
+                shortcut.activated.connect(partial(self._choose_and_advance, card))
 
     def resizeEvent(self, event: QResizeEvent) -> None:
-        """On a low screen the list comes first: what is said of the whole file then stands beside it."""
+        """Give the list priority in a small window: move the notes beside it and hide optional columns."""
         super().resizeEvent(event)
-        is_low = self.window().height() < theme.current().px(LOW)
-        self.question.set_brief(is_low)
-        for key in ("line", "detail"):  # the panel beside tells both
-            self.view.layout_of_columns.set_shown(key, self.width() >= theme.current().px(_NARROW))
-        place = self._aside if is_low else self._left
-        if place.indexOf(self.notes) < 0:
-            is_said = not self.notes.isHidden()
-            place.insertWidget(0 if place is self._left else -1, self.notes)
-            self.notes.setVisible(is_said)
+        is_low = self.window().height() < theme.current().px(SHORT_WINDOW_HEIGHT)
+        self.question.set_compact(is_low)
+        for key in ("line", "detail"):  # the side panel also shows both
+            self.view.column_layout.set_shown(key, self.width() >= theme.current().px(_NARROW_WIDTH))
+        target_layout = self._side_column if is_low else self._left
+        if target_layout.indexOf(self.notes) < 0:
+            was_visible = not self.notes.isHidden()
+            target_layout.insertWidget(0 if target_layout is self._left else -1, self.notes)
+            self.notes.setVisible(was_visible)
 
     def show_report(
-        self, report: ImportReport, choices: Dictionary[int, Choice] | None = None, answer: bool | None = None
+        self,
+        report: ImportReport,
+        choices: Dictionary[int, MemberImportAction] | None = None,
+        answer: bool | None = None,
     ) -> None:
-        """Show what a file would do, the lines that ask for a look first.
+        """Show the import preview, with the lines that need attention first.
 
-        ``choices`` were made before, and ``answer`` given to the question about dues.
+        Args:
+            choices: Earlier decisions, by line number.
+            answer: Whether to record the dues payments, or None if not answered yet.
         """
         before = self.view.current_row()
         self.report, self._choices = report, dict(choices or {})
-        self.question.ask(report.question, answer)
-        notes = (*report.notes, *filter(None, [_kept_aside(report)]))
+        self.question.show_question(report.question, answer)
+        notes = (*report.notes, *filter(None, [_format_unmapped_columns(report)]))
         self.notes.set_result("info", notes[0] if notes else "", " ".join(notes[1:]))
-        counts = Counter(map(_chip, report.lines))
-        kinds = (*map(str, LineStatus), _NOBODY)
+        counts = Counter(map(_chip_key, report.lines))
+        kinds = (*map(str, LineStatus), _NON_MEMBER_CHIP)
         self.chips.set_counts({ALL: len(report.lines), **{kind: counts[kind] for kind in kinds}})
         for kind in kinds:
             self.chips.chip(kind).setVisible(counts[kind] > 0)
-        self.model.replace([LineRow(id=each.line, line=each) for each in report.lines])
+        self.model.replace([ImportReviewRow(id=import_line.line, line=import_line) for import_line in report.lines])
         self.chips.choose(ALL)
         if rows := self.model.shown_rows():
             self.view.select_id(rows[0].id)
@@ -227,68 +241,72 @@ class ReviewStep(QWidget):
                 self._show_line(rows[0])
 
     def take_focus(self) -> None:
-        """Begin with the question, when it waits for an answer."""
-        (self.question.buttons[True] if self.waits else self.view).setFocus()
+        """Focus the dues question if it is unanswered, otherwise the list."""
+        (self.question.buttons[True] if self.needs_dues_answer else self.view).setFocus()
 
     @property
-    def waits(self) -> bool:
-        """Whether the question about dues has no answer yet."""
+    def needs_dues_answer(self) -> bool:
+        """Return whether the dues question is shown and still unanswered."""
         return self.question.isVisibleTo(self) and self.question.is_open
 
-    def choices(self) -> Dictionary[int, Choice]:
-        """What the user decided of doubtful lines, by line."""
+    def choices(self) -> Dictionary[int, MemberImportAction]:
+        """Return the user's decisions, by line number."""
         return dict(self._choices)
 
-    def undecided(self) -> list[int]:
-        """The doubtful lines of which nobody chose what they are: they are not imported."""
-        return [each.id for each in self.model.rows if each.line.is_asked]
+    def list_undecided_lines(self) -> list[int]:
+        """Return the numbers of the doubtful lines without a decision, which will not be imported."""
+        return [review_row.id for review_row in self.model.rows if review_row.line.needs_choice]
 
-    def written_count(self) -> int:
-        """How many members the import creates or changes, as decided."""
-        return sum(1 for each in self.model.rows if each.line.is_written and not each.line.is_asked)
+    def count_members_to_import(self) -> int:
+        """Count the members that the import will create or change, given the current decisions."""
+        return sum(
+            1 for review_row in self.model.rows if review_row.line.is_written and not review_row.line.needs_choice
+        )
 
     def _filter(self, key: str) -> None:
-        self.model.set_filter("status", None if key == ALL else lambda row: _chip(row.line) == key)
+        self.model.set_filter("status", None if key == ALL else lambda row: _chip_key(row.line) == key)
 
-    def _show_line(self, row: LineRow | None) -> None:
+    def _show_line(self, row: ImportReviewRow | None) -> None:
         self.panel.show_line(row.line if row is not None else None)
 
-    def _choose(self, choice: Choice) -> None:
+    def _choose(self, choice: MemberImportAction) -> None:
         row = self.view.current_row()
-        if row is None or (row.line.choice is choice and not row.line.is_asked and not row.line.may_be_member):
+        if row is None or (row.line.choice is choice and not row.line.needs_choice and not row.line.may_be_member):
             return
         self._choices[row.id] = choice
-        if row.line.may_be_member:  # the lines below it may be others too
-            self.all_changed.emit()
+        if row.line.may_be_member:  # this may change how the following lines are read
+            self.recheck_requested.emit()
             return
-        self._replace(replace(row.line, choice=choice, compare=tuple, is_asked=False))
+        self._replace_line(replace(row.line, choice=choice, compare=tuple, needs_choice=False))
         self.choices_changed.emit()
-        self.deciding.emit(row.id)
+        self.line_decided.emit(row.id)
 
-    def _decide(self, card: int) -> None:
-        """A key decides of a line and goes to the next one that nobody decided of."""
-        if self.view.current_row() is None or card >= len(self.panel.offers):
+    def _choose_and_advance(self, card_index: int) -> None:
+        """Apply the option at ``card_index`` to the current line and select the next undecided line."""
+        if self.view.current_row() is None or card_index >= len(self.panel.choices):
             return
-        self._choose(self.panel.offers[card])
-        if following := next((each for each in self.model.shown_rows() if each.line.is_asked), None):
+        self._choose(self.panel.choices[card_index])
+        if following := next(
+            (review_row for review_row in self.model.shown_rows() if review_row.line.needs_choice), None
+        ):
             self.view.select_id(following.id)
 
-    def _enter(self, row: LineRow) -> None:
-        """Entrée takes the first card of a line that is asked about; elsewhere it goes to the question that waits."""
-        if row.line.is_asked:
-            self._decide(0)
+    def _on_row_activated(self, row: ImportReviewRow) -> None:
+        """Apply the first option to an undecided line. Otherwise focus the pending dues question, if any."""
+        if row.line.needs_choice:
+            self._choose_and_advance(0)
         else:
             self.take_focus()
 
-    def show_decided(self, line: ImportLine) -> None:
-        """Show what becomes of a line, unless the user chose otherwise meanwhile."""
+    def show_decided_line(self, line: ImportLine) -> None:
+        """Show the recomputed outcome of a line, unless the user has changed the choice meanwhile."""
         if self._choices.get(line.line) is line.choice:
-            self._replace(line)
+            self._replace_line(line)
 
-    def _replace(self, line: ImportLine) -> None:
+    def _replace_line(self, line: ImportLine) -> None:
         current = self.view.current_row()
-        changed = LineRow(id=line.line, line=line)
-        self.model.replace([changed if each.id == changed.id else each for each in self.model.rows])
+        changed = ImportReviewRow(id=line.line, line=line)
+        self.model.replace([changed if review_row.id == changed.id else review_row for review_row in self.model.rows])
         if current is not None:
             self.view.select_id(current.id)
             if current.id == changed.id:
@@ -296,7 +314,7 @@ class ReviewStep(QWidget):
 
 
 class DuesQuestion(Panel):
-    """Asks once whether what a list says was paid becomes payments: Entrée or Suppr; the answer can be changed."""
+    """Ask whether dues marked as paid in the file become payments. Enter accepts, Delete declines."""
 
     answered = Signal(bool)
 
@@ -309,30 +327,30 @@ class DuesQuestion(Panel):
             False: button(_("Do not record them"), "quiet", on=lambda: self.answered.emit(False)),
         }
         self._caps = {True: KeyCap("Return"), False: KeyCap("Delete")}
-        parts = [part for answer, made in self.buttons.items() for part in (made, self._caps[answer])]
+        parts = [part for answer, answer_button in self.buttons.items() for part in (answer_button, self._caps[answer])]
         self.source = label("", "small", wrap=True)
         self.add(row((column(self.text, self.source, spacing=2), 1), *parts))
 
-    def set_brief(self, is_brief: bool) -> None:
-        """On a low screen the question stands alone, and where it was read is in its tooltip."""
-        self.source.setVisible(not is_brief)
-        if (made := self.layout()) is not None:
-            made.setContentsMargins(*(theme.current().px(each) for each in (14, 4 if is_brief else 10) * 2))
+    def set_compact(self, is_compact: bool) -> None:
+        """Hide the explanation and reduce the margins, for a short window. The tooltip keeps the explanation."""
+        self.source.setVisible(not is_compact)
+        if (layout := self.layout()) is not None:
+            layout.setContentsMargins(*(theme.current().px(margin) for margin in (14, 4 if is_compact else 10) * 2))
 
-    def ask(self, question: str, answer: bool | None) -> None:
-        """Show the question, or what was answered and the other answer; nothing without a question."""
+    def show_question(self, question: str, answer: bool | None) -> None:
+        """Show the question, or the given answer with a button to reverse it. An empty question hides the panel."""
         self.is_open = answer is None
-        told = {
+        text_by_answer = {
             None: question,
             True: _("What the list says was paid is recorded with the import."),
             False: _("What the list says was paid stays written on the records."),
         }
-        self.text.setText(told[answer].partition("\n")[0])
+        self.text.setText(text_by_answer[answer].partition("\n")[0])
         self.source.setText(question.partition("\n")[2])
         self.setToolTip(self.source.text())
-        for each, made in self.buttons.items():
-            made.setVisible(each is not answer)
-            self._caps[each].setVisible(self.is_open)
+        for value, answer_button in self.buttons.items():
+            answer_button.setVisible(value is not answer)
+            self._caps[value].setVisible(self.is_open)
         self.setVisible(bool(question))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:

@@ -1,4 +1,4 @@
-"""One member beside the list: who it is, how to reach it, who speaks for it, what it owes, what happened."""
+"""Show one member beside the list: identity, contact details, contacts, dues and history."""
 
 from __future__ import annotations
 
@@ -10,293 +10,329 @@ from PySide6.QtCore import QEvent, QObject, QPoint, Qt, Signal
 from PySide6.QtGui import QGuiApplication, QKeyEvent
 from PySide6.QtWidgets import QBoxLayout, QSizePolicy, QWidget
 
-from secretariat.base import formats
-from secretariat.base.i18n import _, pgettext
-from secretariat.directory.places import OwnFields
-from secretariat.directory.rows import AttendedRow, JournalLine, MemberSheet, WholeRecord
+from secretariat.core import formatting
+from secretariat.core.i18n import _, pgettext
 from secretariat.members.rows import ContactRow, MemberDetail
 from secretariat.members.rules import PartyKind
+from secretariat.overview.routes import CustomFieldsRoute
+from secretariat.overview.rows import AttendedRow, FullMemberRecord, JournalLine, MemberOverview
 from secretariat.ui import theme
+from secretariat.ui.charters.signatory_panels import MemberCharters
 from secretariat.ui.draw import PillSpec
-from secretariat.ui.members import words
-from secretariat.ui.members.entries import (
-    attended_entry,
-    contact_entry,
-    due_entry,
-    journal_entry,
-    latest,
-    told,
-    written_entry,
+from secretariat.ui.members import display_text
+from secretariat.ui.members.inspector_entries import (
+    add_delivery_status,
+    build_attendance_entry,
+    build_contact_entry,
+    build_due_entry,
+    build_history_entry,
+    build_message_entry,
+    select_recent_history,
 )
-from secretariat.ui.members.identity import Identity
-from secretariat.ui.members.record_parts import FieldValues, PhoneOffer, Unfinished
-from secretariat.ui.members.setting import Setting, first_setting
-from secretariat.ui.notes.composer import Composer
-from secretariat.ui.notes.journal_pane import JournalPane
-from secretariat.ui.notes.pinned import PinnedBox
-from secretariat.ui.notes.tasks import TaskList, ask_task
-from secretariat.ui.pledges.signatory import MemberPledges
+from secretariat.ui.members.inspector_header import MemberHeader
+from secretariat.ui.members.inspector_widgets import FieldValues, MemberDraftList, PhoneSuggestionPanel
+from secretariat.ui.members.page_data import MemberPageSettings, build_default_page_settings
+from secretariat.ui.notes.note_composer import NoteComposer
+from secretariat.ui.notes.pinned_note_box import PinnedNoteBox
+from secretariat.ui.notes.task_list import TaskList, open_task_editor
+from secretariat.ui.notes.timeline_pane import JournalPane
 from secretariat.ui.theme import set_prop
-from secretariat.ui.widgets.basics import boxed, button, column, fill, icon_button, label, line, named, row
-from secretariat.ui.widgets.lines import EntryList, Fact, PillFlow
-from secretariat.ui.widgets.panels import Inspector, Section
+from secretariat.ui.widgets.basic_controls import (
+    button,
+    column,
+    divider_line,
+    fill_layout,
+    icon_button,
+    label,
+    row,
+    with_accessible_name,
+    wrap_layout,
+)
+from secretariat.ui.widgets.inspector_items import EntryList, FactButton, PillFlow
+from secretariat.ui.widgets.panels import Inspector, SidePanelSection
 
 if TYPE_CHECKING:
     from secretariat.ui.members.page import MembersPage
 
-WIDTH, WIDE_WIDTH, _ANY = 376, 440, 16_777_215
-_LEFT, _LOW = 332, 520  # of an enlarged record: its first column, and the height below which the strip gives way
-_DUES_SHOWN, _ATTENDED_SHOWN, _DOMAINS_SHOWN, _WRITTEN_SHOWN, _TASKS_SHOWN = 3, 4, 3, 4, 6
+WIDTH, WIDE_WIDTH, _UNLIMITED_SIZE = 376, 440, 16_777_215
+_LEFT_COLUMN_WIDTH, _LOW_HEIGHT = 332, 520  # below this height the journal's strip is hidden
+_DUES_SHOWN, _ATTENDED_SHOWN, _DOMAINS_SHOWN, _MESSAGES_SHOWN, _TASKS_SHOWN = 3, 4, 3, 4, 6
 
 
 class MemberInspector(Inspector):
-    """Built once; ``set_record`` changes its words. What it asks for is done by the page.
+    """Show a member and emit signals for the page to act on. ``set_record`` updates the widgets in place.
 
-    Enlarged, the same parts stand at the left, and the composer goes above the whole journal.
+    When enlarged, the sections move to the left, and the note composer and full history fill the right.
     """
 
-    edit_asked = Signal()
-    email_asked = Signal()
+    edit_requested = Signal()
+    email_requested = Signal()
     address_clicked = Signal()
-    payment_asked = Signal()
-    menu_asked = Signal(QPoint)
-    contact_asked = Signal(object)
-    add_contact_asked = Signal()
-    occasion_asked = Signal(object)
-    message_asked = Signal(object)
-    written_asked = Signal()
-    line_asked = Signal(object)
-    phone_asked = Signal()
-    back_asked = Signal()
-    journal_made = Signal(object)
+    payment_requested = Signal()
+    menu_requested = Signal(QPoint)
+    contact_requested = Signal(object)
+    add_contact_requested = Signal()
+    occasion_requested = Signal(object)
+    message_requested = Signal(object)
+    all_messages_requested = Signal()
+    line_requested = Signal(object)
+    save_phone_requested = Signal()
+    back_requested = Signal()
+    journal_created = Signal(object)
     copied = Signal(str)
 
     def __init__(self, page: MembersPage) -> None:
         super().__init__(WIDTH)
         self._page, self._can_write, self.is_large = page, not page.app.store.is_read_only, False
         self.panel.head.setContentsMargins(12, 2, 12, 2)
-        self.record: WholeRecord | None = None
-        self.setting: Setting = first_setting()
+        self.record: FullMemberRecord | None = None
+        self.setting: MemberPageSettings = build_default_page_settings()
         self._contacts: tuple[ContactRow, ...] = ()
         self._attended: tuple[AttendedRow, ...] = ()
         self._latest: Sequence[JournalLine] = ()
-        self._narrow: list[QWidget] = []  # what the journal says once the record is enlarged
+        self._narrow_only_sections: list[QWidget] = []  # replaced by the journal when enlarged
         self._build_identity()
-        self._build_facts()
+        self._build_contact_details()
         self._build_people()
-        self._build_past()
+        self._build_activity_sections()
         self.panel.body.add(None)
-        self._build_sides()
+        self._build_columns()
 
     # Building
 
-    def _add(self, section: Section) -> QWidget:
-        """A part with its hairline, which are hidden together."""
-        part = boxed(column(line(), section, spacing=0))
+    def _add_section(self, section: SidePanelSection) -> QWidget:
+        """Add a section with its separator line, and return the widget that holds both."""
+        part = wrap_layout(column(divider_line(), section, spacing=0))
         self.panel.add_section(part, rule=False)
         return part
 
     def _build_identity(self) -> None:
-        self.edit = button(_("Edit"), icon="edit", on=self.edit_asked.emit, compact=True, tip="F2")
-        self.email = button(pgettext("mail", "Write"), icon="mail", on=self.email_asked.emit, compact=True)
-        self.payment = button(_("Payment"), icon="euro", on=self.payment_asked.emit, compact=True)
+        self.edit = button(_("Edit"), icon="edit", on=self.edit_requested.emit, compact=True, tip="F2")
+        self.email = button(pgettext("mail", "Write"), icon="mail", on=self.email_requested.emit, compact=True)
+        self.payment = button(_("Payment"), icon="euro", on=self.payment_requested.emit, compact=True)
         self.payment.setEnabled(self._can_write)
         self.more = icon_button("more", _("More actions"), on=self._open_menu, kind="secondary", compact=True)
-        self.identity = Identity(self.edit, self.email, self.payment, self.more)
-        self.name, self.unfinished, self.box = self.identity.name, Unfinished(), PinnedBox(self._page)
-        self.phone = PhoneOffer(self.phone_asked.emit)
-        self._first = boxed(column(self.unfinished, self.box, self.phone, margins=(16, 0, 16, 10)))
+        self.identity = MemberHeader(self.edit, self.email, self.payment, self.more)
+        self.name, self.unfinished, self.pinned_box = self.identity.name, MemberDraftList(), PinnedNoteBox(self._page)
+        self.phone = PhoneSuggestionPanel(self.save_phone_requested.emit)
+        self._first = wrap_layout(column(self.unfinished, self.pinned_box, self.phone, margins=(16, 0, 16, 10)))
         self.tasks = TaskList(self._page, most=_TASKS_SHOWN)
-        self._to_do = Section(_("To do"), link=_("Add") if self._can_write else "", icon="plus", on_link=self._add_task)
+        self._to_do = SidePanelSection(
+            _("To do"), link=_("Add") if self._can_write else "", icon="plus", on_link=self._add_task
+        )
         self._to_do.add(self.tasks)
         self._to_do.content.setContentsMargins(16, 0, 16, 10)
         self.panel.body.add(self.identity, self._first, self._to_do)
         self._to_do.hide()
-        self.box.hide()
+        self.pinned_box.hide()
 
-    def _build_sides(self) -> None:
-        self.composer, self._band = Composer(self._page.context), column(spacing=0)
-        self._around = row(self.composer)
-        self._rule, self._right = line(), column(self._around, spacing=8)
-        self._sides = QBoxLayout(QBoxLayout.Direction.TopToBottom)
-        whole = self.panel.layout()
-        assert isinstance(whole, QBoxLayout)
-        whole.removeWidget(self.panel.scroller)
-        whole.insertLayout(1, self._band)
-        whole.insertLayout(2, self._sides, 1)
-        fill(self._sides, (self.panel.scroller, 1), self._rule, self._right)
-        self._under_band = line()
+    def _build_columns(self) -> None:
+        self.composer, self._band = NoteComposer(self._page.context), column(spacing=0)
+        self._composer_row = row(self.composer)
+        self._rule, self._right = divider_line(), column(self._composer_row, spacing=8)
+        self._columns_layout = QBoxLayout(QBoxLayout.Direction.TopToBottom)
+        panel_layout = self.panel.layout()
+        assert isinstance(panel_layout, QBoxLayout)
+        panel_layout.removeWidget(self.panel.scroller)
+        panel_layout.insertLayout(1, self._band)
+        panel_layout.insertLayout(2, self._columns_layout, 1)
+        fill_layout(self._columns_layout, (self.panel.scroller, 1), self._rule, self._right)
+        self._under_band = divider_line()
         self._band.addWidget(self._under_band)
         self._under_band.hide()
-        named(self.panel, _("Record of the member")).setFocusPolicy(Qt.FocusPolicy.ClickFocus)
+        with_accessible_name(self.panel, _("Record of the member")).setFocusPolicy(Qt.FocusPolicy.ClickFocus)
         self.panel.installEventFilter(self)
 
     @cached_property
     def journal(self) -> JournalPane:
-        """Built when the record is first enlarged."""
-        made = JournalPane()
-        self._right.addWidget(made, 1)
-        self.journal_made.emit(made)
-        return made
+        """Return the history pane, which is built when the inspector is first enlarged."""
+        pane = JournalPane()
+        self._right.addWidget(pane, 1)
+        self.journal_created.emit(pane)
+        return pane
 
-    def _build_facts(self) -> None:
-        self._address, self._phone, self._website = Fact("pin"), Fact("phone"), Fact("globe")
-        self._mail, self._identifier, self._represents = Fact("mail"), Fact("building"), Fact("people")
+    def _build_contact_details(self) -> None:
+        self._address, self._phone, self._website = FactButton("pin"), FactButton("phone"), FactButton("globe")
+        self._mail, self._identifier, self._represents = (
+            FactButton("mail"),
+            FactButton("building"),
+            FactButton("people"),
+        )
         for fact in (self._address, self._phone, self.identity.phone, self._identifier, self._website):
-            fact.clicked.connect(self._copy(fact))
+            fact.clicked.connect(self._build_copy_handler(fact))
         self._mail.clicked.connect(lambda _checked=False: self.address_clicked.emit())
-        section = Section(_("Contact details"))
-        self._nothing = label(_("No address, phone or e-mail yet."), "small")
+        section = SidePanelSection(_("Contact details"))
+        self._no_details = label(_("No address, phone or e-mail yet."), "small")
         self._phone.setSizePolicy(QSizePolicy.Policy.Minimum, QSizePolicy.Policy.Fixed)
-        self._both = row(self._phone, (self._website, 1), spacing=20)
+        self._phone_website_row = row(self._phone, (self._website, 1), spacing=20)
         section.content.setSpacing(4)
-        section.add(self._address, self._both, self._mail, self._identifier, self._represents, self._nothing)
-        self._add(section)
+        section.add(
+            self._address, self._phone_website_row, self._mail, self._identifier, self._represents, self._no_details
+        )
+        self._add_section(section)
 
     def _build_people(self) -> None:
         self._people = EntryList()
         self._no_contact = label(_("Nobody yet."), "small")
-        contacts = Section(_("Contacts"), link=_("Add"), icon="plus", on_link=self.add_contact_asked.emit)
+        contacts = SidePanelSection(_("Contacts"), link=_("Add"), icon="plus", on_link=self.add_contact_requested.emit)
         contacts.add(self._people, self._no_contact)
-        self.contacts_section = self._add(contacts)
+        self.contacts_section = self._add_section(contacts)
         self.history, self._no_history = EntryList(), label(_("Nothing yet."), "small")
-        history = Section(_("History"), link=_("See all"), on_link=self.enlarge_asked.emit)
+        history = SidePanelSection(_("History"), link=_("See all"), on_link=self.enlarge_requested.emit)
         history.add(self.history, self._no_history)
-        self._narrow.append(self._add(history))
+        self._narrow_only_sections.append(self._add_section(history))
         self.fields = FieldValues()
-        fields = Section(_("Your fields"), link=_("Choose"), on_link=lambda: self._page.context.go_to(OwnFields()))
+        fields = SidePanelSection(
+            _("Your fields"), link=_("Choose"), on_link=lambda: self._page.context.go_to(CustomFieldsRoute())
+        )
         fields.add(self.fields)
-        self._fields_part = self._add(fields)
-        self._domains, domains = PillFlow(), Section(_("Domains of competence"))
+        self._fields_part = self._add_section(fields)
+        self._domains, domains = PillFlow(), SidePanelSection(_("Domains of competence"))
         domains.add(self._domains)
-        self._domains_section = self._add(domains)
+        self._domains_section = self._add_section(domains)
 
-    def _build_past(self) -> None:
+    def _build_activity_sections(self) -> None:
         self._dues = EntryList(4)
         self._no_due = label(_("No dues called yet."), "small")
-        dues = Section(_("Dues"), link=_("Payment") if self._can_write else "", on_link=self.payment_asked.emit)
+        dues = SidePanelSection(
+            _("Dues"), link=_("Payment") if self._can_write else "", on_link=self.payment_requested.emit
+        )
         dues.add(self._dues, self._no_due)
-        self._add(dues)
-        self.pledges = MemberPledges(self, self._page.context)
-        self.panel.add_section(self.pledges, rule=False)
+        self._add_section(dues)
+        self.charters = MemberCharters(self, self._page.context)
+        self.panel.add_section(self.charters, rule=False)
         self._occasions = EntryList()
         self._no_occasion = label(_("No event or meeting yet."), "small")
-        self._written = EntryList()
-        self._nothing_written = label(_("Nothing has been written yet."), "small")
-        self.all_written = button(_("See all"), "link", on=self.written_asked.emit, compact=True)
-        mail = Section(_("Mail"), link=_("Write…"), icon="edit", on_link=self.email_asked.emit)
-        mail.add(self._written, self._nothing_written, row(self.all_written, None))
-        self._narrow.append(self._add(mail))
-        occasions = Section(_("Meetings and events"))
+        self._messages = EntryList()
+        self._no_message = label(_("Nothing has been written yet."), "small")
+        self.all_messages_button = button(_("See all"), "link", on=self.all_messages_requested.emit, compact=True)
+        mail = SidePanelSection(_("Mail"), link=_("Write…"), icon="edit", on_link=self.email_requested.emit)
+        mail.add(self._messages, self._no_message, row(self.all_messages_button, None))
+        self._narrow_only_sections.append(self._add_section(mail))
+        occasions = SidePanelSection(_("Meetings and events"))
         occasions.add(self._occasions, self._no_occasion)
-        self._narrow.append(self._add(occasions))
+        self._narrow_only_sections.append(self._add_section(occasions))
 
     # Showing
 
     def set_large(self, is_large: bool) -> None:
-        """Stand beside the list, or in two columns with the journal."""
+        """Switch between the narrow side panel and the two-column layout with the full history."""
         self.is_large = is_large
         (self._band if is_large else self.panel.body.content).insertWidget(0, self.identity)
-        self.identity.lower()  # the first of its new siblings: screen readers go by their order
+        self.identity.lower()  # make it the first sibling: screen readers follow that order
         self.identity.set_large(is_large)
-        self._sides.setDirection(QBoxLayout.Direction.LeftToRight if is_large else QBoxLayout.Direction.TopToBottom)
-        self._sides.setStretch(0, int(not is_large))
-        self._sides.setStretch(2, int(is_large))
+        self._columns_layout.setDirection(
+            QBoxLayout.Direction.LeftToRight if is_large else QBoxLayout.Direction.TopToBottom
+        )
+        self._columns_layout.setStretch(0, int(not is_large))
+        self._columns_layout.setStretch(2, int(is_large))
         set_prop(self._rule, line="v" if is_large else "h")
-        self._rule.setMaximumSize(*((1, _ANY) if is_large else (_ANY, 1)))
-        self.panel.scroller.setMinimumWidth(theme.current().px(_LEFT) if is_large else 0)
-        self.panel.scroller.setMaximumWidth(theme.current().px(_LEFT) if is_large else _ANY)
+        self._rule.setMaximumSize(*((1, _UNLIMITED_SIZE) if is_large else (_UNLIMITED_SIZE, 1)))
+        self.panel.scroller.setMinimumWidth(theme.current().px(_LEFT_COLUMN_WIDTH) if is_large else 0)
+        self.panel.scroller.setMaximumWidth(theme.current().px(_LEFT_COLUMN_WIDTH) if is_large else _UNLIMITED_SIZE)
         self.panel.body.content.setContentsMargins(0, 12 * is_large, 0, 0)
         self._right.setContentsMargins(*(12 * is_large,) * 4)
-        self._around.setContentsMargins(6 * is_large, 0, 6 * is_large, 0)
-        self._both.setDirection(QBoxLayout.Direction.TopToBottom if is_large else QBoxLayout.Direction.LeftToRight)
-        self._both.setSpacing(4 if is_large else 20)
+        self._composer_row.setContentsMargins(6 * is_large, 0, 6 * is_large, 0)
+        self._phone_website_row.setDirection(
+            QBoxLayout.Direction.TopToBottom if is_large else QBoxLayout.Direction.LeftToRight
+        )
+        self._phone_website_row.setSpacing(4 if is_large else 20)
         self.composer.set_large(is_large)
-        self.journal.set_low(self.height() < theme.current().px(_LOW))
+        self.journal.set_compact(self.height() < theme.current().px(_LOW_HEIGHT))
         for part in (self._under_band, self._to_do, self.journal):
             part.setVisible(is_large)
-        for told_there in self._narrow:
-            told_there.setVisible(not is_large)
+        for section in self._narrow_only_sections:
+            section.setVisible(not is_large)
         if self.record is not None:
             self.set_record(self.record, self.setting)
 
-    def set_record(self, record: WholeRecord, setting: Setting) -> None:
-        """Show a member; the place of the scroll stays."""
-        sheet, detail, today = record.sheet, record.sheet.detail, setting.today
-        if self.record is None or self.record.sheet.detail.id != detail.id:
-            self.tasks.begin_again()
-            self.box.tasks.begin_again()
+    def set_record(self, record: FullMemberRecord, setting: MemberPageSettings) -> None:
+        """Show a member, keeping the scroll position."""
+        member, detail, today = record.overview, record.overview.detail, setting.today
+        if self.record is None or self.record.overview.detail.id != detail.id:
+            self.tasks.reset()
+            self.pinned_box.tasks.reset()
         self.record, self.setting = record, setting
         self._contacts = tuple(contact for contact in detail.contacts if contact.is_present(today))
         self.composer.set_party(detail.id, detail.name, is_archived=detail.is_archived)
         self.composer.set_contacts(self._contacts)
-        self.identity.set_sheet(sheet, is_large=self.is_large)
-        self.box.set_record(record, today, is_large=self.is_large)
-        self.phone.offer(record.new_phone if self.composer.is_open else None)
-        self._show_facts(sheet)
+        self.identity.set_member(member, is_large=self.is_large)
+        self.pinned_box.set_record(record, today, is_large=self.is_large)
+        self.phone.set_suggestion(record.new_phone if self.composer.is_writable else None)
+        self._show_contact_details(member)
         self.contacts_section.setVisible(detail.kind is PartyKind.ORGANISATION)
-        self._people.set_entries([contact_entry(contact, today) for contact in self._contacts])
-        for at, each in enumerate(self._people.lines()):
-            _answer(each, self._contact_call(at))
+        self._people.set_entries([build_contact_entry(contact, today) for contact in self._contacts])
+        for index, entry_widget in enumerate(self._people.lines()):
+            _connect_click_once(entry_widget, self._build_contact_handler(index))
         self._no_contact.setVisible(not self._contacts)
-        self.fields.set_values(detail.beside)
-        self._fields_part.setVisible(self.is_large or bool(detail.beside))
+        self.fields.set_values(detail.extra_texts)
+        self._fields_part.setVisible(self.is_large or bool(detail.extra_texts))
         self._show_domains(detail)
-        self._dues.set_entries([due_entry(due, setting) for due in sheet.dues[:_DUES_SHOWN]])
-        for each in self._dues.lines():
-            _answer(each, self.payment_asked.emit)
-        self._no_due.setVisible(not sheet.dues)
-        self.pledges.show_party(detail.id)
+        self._dues.set_entries([build_due_entry(due, setting) for due in member.dues[:_DUES_SHOWN]])
+        for entry_widget in self._dues.lines():
+            _connect_click_once(entry_widget, self.payment_requested.emit)
+        self._no_due.setVisible(not member.dues)
+        self.charters.show_party(detail.id)
         if self.is_large:
             self.tasks.set_tasks(record.tasks)
-            self.journal.set_journal(detail.id, told(record.journal, setting), today, is_open=self.composer.is_open)
+            self.journal.set_journal(
+                detail.id, add_delivery_status(record.journal, setting), today, is_open=self.composer.is_writable
+            )
         else:
-            self._show_past(record)
+            self._show_recent_activity(record)
 
-    def _show_past(self, record: WholeRecord) -> None:
-        sheet, today = record.sheet, self.setting.today
-        self._latest = told(latest(record), self.setting)
-        self.history.set_entries([journal_entry(each, today) for each in self._latest])
-        for at, each in enumerate(self.history.lines()):
-            _answer(each, partial(self._ask_line, at))
+    def _show_recent_activity(self, record: FullMemberRecord) -> None:
+        member, today = record.overview, self.setting.today
+        self._latest = add_delivery_status(select_recent_history(record), self.setting)
+        self.history.set_entries([build_history_entry(journal_line, today) for journal_line in self._latest])
+        for index, entry_widget in enumerate(self.history.lines()):
+            _connect_click_once(entry_widget, partial(self._on_history_line_clicked, index))
         self._no_history.setVisible(not self._latest)
-        self._written.set_entries([written_entry(each, self.setting) for each in sheet.written[:_WRITTEN_SHOWN]])
-        for at, each in enumerate(self._written.lines()):
-            _answer(each, partial(self._ask_message, at))
-        self._nothing_written.setVisible(not sheet.written)
-        self.all_written.setVisible(len(sheet.written) > _WRITTEN_SHOWN)
-        self._attended = sheet.attended[:_ATTENDED_SHOWN]
-        self._occasions.set_entries([attended_entry(each, sheet.detail.name, today) for each in self._attended])
-        for at, each in enumerate(self._occasions.lines()):
-            _answer(each, self._occasion_call(at))
+        self._messages.set_entries(
+            [build_message_entry(message, self.setting) for message in member.messages[:_MESSAGES_SHOWN]]
+        )
+        for index, entry_widget in enumerate(self._messages.lines()):
+            _connect_click_once(entry_widget, partial(self._on_message_clicked, index))
+        self._no_message.setVisible(not member.messages)
+        self.all_messages_button.setVisible(len(member.messages) > _MESSAGES_SHOWN)
+        self._attended = member.attended[:_ATTENDED_SHOWN]
+        self._occasions.set_entries(
+            [build_attendance_entry(attendance, member.detail.name, today) for attendance in self._attended]
+        )
+        for index, entry_widget in enumerate(self._occasions.lines()):
+            _connect_click_once(entry_widget, self._build_occasion_handler(index))
         self._no_occasion.setVisible(not self._attended)
 
-    def _show_facts(self, sheet: MemberSheet) -> None:
-        detail = sheet.detail
+    def _show_contact_details(self, member: MemberOverview) -> None:
+        detail = member.detail
         copy = _("Click to copy")
         street = ", ".join(part for part in (detail.building, detail.street, detail.locality) if part)
         town = f"{detail.postcode} {detail.city}".strip()
-        place = words.departement_words(detail.departement) if detail.departement else ""
-        second = " · ".join(part for part in (town, place) if part)
+        departement = display_text.format_departement(detail.departement) if detail.departement else ""
+        second = " · ".join(part for part in (town, departement) if part)
         self._address.set_fact(street or second, second if street else "", hint=copy)
         phone = detail.phone or detail.mobile
-        self._show_phone(formats.phone(phone) if phone else "")
+        self._show_phone(formatting.format_phone(phone) if phone else "")
         self._website.set_fact(detail.website.removeprefix("https://").removeprefix("http://").rstrip("/"), hint=copy)
         self._mail.set_fact(detail.email, hint=_("Click to write"))
         identifier = ""
         if detail.siret:
-            identifier = f"SIRET{formats.NO_BREAK}{formats.siret(detail.siret)}"
+            identifier = f"SIRET{formatting.NO_BREAK}{formatting.format_siret(detail.siret)}"
         elif detail.ridet:
-            identifier = f"RIDET{formats.NO_BREAK}{formats.ridet(detail.ridet)}"
-        jobs = words.employees_text(sheet.headcount) if sheet.headcount is not None and not self.is_large else ""
+            identifier = f"RIDET{formatting.NO_BREAK}{formatting.format_ridet(detail.ridet)}"
+        jobs = (
+            display_text.format_employee_count(member.headcount)
+            if member.headcount is not None and not self.is_large
+            else ""
+        )
         self._identifier.set_fact("  ·  ".join(part for part in (identifier, jobs) if part), hint=copy)
         represented = ", ".join(contact.name for contact in detail.represents if contact.is_present(self.setting.today))
         self._represents.set_fact(represented, hint=copy)
-        self._nothing.setVisible(not (street or second or phone or detail.website or detail.email or identifier))
+        self._no_details.setVisible(not (street or second or phone or detail.website or detail.email or identifier))
 
     def _show_phone(self, number: str) -> None:
-        """Under the name where the panel is so low that the contact details are out of sight."""
-        is_above = self.panel.height() < theme.current().px(_LOW) and not self.is_large
+        """Show the phone number in the contact details, or in the header if the panel is too short for them."""
+        is_above = self.panel.height() < theme.current().px(_LOW_HEIGHT) and not self.is_large
         for fact, is_shown in ((self.identity.phone, is_above), (self._phone, not is_above)):
             fact.set_fact(number if is_shown else "", hint=_("Click to copy"))
 
@@ -304,14 +340,14 @@ class MemberInspector(Inspector):
         pills = [PillSpec(text=name) for name in detail.domains[:_DOMAINS_SHOWN]]
         rest = detail.domains[_DOMAINS_SHOWN:]
         if rest:
-            pills.append(PillSpec(text=f"+{formats.NO_BREAK}{len(rest)}"))
+            pills.append(PillSpec(text=f"+{formatting.NO_BREAK}{len(rest)}"))
         self._domains.set_pills(pills)
         self._domains.setToolTip(", ".join(detail.domains))
         self._domains_section.setVisible(bool(pills))
 
-    # Asking
+    # Event handlers
 
-    def _copy(self, fact: Fact) -> Callable[[], None]:
+    def _build_copy_handler(self, fact: FactButton) -> Callable[[], None]:
         def copy() -> None:
             text = fact.accessibleName()
             QGuiApplication.clipboard().setText(text)
@@ -319,46 +355,46 @@ class MemberInspector(Inspector):
 
         return copy
 
-    def _contact_call(self, at: int) -> Callable[[], None]:
-        return lambda: self.contact_asked.emit(self._contacts[at]) if at < len(self._contacts) else None
+    def _build_contact_handler(self, index: int) -> Callable[[], None]:
+        return lambda: self.contact_requested.emit(self._contacts[index]) if index < len(self._contacts) else None
 
-    def _occasion_call(self, at: int) -> Callable[[], None]:
-        return lambda: self.occasion_asked.emit(self._attended[at]) if at < len(self._attended) else None
+    def _build_occasion_handler(self, index: int) -> Callable[[], None]:
+        return lambda: self.occasion_requested.emit(self._attended[index]) if index < len(self._attended) else None
 
-    def _ask_message(self, at: int) -> None:
+    def _on_message_clicked(self, index: int) -> None:
         if self.record is not None:
-            self.message_asked.emit(self.record.sheet.written[at])
+            self.message_requested.emit(self.record.overview.messages[index])
 
-    def _ask_line(self, at: int) -> None:
-        self.line_asked.emit(self._latest[at])
+    def _on_history_line_clicked(self, index: int) -> None:
+        self.line_requested.emit(self._latest[index])
 
     def _add_task(self) -> None:
         if self.record is not None:
-            ask_task(self._page, party=(self.record.sheet.detail.id, self.record.sheet.detail.name))
+            open_task_editor(self._page, party=(self.record.overview.detail.id, self.record.overview.detail.name))
 
     def eventFilter(self, _panel: QObject, event: QEvent) -> bool:
-        """Keys that no part of the record took: Échap comes back one step, the arrows go to another member."""
+        """Handle the panel's resizing and unhandled keys: Escape goes back, arrows select another member."""
         if event.type() == QEvent.Type.Resize and self.is_large:
-            self.journal.set_low(self.panel.height() < theme.current().px(_LOW))
+            self.journal.set_compact(self.panel.height() < theme.current().px(_LOW_HEIGHT))
         elif event.type() == QEvent.Type.Resize:
             self._show_phone(self._phone.text() or self.identity.phone.text())
         if event.type() != QEvent.Type.KeyPress or not isinstance(event, QKeyEvent):
             return False
         is_typing = self.composer.isAncestorOf(self.window().focusWidget() or self)
         if event.key() == Qt.Key.Key_Escape and (self.is_large or is_typing):
-            self.back_asked.emit()
+            self.back_requested.emit()
         elif event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down) and self.panel.hasFocus():
-            (self.previous_asked if event.key() == Qt.Key.Key_Up else self.next_asked).emit()
+            (self.previous_requested if event.key() == Qt.Key.Key_Up else self.next_requested).emit()
         else:
             return False
         return True
 
     def _open_menu(self) -> None:
-        self.menu_asked.emit(self.more.mapToGlobal(QPoint(0, self.more.height() + 4)))
+        self.menu_requested.emit(self.more.mapToGlobal(QPoint(0, self.more.height() + 4)))
 
 
-def _answer(line: QWidget, call: Callable[[], object]) -> None:
-    """Make a reused line answer its click; once is enough, since the call looks its record up."""
+def _connect_click_once(line: QWidget, call: Callable[[], object]) -> None:
+    """Connect the click of a reused line only once, since the callback looks up the current record."""
     if not line.property("answers"):
         line.setProperty("answers", True)
         line.clicked.connect(lambda _checked=False: call())  # type: ignore[attr-defined]

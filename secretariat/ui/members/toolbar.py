@@ -1,4 +1,4 @@
-"""The bar above the list: search, state chips with their numbers, field chips, columns, and the primary action."""
+"""Provide the toolbar of the member list: search, filter chips, column chooser and New button."""
 
 from __future__ import annotations
 
@@ -9,47 +9,51 @@ from PySide6.QtGui import QAction, QResizeEvent
 from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
 
 from secretariat.association.rules import Territory
-from secretariat.base.i18n import _, ngettext
-from secretariat.directory.criteria import ALL, CANDIDATES, FORMER
+from secretariat.core.i18n import _, ngettext
+from secretariat.overview.criteria import ALL, CANDIDATES, FORMER
 from secretariat.ui import theme
-from secretariat.ui.members.filters import STATES, FieldFilter, state_word
-from secretariat.ui.widgets.basics import button, icon_button, line
-from secretariat.ui.widgets.chips import Chip, ChipBar
-from secretariat.ui.widgets.fields import SearchField
+from secretariat.ui.members.filters import STATES, FieldFilter, format_state_chip
+from secretariat.ui.widgets.basic_controls import button, divider_line, icon_button
+from secretariat.ui.widgets.filter_chips import Chip, ChipBar
+from secretariat.ui.widgets.form_fields import SearchField
+from secretariat.ui.widgets.literal_text_controls import PlainMenu
 from secretariat.ui.widgets.panels import Toolbar
-from secretariat.ui.widgets.plain import PlainMenu
 
-_OWN_CHIPS = ("departement", "college")
-_LONGEST = 22
-# What gives way first when the window is narrow; its choices then stand in « Filtres ».
-_GIVES_WAY = (FORMER, "college", "departement", CANDIDATES)
+_DEDICATED_CHIPS = ("departement", "college")
+_MAX_CHIP_LENGTH = 22
+# Order in which chips are hidden in a narrow window; their choices move to the « Filtres » menu.
+_HIDE_ORDER = (FORMER, "college", "departement", CANDIDATES)
 
 
 class MembersToolbar(Toolbar):
-    """``state_chosen`` gives the key of a state chip; ``field_chosen`` a filter's key and value ("" takes it away)."""
+    """Show the search field and the filters of the member list.
+
+    ``state_chosen`` emits the key of a state chip. ``field_chosen`` emits a filter's key and value, where "" removes
+    the filter.
+    """
 
     state_chosen = Signal(str)
     field_chosen = Signal(str, str)
     cleared = Signal()
     list_dropped = Signal()
-    lists_asked = Signal(QMenu)
-    archived_asked = Signal(bool)
-    columns_asked = Signal(QWidget)
-    new_asked = Signal()
+    lists_requested = Signal(QMenu)
+    archived_requested = Signal(bool)
+    columns_requested = Signal(QWidget)
+    new_requested = Signal()
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.filters: dict[str, FieldFilter] = {}
         self.values: dict[str, str] = {}
         self.is_archived = False
-        self.listed = ""
-        self._others: list[str] = []
+        self.list_name = ""
+        self._menu_filter_keys: list[str] = []
         self.search = SearchField(_("Name, SIRET, town…"), key="Ctrl+F")
         self.chips = ChipBar()
         for key in STATES:
-            self.chips.add_state(key, state_word(key), checked=key == ALL)
-        self._mark = line(vertical=True)
-        self._mark.setFixedHeight(20)
+            self.chips.add_state(key, format_state_chip(key), checked=key == ALL)
+        self._separator = divider_line(vertical=True)
+        self._separator.setFixedHeight(20)
         self.fields = {
             "departement": Chip(_("Département"), key="departement", kind="field"),
             "college": Chip(_("College"), key="college", kind="field"),
@@ -57,48 +61,48 @@ class MembersToolbar(Toolbar):
         }
         self.columns = icon_button("columns", _("Choose the columns"))
         self.new = button(_("New member"), "primary", icon="plus", tip="Ctrl+N")
-        self.add_left(self.search, 8, self.chips, self._mark, *self.fields.values())
-        said = _("Pledges: charters and manifestos")
-        self.pledges = icon_button("sign", said)
-        self._pledges_named = button(_("Pledges"), "quiet", icon="sign", on=self.pledges.click, tip=said)
-        self.add_right(self._pledges_named, self.pledges, self.columns, self.new)
+        self.add_left(self.search, 8, self.chips, self._separator, *self.fields.values())
+        tooltip = _("Pledges: charters and manifestos")
+        self.charters = icon_button("sign", tooltip)
+        self._charters_named = button(_("Pledges"), "quiet", icon="sign", on=self.charters.click, tip=tooltip)
+        self.add_right(self._charters_named, self.charters, self.columns, self.new)
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self._connect()
 
     def set_territory(self, territory: Territory) -> None:
-        """Name the register that the members of this place are in."""
+        """Make the search hint mention RIDET in New Caledonia, and SIRET elsewhere."""
         is_caledonian = territory is Territory.CALEDONIE
         self.search.set_hint(_("Name, RIDET, town…") if is_caledonian else _("Name, SIRET, town…"))
 
     def _connect(self) -> None:
         theme.current().changed.connect(self.fit)
         self.chips.chosen.connect(self.state_chosen)
-        self.columns.clicked.connect(lambda _checked=False: self.columns_asked.emit(self.columns))
-        self.new.clicked.connect(lambda _checked=False: self.new_asked.emit())
+        self.columns.clicked.connect(lambda _checked=False: self.columns_requested.emit(self.columns))
+        self.new.clicked.connect(lambda _checked=False: self.new_requested.emit())
         for key, chip in self.fields.items():
-            chip.clicked.connect(self._opener(key))
-            chip.removed.connect(self._remover(key))
+            chip.clicked.connect(self._build_menu_handler(key))
+            chip.removed.connect(self._build_remove_handler(key))
 
-    # What the page says
+    # Setters called by the page
 
     def set_filters(self, filters: dict[str, FieldFilter]) -> None:
-        """Offer other choices; a value that is no longer among them stays in force until it is taken away."""
+        """Replace the available filters. An active value that is no longer offered stays until removed."""
         self.filters = filters
         self.fit()
 
     def set_values(self, values: Mapping[str, str]) -> None:
-        """Show which filters are in force."""
+        """Show the values of the active field filters, by filter key."""
         self.values = dict(values)
         self.fit()
 
-    def set_listed(self, name: str) -> None:
-        """Show which list, or how many criteria, are in force."""
-        if name != self.listed:
-            self.listed = name
+    def set_list_name(self, name: str) -> None:
+        """Show the name of the active saved list, or the number of active criteria."""
+        if name != self.list_name:
+            self.list_name = name
             self.fit()
 
     def set_counts(self, counts: dict[str, int]) -> None:
-        """Change the numbers of the state chips."""
+        """Update the member counts on the state chips."""
         self.chips.set_counts(counts)
         self.fit()
 
@@ -115,46 +119,48 @@ class MembersToolbar(Toolbar):
         self.fit()
 
     def fit(self) -> None:
-        """Hide what there is no room for, the least needed first."""
+        """Hide the chips that do not fit the width, least important first, and resize the search field."""
         hidden: set[str] = set()
         if "college" in self.filters and not self.filters["college"].choices:
             hidden.add("college")
-        order = [key for key in _GIVES_WAY if key not in hidden]
-        self._say_values(hidden)
-        while self._needed(hidden, 248) > self.width() and order:
+        order = [key for key in _HIDE_ORDER if key not in hidden]
+        self._update_chip_texts(hidden)
+        while self._compute_required_width(hidden, 248) > self.width() and order:
             hidden.add(order.pop(0))
-            self._say_values(hidden)
-        room = self.width() - self._needed(hidden, 0)
-        self.search.setFixedWidth(max(132, min(248, room)))
-        is_named = room - 248 >= self._pledges_named.sizeHint().width() - self.pledges.sizeHint().width()
-        self._pledges_named.setVisible(is_named)
-        self.pledges.setVisible(not is_named)
+            self._update_chip_texts(hidden)
+        space = self.width() - self._compute_required_width(hidden, 0)
+        self.search.setFixedWidth(max(132, min(248, space)))
+        is_named = space - 248 >= self._charters_named.sizeHint().width() - self.charters.sizeHint().width()
+        self._charters_named.setVisible(is_named)
+        self.charters.setVisible(not is_named)
         for key in STATES:
             self.chips.chip(key).setVisible(key not in hidden or key == self.chips.current())
-        for key in _OWN_CHIPS:
+        for key in _DEDICATED_CHIPS:
             self.fields[key].setVisible(key not in hidden)
 
-    def _needed(self, hidden: set[str], search: int) -> int:
-        shown = [self.chips.chip(key) for key in STATES if key not in hidden or key == self.chips.current()]
-        shown += [chip for key, chip in self.fields.items() if key not in hidden]
-        chips = sum(chip.sizeHint().width() + 8 for chip in shown)
-        ends = sum(each.sizeHint().width() + 8 for each in (self.pledges, self.columns, self.new))
-        return 32 + search + 16 + chips + 9 + ends + 8
+    def _compute_required_width(self, hidden: set[str], search_width: int) -> int:
+        visible_chips = [self.chips.chip(key) for key in STATES if key not in hidden or key == self.chips.current()]
+        visible_chips += [chip for key, chip in self.fields.items() if key not in hidden]
+        chips = sum(chip.sizeHint().width() + 8 for chip in visible_chips)
+        buttons_width = sum(widget.sizeHint().width() + 8 for widget in (self.charters, self.columns, self.new))
+        return 32 + search_width + 16 + chips + 9 + buttons_width + 8
 
-    def _say_values(self, hidden: set[str]) -> None:
-        for key in _OWN_CHIPS:
-            self.fields[key].set_value(_short(self._text_of(key)))
-        others = [key for key in self.values if key not in _OWN_CHIPS or key in hidden]
-        texts = [self._text_of(key) for key in others] + ([_("Archived records")] if self.is_archived else [])
-        texts = [self.listed, *texts] if self.listed else texts
+    def _update_chip_texts(self, hidden: set[str]) -> None:
+        for key in _DEDICATED_CHIPS:
+            self.fields[key].set_value(_truncate(self._format_filter_value(key)))
+        others = [key for key in self.values if key not in _DEDICATED_CHIPS or key in hidden]
+        texts = [self._format_filter_value(key) for key in others] + (
+            [_("Archived records")] if self.is_archived else []
+        )
+        texts = [self.list_name, *texts] if self.list_name else texts
         if len(texts) > 1:
             self.fields[""].set_value(ngettext("{count} filter", "{count} filters", len(texts)))
         else:
-            self.fields[""].set_value(_short(texts[0]) if texts else "")
+            self.fields[""].set_value(_truncate(texts[0]) if texts else "")
         self.fields[""].setToolTip("\n".join(texts))
-        self._others = others
+        self._menu_filter_keys = others
 
-    def _text_of(self, key: str) -> str:
+    def _format_filter_value(self, key: str) -> str:
         value = self.values.get(key, "")
         if not value:
             return ""
@@ -163,49 +169,49 @@ class MembersToolbar(Toolbar):
 
     # Menus
 
-    def menu_of(self, key: str) -> QMenu:
-        """The list of a chip: its own choices, or every other filter for « Filtres »."""
+    def build_chip_menu(self, key: str) -> QMenu:
+        """Build the menu of a filter chip. The empty key gives the « Filtres » menu, with all other filters."""
         menu = PlainMenu(self)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         if key:
-            self._offer(menu, self.filters.get(key))
+            self._add_choice_actions(menu, self.filters.get(key))
             return menu
-        self.lists_asked.emit(menu)
+        self.lists_requested.emit(menu)
         for state in (CANDIDATES, FORMER):
             if not self.chips.chip(state).isVisibleTo(self):
-                action = menu.addAction(state_word(state))
-                action.triggered.connect(self._state_call(state))
-        for name, each in self.filters.items():
-            if each.choices and (name not in _OWN_CHIPS or not self.fields[name].isVisibleTo(self)):
-                self._offer(menu.addMenu(each.title.replace("&", "&&")), each)
+                action = menu.addAction(format_state_chip(state))
+                action.triggered.connect(self._build_state_handler(state))
+        for name, field_filter in self.filters.items():
+            if field_filter.choices and (name not in _DEDICATED_CHIPS or not self.fields[name].isVisibleTo(self)):
+                self._add_choice_actions(menu.addMenu(field_filter.title.replace("&", "&&")), field_filter)
         menu.addSeparator()
         archived = menu.addAction(_("Archived records"))
         archived.setCheckable(True)
         archived.setChecked(self.is_archived)
-        archived.toggled.connect(self.archived_asked)
-        if self.values or self.is_archived or self.listed:
+        archived.toggled.connect(self.archived_requested)
+        if self.values or self.is_archived or self.list_name:
             menu.addAction(_("Remove the filters")).triggered.connect(lambda _checked=False: self.cleared.emit())
         return menu
 
-    def _offer(self, menu: QMenu, each: FieldFilter | None) -> None:
-        for choice in each.choices if each is not None else ():
-            assert each is not None
+    def _add_choice_actions(self, menu: QMenu, field_filter: FieldFilter | None) -> None:
+        for choice in field_filter.choices if field_filter is not None else ():
+            assert field_filter is not None
             action = QAction(choice.text.replace("&", "&&"), menu)
             action.setCheckable(True)
-            action.setChecked(self.values.get(each.key) == choice.value)
-            action.triggered.connect(self._choice_call(each.key, choice.value))
+            action.setChecked(self.values.get(field_filter.key) == choice.value)
+            action.triggered.connect(self._build_choice_handler(field_filter.key, choice.value))
             menu.addAction(action)
 
-    def _choice_call(self, key: str, value: str) -> Callable[..., None]:
+    def _build_choice_handler(self, key: str, value: str) -> Callable[..., None]:
         return lambda checked=True: self.field_chosen.emit(key, value if checked else "")
 
-    def _state_call(self, state: str) -> Callable[..., None]:
+    def _build_state_handler(self, state: str) -> Callable[..., None]:
         return lambda _checked=False: self.chips.choose(state)
 
-    def _opener(self, key: str) -> Callable[..., None]:
-        return lambda _checked=False: self.fields[key].open_menu(self.menu_of(key))
+    def _build_menu_handler(self, key: str) -> Callable[..., None]:
+        return lambda _checked=False: self.fields[key].open_menu(self.build_chip_menu(key))
 
-    def _remover(self, key: str) -> Callable[[], None]:
+    def _build_remove_handler(self, key: str) -> Callable[[], None]:
         return lambda: self._remove(key)
 
     def _remove(self, key: str) -> None:
@@ -213,11 +219,11 @@ class MembersToolbar(Toolbar):
             self.field_chosen.emit(key, "")
             return
         if self.is_archived:
-            self.archived_asked.emit(False)
+            self.archived_requested.emit(False)
         self.list_dropped.emit()
-        for name in self._others:
+        for name in self._menu_filter_keys:
             self.field_chosen.emit(name, "")
 
 
-def _short(text: str) -> str:
-    return text if len(text) <= _LONGEST else text[: _LONGEST - 1].rstrip() + "…"
+def _truncate(text: str) -> str:
+    return text if len(text) <= _MAX_CHIP_LENGTH else text[: _MAX_CHIP_LENGTH - 1].rstrip() + "…"

@@ -1,1 +1,1 @@
-"""The weekly letter: what it holds at the left, as each reader gets it at the right."""
+"""Provide the newsletter page: block editor on the left, per-reader preview on the right."""

@@ -1,4 +1,4 @@
-"""« La lettre »: the message of the week writes itself from what the program knows, and each reader gets his own."""
+"""Provide the newsletter page (« La lettre »), which edits, previews and sends the weekly issue."""
 
 from __future__ import annotations
 
@@ -12,174 +12,184 @@ from PySide6.QtGui import QHideEvent, QKeySequence, QResizeEvent, QShortcut
 from PySide6.QtWidgets import QApplication, QWidget
 
 from secretariat.application import Application
-from secretariat.association.rows import AssociationSheet
-from secretariat.base.errors import Refusal
-from secretariat.base.formats import full_day_month
-from secretariat.base.i18n import _
-from secretariat.directory.places import OneMember, WeeklyLetter
-from secretariat.mailing.accounts import Account
-from secretariat.newsletter.printing import NewsletterLetters
-from secretariat.newsletter.rows import IssueSheet
+from secretariat.association.rows import AssociationDetail
+from secretariat.core.errors import UserError
+from secretariat.core.formatting import format_day_month
+from secretariat.core.i18n import _
+from secretariat.mailing.accounts import MailAccount
+from secretariat.newsletter.documents import NewsletterLetters
+from secretariat.newsletter.rows import IssueDetail
 from secretariat.newsletter.rules import IssueState
-from secretariat.ui.act import act
+from secretariat.overview.routes import MemberRoute, NewsletterRoute
+from secretariat.ui.actions import act
+from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
-from secretariat.ui.jobs import Job
-from secretariat.ui.live import Live
-from secretariat.ui.mailing.desk_aside import Aside
-from secretariat.ui.mailing.desk_check import Checked
-from secretariat.ui.mailing.desk_origins import untyped
-from secretariat.ui.mailing.desk_readers import Reader, readers_of
-from secretariat.ui.mailing.letters_page import NARROW, LettersPage
-from secretariat.ui.newsletter.head import AfterFoot, IssueHead
-from secretariat.ui.newsletter.parts import Parts
-from secretariat.ui.newsletter.subject import SubjectField
-from secretariat.ui.newsletter.text import copied_link
-from secretariat.ui.newsletter.typed import Typed
-from secretariat.ui.widgets.basics import button, column, line, row, stacked
-from secretariat.ui.widgets.dates import DateEdit
-from secretariat.ui.widgets.panels import EmptyState, Panel, centred
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.mailing.composer_base import NARROW_COMPOSER_WIDTH, BaseComposerPage
+from secretariat.ui.mailing.composer_excluded_panel import ExcludedRecipientsPanel
+from secretariat.ui.mailing.composer_loaders import list_accounts_without_password
+from secretariat.ui.mailing.composer_recipient_selection import ComposerRecipient, build_composer_recipients
+from secretariat.ui.mailing.composer_validation import MailValidationResult
+from secretariat.ui.newsletter.block_editor import NewsletterBlockEditor
+from secretariat.ui.newsletter.header_footer import IssueHeader, SentIssueFooter
+from secretariat.ui.newsletter.subject_field import SubjectField
+from secretariat.ui.newsletter.text_drafts import NewsletterTextDrafts
+from secretariat.ui.newsletter.text_field import get_clipboard_link
+from secretariat.ui.widgets.basic_controls import button, column, divider_line, make_stack, row
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.panels import EmptyState, Panel, make_centred_panel
 
-_WIDTH, _CARD = 488, 640
+_WIDTH, _CARD_WIDTH = 488, 640
 _NO_LIMIT = 16_777_215
 _PARTS, _EMPTY = range(2)
 
 
 @dataclass(frozen=True, slots=True)
-class Shown:
-    """What the page reads at once."""
+class NewsletterPageData:
+    """Hold the data that the newsletter page loads in one query."""
 
     letters: NewsletterLetters
-    association: AssociationSheet
+    association: AssociationDetail
     domains: tuple[str, ...]
-    untyped: tuple[Account, ...]
+    untyped: tuple[MailAccount, ...]
 
     @classmethod
-    def of(cls, app: Application) -> Shown:
-        """The letter that is worked on, with what stands around it."""
-        domains = tuple(each.name for each in app.members.domains())
-        letters = app.newsletter.letters().avoiding(app.outbox.refused_addresses())
-        return cls(letters, app.association.sheet(), domains, untyped(app))
+    def load(cls, app: Application) -> NewsletterPageData:
+        """Load the current issue's letters, the association, the domains and the accounts without a password."""
+        domains = tuple(domain.name for domain in app.members.domains())
+        letters = app.newsletter.letters().without_bounced_addresses(app.outbox.bounced_addresses())
+        return cls(letters, app.association.detail(), domains, list_accounts_without_password(app))
 
 
-class NewsletterPage(LettersPage):
-    """The parts of the letter at the left, the letter of one reader at the right."""
+class NewsletterPage(BaseComposerPage):
+    """Show the blocks of the issue on the left and one reader's letter on the right."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(context, parent)
-        self.shown: Shown | None = None
-        self.typed = Typed(self)
+        self.page_data: NewsletterPageData | None = None
+        self.typed = NewsletterTextDrafts(self)
         self._reader_id: int | None = None
-        self._under_way = 0
-        self._wish: Callable[[], object] | None = None
-        self._wanted_anyway: date | None = None
+        self._pending_changes = 0
+        self._deferred_action: Callable[[], object] | None = None
+        self._write_anyway_week: date | None = None
         self._is_new, self._is_checked = True, False
-        self.head, self.after = IssueHead(), AfterFoot()
-        self.parts = Parts(self)
+        self.head, self.sent_footer = IssueHeader(), SentIssueFooter()
+        self.parts = NewsletterBlockEditor(self)
         self.subject = SubjectField(self.message.mail)
         self.empty = EmptyState("mail", "")
-        self._stack = stacked(self.parts.view, centred(self.empty))
+        self._stack = make_stack(self.parts.view, make_centred_panel(self.empty))
         self.left = Panel("surface", margins=(0,), spacing=0)
-        self.aside = Aside()
+        self.aside = ExcludedRecipientsPanel()
         self.left.add(self.head, (self._stack, 1), self.aside)
-        self._edge = line(vertical=True)
+        self._edge = divider_line(vertical=True)
         self._middle = row(self.left, self._edge, (self.message, 1), spacing=0)
-        self.setLayout(column((self._middle, 1), self.foot, self.after, spacing=0))
-        for each in (self.left, self._edge, self.message, self.foot, self.after, self.message.options):
-            each.hide()  # until there is a letter to show
-        self.message.set_brief(True)
-        self.message.mail.card.setMaximumWidth(_CARD)
-        self.live = Live(self, context, Shown.of, self._show)
+        self.setLayout(column((self._middle, 1), self.foot, self.sent_footer, spacing=0))
+        for widget in (self.left, self._edge, self.message, self.foot, self.sent_footer, self.message.options):
+            widget.hide()  # until there is a letter to show
+        self.message.set_compact(True)
+        self.message.mail.card.setMaximumWidth(_CARD_WIDTH)
+        self.live = LiveQuery(self, context, NewsletterPageData.load, self._show)
         self._connect()
 
     def _connect(self) -> None:
-        self.head.preview.toggled.connect(self._share_room)
-        self.after.next_asked.connect(self._prepare_next)
-        self.aside.remedy_asked.connect(lambda left_out: self.context.go_to(OneMember(left_out.reader.id)))
-        self.aside.reason_asked.connect(self.parts.list_left_out)
-        self.message.mail.text_asked.connect(self.subject.begin)
+        self.head.preview.toggled.connect(self._update_layout)
+        self.sent_footer.next_requested.connect(self._prepare_next)
+        self.aside.remedy_requested.connect(lambda left_out: self.context.go_to(MemberRoute(left_out.recipient.id)))
+        self.aside.list_requested.connect(self.parts.show_unreachable_readers)
+        self.message.mail.edit_requested.connect(self.subject.start_editing)
         self.message.change.clicked.connect(self.activate)
-        self.subject.renamed.connect(lambda text: self.do(lambda app, week: app.newsletter.set_subject(week, text)))
+        self.subject.renamed.connect(
+            lambda text: self.run_change(lambda app, week: app.newsletter.set_subject(week, text))
+        )
         for keys, call in (
             (QKeySequence.StandardKey.Paste, self._paste),
-            ("Alt+Up", lambda: self.parts.view.step(-1)),
+            ("Alt+Up", lambda: self.parts.view.move_focused_block(-1)),
             ("Alt+Down", self._step_down),
         ):
             key = QShortcut(QKeySequence(keys), self, context=Qt.ShortcutContext.WidgetWithChildrenShortcut)
             key.activated.connect(call)
 
-    # What the window asks
+    # Page interface, called by the main window
 
     def activate(self) -> None:
-        """Put the cursor into the greeting; what it ended with last week is selected."""
-        self.live.when_shown(self._begin_typing)
+        """Focus the greeting, selecting its last sentence if the text is still last week's."""
+        self.live.call_when_loaded(self._begin_typing)
 
     def _begin_typing(self) -> None:
-        block = next((each for each in self.issue.blocks if each.id in self.parts.texts), None)
+        block = next((candidate for candidate in self.issue.blocks if candidate.id in self.parts.texts), None)
         if block is None or not block.is_on or self.is_read_only:
-            (self.after.following if self.after.isVisible() else self.message.mail.text).setFocus()
+            (self.sent_footer.next_button if self.sent_footer.isVisible() else self.message.mail.text).setFocus()
             return
         field, is_new = self.parts.texts[block.id], block.is_last_weeks and block.id not in self.typed.texts
-        QTimer.singleShot(0, field, lambda: field.take_cursor(on_last_sentence=is_new))  # once it has its place
+        QTimer.singleShot(0, field, lambda: field.focus_at_end(on_last_sentence=is_new))  # after layout
 
-    def areas(self) -> list[QWidget]:
+    def focus_areas(self) -> list[QWidget]:
         return [self.parts.view, self.message, self.foot]
 
-    def step_back(self) -> None:
-        """Échap: out of a page that is looked at, of the choice of dates, of the preview."""
-        if self.message.leave_file():
+    def on_escape(self) -> None:
+        """Handle Escape: leave the attachment view, or else the date chooser, or else the preview."""
+        if self.message.close_attachment():
             return
         if self.parts.programme.is_choosing:
-            self.parts.choose_dates()
+            self.parts.toggle_date_selection()
         elif self.head.preview.isChecked():
             self.head.preview.setChecked(False)
 
     # Showing
 
     @property
-    def issue(self) -> IssueSheet:
-        """The letter that is shown."""
-        assert self.shown is not None
-        return self.shown.letters.issue
+    def issue(self) -> IssueDetail:
+        """Return the displayed issue."""
+        assert self.page_data is not None
+        return self.page_data.letters.issue
 
     @property
     def is_read_only(self) -> bool:
-        """Whether nothing can be changed: the letter has left, or the file takes nothing."""
+        """Return whether editing is disabled, because the issue was sent or the database is read-only."""
         return self.context.opened.store.is_read_only or self.issue.state is IssueState.SENT
 
-    def _show(self, found: Shown) -> None:
-        if self._under_way:
-            return  # what was clicked meanwhile is not in this answer: it is read again
-        self.shown = found
+    def _show(self, data: NewsletterPageData) -> None:
+        if self._pending_changes:
+            return  # this result predates a pending change; a reload follows
+        self.page_data = data
         if self._is_new:
             self.typed.restore()
-        self.text = self.typed.join(found.letters)
-        self.readers.show(readers_of(found.letters.addressees))
-        self.senders.set_association(found.association, found.untyped)
+        self.correspondence = self.typed.apply_to(data.letters)
+        self.recipients.set_recipients(build_composer_recipients(data.letters.addressees))
+        self.senders.set_association(data.association, data.untyped)
         self.show_senders()
-        self.show_again()
-        self.check()
+        self.refresh_view()
+        self.start_validation()
         self._is_new = False
 
-    def show_again(self) -> None:
-        """Show the parts once more, as they were read."""
-        if self.shown is None:
+    def refresh_view(self) -> None:
+        """Redisplay the issue from the data already loaded."""
+        if self.page_data is None:
             return
-        reader = self.reader()
-        values = dict(self.text.values(reader.addressee)) if self.text is not None and reader is not None else {}
+        reader = self.current_recipient()
+        values = (
+            dict(self.correspondence.build_merge_values(reader.addressee))
+            if self.correspondence is not None and reader is not None
+            else {}
+        )
         self.head.show_issue(self.issue)
-        self.after.show_issue(self.issue)
-        self.parts.show(self.shown.letters, values, self.shown.domains)
-        self._say_nothing_to_say()
-        self._share_room()
+        self.sent_footer.show_issue(self.issue)
+        self.parts.show_issue(self.page_data.letters, values, self.page_data.domains)
+        self._update_empty_state()
+        self._update_layout()
 
-    def _say_nothing_to_say(self) -> None:
-        """In August there may be nothing to tell: say until when."""
+    def _update_empty_state(self) -> None:
+        """Show the empty state if the issue is skipped or has nothing to announce, as may happen in August."""
         issue = self.issue
-        is_bare = not issue.dates and not issue.tenders and all(each.is_last_weeks for each in issue.blocks)
+        has_no_content = not issue.dates and not issue.tenders and all(block.is_last_weeks for block in issue.blocks)
         is_skipped = issue.state is IssueState.SKIPPED
-        is_empty = is_skipped or (issue.state is IssueState.DRAFT and is_bare and self._wanted_anyway != issue.week)
+        is_empty = is_skipped or (
+            issue.state is IssueState.DRAFT and has_no_content and self._write_anyway_week != issue.week
+        )
         if is_empty:
-            until = _("No date before {day}", day=full_day_month(issue.next_on)) if issue.next_on else _("No date yet")
+            until = (
+                _("No date before {day}", day=format_day_month(issue.next_on)) if issue.next_on else _("No date yet")
+            )
             self.empty.set_texts(_("No letter this week") if is_skipped else until)
             actions = [button(_("Write anyway"), icon="edit", on=self._write_anyway)]
             if not is_skipped:
@@ -188,154 +198,170 @@ class NewsletterPage(LettersPage):
         self._stack.setCurrentIndex(_EMPTY if is_empty else _PARTS)
 
     def _prepare_next(self) -> None:
-        self.do(lambda app, _week: app.newsletter.prepare_next(), lambda _week: self.activate())
+        self.run_change(lambda app, _week: app.newsletter.prepare_next(), lambda _week: self.activate())
 
     def _skip(self) -> None:
-        self.do(lambda app, week: app.newsletter.skip(week))
+        self.run_change(lambda app, week: app.newsletter.skip(week))
 
     def _write_anyway(self) -> None:
-        self._wanted_anyway = self.issue.week
+        self._write_anyway_week = self.issue.week
         if self.issue.state is IssueState.SKIPPED:
-            self.do(lambda app, week: app.newsletter.resume(week))
-        self.show_again()
+            self.run_change(lambda app, week: app.newsletter.resume(week))
+        self.refresh_view()
         self.activate()
 
-    # Who is being read
+    # Previewed reader
 
-    def reader(self) -> Reader | None:
-        chosen = self.readers.chosen()
-        return next((each for each in chosen if each.id == self._reader_id), next(iter(chosen), None))
+    def current_recipient(self) -> ComposerRecipient | None:
+        chosen = self.recipients.selected()
+        return next((candidate for candidate in chosen if candidate.id == self._reader_id), next(iter(chosen), None))
 
-    def look_at(self, party_id: int) -> None:
+    def preview_recipient(self, party_id: int) -> None:
         self._reader_id = party_id
-        self.follow()
+        self.refresh_preview()
 
     def open_letter(self, party_id: int) -> None:
-        """Show the letter of somebody, also where it lies behind « Aperçu »."""
+        """Preview a reader's letter, switching to the preview in a narrow window."""
         self.head.preview.setChecked(self.head.preview.isVisible())
-        self.look_at(party_id)
+        self.preview_recipient(party_id)
 
     def step(self, by: int) -> None:
-        chosen, now = self.readers.chosen(), self.reader()
-        if now is not None:
-            self.look_at(chosen[min(max(chosen.index(now) + by, 0), len(chosen) - 1)].id)
+        chosen, current = self.recipients.selected(), self.current_recipient()
+        if current is not None:
+            self.preview_recipient(chosen[min(max(chosen.index(current) + by, 0), len(chosen) - 1)].id)
 
-    def keys(self) -> Collection[str]:
-        return [each.name for each in self.text.joined] if self.text is not None else ()
+    def enclosure_keys(self) -> Collection[str]:
+        return [file.name for file in self.correspondence.attached_files] if self.correspondence is not None else ()
 
-    def ordered(self, versions: Mapping[str, int]) -> Mapping[str, int]:
-        """Those who get the most calls for tenders first."""
-        return {name: versions[name] for name in sorted(versions, key=_calls, reverse=True)}
+    def order_variants(self, versions: Mapping[str, int]) -> Mapping[str, int]:
+        """Sort the versions of the letter by decreasing number of calls for tenders."""
+        return {name: versions[name] for name in sorted(versions, key=_parse_tender_count, reverse=True)}
 
-    def say_nobody(self, _reader: Reader | None) -> None:
-        self.message.say_nobody(_("Nobody gets the letter yet"), _("Members get it unless they want it no more."))
+    def show_empty_state(self, _reader: ComposerRecipient | None) -> None:
+        self.message.set_empty_state(_("Nobody gets the letter yet"), _("Members get it unless they want it no more."))
 
-    def nearest(self, readers: list[Reader]) -> Reader:
-        """Somebody who gets an e-mail, if there is one: a page takes longer to read."""
-        return next(filter(self.readers.by_email, readers), readers[0])
+    def pick_sample_recipient(self, readers: list[ComposerRecipient]) -> ComposerRecipient:
+        """Return the reader to preview, preferably an e-mail recipient, since a paper page is slower to read."""
+        return next(filter(self.recipients.gets_email, readers), readers[0])
 
-    def check(self) -> None:
-        """What was found before stays in sight meanwhile; nothing leaves before the answer."""
-        if self.text is not None:
+    def start_validation(self) -> None:
+        """Start checking every reader's letter. Earlier results stay visible, and sending waits for the new ones."""
+        if self.correspondence is not None:
             self._is_checked = False
-            self.checking.begin(self.text, self.readers.reachable())
-            self.chosen_changed()
+            self.validator.start(self.correspondence, self.recipients.eligible_addressees())
+            self.refresh_summary()
 
-    def _show_checked(self, checked: Checked) -> None:
+    def _on_validated(self, checked: MailValidationResult) -> None:
         self._is_checked = True
-        super()._show_checked(checked)
+        super()._on_validated(checked)
         if self._reader_id is None and checked.versions:
-            self._show_version(max(checked.versions.values(), key=_calls))
-        self.aside.show_left_out(self.readers.aside(), len(self.readers.all))
-        self._grant()
+            self._show_version(max(checked.versions.values(), key=_parse_tender_count))
+        self.aside.show_exclusions(self.recipients.exclusions(), len(self.recipients.all))
+        self._run_deferred_action()
 
-    # What is typed and done
+    # Editing and sending
 
-    def keep_typed(self, block_id: int, text: str) -> None:
-        """Somebody typed on: nothing leaves before he says so again."""
-        self._wish = None
-        self.typed.keep(block_id, text)
+    def on_text_edited(self, block_id: int, text: str) -> None:
+        """Keep a block's edited text and cancel any pending request to send."""
+        self._deferred_action = None
+        self.typed.update_text(block_id, text)
 
     def keep_draft(self) -> None:
-        """The window is closing: what was typed last is kept."""
-        for each in self.parts.texts.values():
-            each.flush()
+        """Flush the latest input of all text fields, so that it survives closing the window."""
+        for field in self.parts.texts.values():
+            field.flush()
 
-    def do(self, call: Callable[[Application, date], object], then: Callable[[Any], object] | None = None) -> Job:
-        """Change the letter of this week; the page shows it once all that was asked is done."""
+    def run_change(
+        self, call: Callable[[Application, date], object], then: Callable[[Any], object] | None = None
+    ) -> Job:
+        """Run ``call(app, week)`` on the displayed issue in the background and pass its result to ``then``.
+
+        The page reloads when all pending changes have finished.
+        """
         app, week = self.context.opened, self.issue.week
-        self._under_way += 1
+        self._pending_changes += 1
         self._is_checked = False
-        self.checking.stop()
-        job = act(self.context, lambda _progress: call(app, week), on_done=then, on_refused=self.hold, owner=self)
-        job.ended.connect(self._ended)
+        self.validator.stop()
+        job = act(
+            self.context,
+            lambda _progress: call(app, week),
+            on_done=then,
+            on_refused=self.cancel_send_with_error,
+            owner=self,
+        )
+        job.ended.connect(self._on_change_ended)
         return job
 
-    def hold(self, why: Refusal | str) -> None:
-        """Say what must be looked at: a sending that was asked for meanwhile does not take place."""
-        self._wish = None
-        self.context.notify(str(why), kind="refused")
+    def cancel_send_with_error(self, error: UserError | str) -> None:
+        """Show an error and cancel any pending request to send."""
+        self._deferred_action = None
+        self.context.notify(str(error), kind="refused")
 
-    def _ended(self) -> None:
-        self._under_way -= 1
-        if not self._under_way:
-            self.live.again()
+    def _on_change_ended(self) -> None:
+        self._pending_changes -= 1
+        if not self._pending_changes:
+            self.live.reload()
 
-    def try_out(self) -> None:
-        self._when_ready(self.sending.try_out)
+    def send_test(self) -> None:
+        self._when_ready(self.sending.send_test)
 
     def send(self) -> None:
         self._when_ready(self.sending.send)
 
-    def go_on(self) -> None:
-        """Ctrl+Entrée: record the call for tenders that is being typed, else send the letter."""
+    def run_default_action(self) -> None:
+        """Handle Ctrl+Enter: save the call for tenders being edited, or else send the newsletter."""
         form, focus = self.parts.tenders.form, QApplication.focusWidget()
         if form is not None and focus is not None and form.isAncestorOf(focus):
             form.save()
         else:
             self.send()
 
-    def leave_sent(self, mailing_id: int) -> Callable[[], object]:
-        return lambda: self.context.go_to(WeeklyLetter())
+    def leave_after_sending(self, mailing_id: int) -> Callable[[], object]:
+        return lambda: self.context.go_to(NewsletterRoute())
 
     def _when_ready(self, call: Callable[[], object]) -> None:
-        """Call once all that was typed and moved is recorded, and every text was filled in."""
+        """Run ``call`` once all edits and moves are saved and the letters have been checked."""
         self.subject.hide()
         self.keep_draft()
-        self.parts.view.tell()
-        self._wish = call
+        self.parts.view.flush_move()
+        self._deferred_action = call
         self.typed.save()
-        self._grant()
+        self._run_deferred_action()
 
-    def _grant(self) -> None:
-        if self._wish is not None and self._is_checked and not self.typed.texts and not self._under_way:
-            wish, self._wish = self._wish, None
-            wish()
+    def _run_deferred_action(self) -> None:
+        if (
+            self._deferred_action is not None
+            and self._is_checked
+            and not self.typed.texts
+            and not self._pending_changes
+        ):
+            action, self._deferred_action = self._deferred_action, None
+            action()
 
     def _paste(self) -> None:
-        """The address of a call for tenders is taken anywhere on the page."""
-        link = copied_link()
+        """Start a call for tenders from the link on the clipboard, wherever the focus is on the page."""
+        link = get_clipboard_link()
         if link and not self.is_read_only:
-            self.parts.propose(link)
+            self.parts.start_tender_from_link(link)
 
     def _step_down(self) -> None:
         focus = QApplication.focusWidget()
         if isinstance(focus, DateEdit):
-            focus.open_calendar()  # its own meaning of Alt+↓
+            focus.open_calendar()  # in a date field, Alt+Down opens the calendar
         else:
-            self.parts.view.step(1)
+            self.parts.view.move_focused_block(1)
 
-    # Room
+    # Layout
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
-        self._share_room()
+        self._update_layout()
 
-    def _share_room(self) -> None:
-        """On a small window the letter of a reader lies behind « Aperçu », in the place of the parts."""
-        if self.shown is None:
+    def _update_layout(self) -> None:
+        """Lay out the page. In a narrow window, « Aperçu » switches between the blocks and the preview."""
+        if self.page_data is None:
             return
-        is_narrow, is_empty = self.width() < NARROW, self._stack.currentIndex() == _EMPTY
+        is_narrow, is_empty = self.width() < NARROW_COMPOSER_WIDTH, self._stack.currentIndex() == _EMPTY
         is_read_only = self.context.opened.store.is_read_only
         is_sent = self.issue.state is IssueState.SENT
         is_preview = is_narrow and self.head.preview.isChecked() and not is_empty
@@ -350,10 +376,10 @@ class NewsletterPage(LettersPage):
             (self._edge, not is_narrow and not is_empty),
             (self.foot, not is_empty and not is_sent),
             (self.foot.send, not is_read_only),
-            (self.after, is_sent),
+            (self.sent_footer, is_sent),
             (self.foot.key, not is_narrow and not is_read_only),
-            (self.after.following, not is_read_only),
-            *((each, not self.is_read_only) for each in (self.message.mail.edit, self.message.change)),
+            (self.sent_footer.next_button, not is_read_only),
+            *((widget, not self.is_read_only) for widget in (self.message.mail.edit, self.message.change)),
         ):
             part.setVisible(is_shown)
         self.left.setMinimumWidth(0 if is_narrow or is_empty else _WIDTH)
@@ -361,12 +387,12 @@ class NewsletterPage(LettersPage):
 
     def hideEvent(self, event: QHideEvent) -> None:
         super().hideEvent(event)
-        if self.shown is not None and self.context.app is not None:
+        if self.page_data is not None and self.context.app is not None:
             self.keep_draft()
             self.typed.save()
 
 
-def _calls(version: str) -> int:
-    """How many calls for tenders a version tells: « 2 offres »."""
+def _parse_tender_count(version: str) -> int:
+    """Return the number of calls for tenders in a version label such as « 2 offres »."""
     count = version.partition(" ")[0]
     return int(count) if count.isdecimal() else 0

@@ -1,1 +1,1 @@
-"""What is noted of a member, and what is left to do: composer, tasks, journal, files."""
+"""Show and edit a member's notes, tasks, timeline and files."""

@@ -1,1 +1,1 @@
-"""Objectives and their actions."""
+"""Show and edit objectives and their actions."""

@@ -1,1 +1,1 @@
-"""« Presse et partenaires »: releases, contacts, and what was published."""
+"""Show press releases, contacts and coverage (« Presse et partenaires »)."""

@@ -1,4 +1,4 @@
-"""« Presse et partenaires », a part of Courrier: releases, who gets them, and what was published."""
+"""Show press releases, contacts and mentions (« Presse et partenaires », under Courrier)."""
 
 from __future__ import annotations
 
@@ -11,46 +11,54 @@ from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
-from secretariat.base.i18n import _, ngettext, pgettext
-from secretariat.base.paths import safe_file_name
-from secretariat.directory.places import NewRelease, Place, Press, SendingRelease
-from secretariat.press.phrases import coverage_words, unapproved_words
+from secretariat.core.file_names import safe_file_name
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.overview.routes import NewPressReleaseRoute, PressRoute, Route, SendPressReleaseRoute
 from secretariat.press.rows import CoverageRow, PressContactRow, ReleaseRow
 from secretariat.press.rules import ContactKind
-from secretariat.ui.act import act
+from secretariat.press.text import format_coverage_counts, format_quote_warning
+from secretariat.ui.actions import act
+from secretariat.ui.charters.menu_actions import CharterMenuItem
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.dues.list import ListCard
-from secretariat.ui.handing import hand_over
-from secretariat.ui.live import Live
-from secretariat.ui.page import Page
-from secretariat.ui.pledges.actions import Offer
+from secretariat.ui.dues.list_card import FilteredListCard
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.open_external import open_external_url
+from secretariat.ui.page_base import Page
 from secretariat.ui.press import forms
-from secretariat.ui.press.columns import contact_columns, coverage_columns, release_columns
-from secretariat.ui.press.part import PressPart
-from secretariat.ui.press.sheet import told_article, told_contact, told_release
+from secretariat.ui.press.inspector import summarize_article, summarize_press_contact, summarize_release
+from secretariat.ui.press.list_pane import PressListPane
+from secretariat.ui.press.table_columns import (
+    build_coverage_columns,
+    build_press_contact_columns,
+    build_release_columns,
+)
 from secretariat.ui.printing import preview_print
-from secretariat.ui.widgets.basics import add_page, button, column, stacked
-from secretariat.ui.widgets.chips import Segment
-from secretariat.ui.widgets.fields import SearchField
+from secretariat.ui.widgets.basic_controls import add_page, button, column, make_stack
+from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.form_fields import SearchField
 from secretariat.ui.widgets.panels import EmptyState, Toolbar
 
-_Found = tuple[tuple[ReleaseRow, ...], tuple[PressContactRow, ...], tuple[CoverageRow, ...]]
-_NOTHING: _Found = ((), (), ())
+_PageData = tuple[tuple[ReleaseRow, ...], tuple[PressContactRow, ...], tuple[CoverageRow, ...]]
+_NO_DATA: _PageData = ((), (), ())
 RELEASES, CONTACTS, COVERAGE = "releases", "contacts", "coverage"
 
 
 class PressPage(Page):
-    """A bar that chooses one of three lists; the primary button adds to the one that is shown."""
+    """Switch between three lists; the primary button adds to the visible one."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.context, self._can_write = context, not context.opened.store.is_read_only
-        self._releases, self._contacts, self._coverage = _NOTHING
-        self._words = {RELEASES: _("Press releases"), CONTACTS: _("Contacts"), COVERAGE: _("Press mentions")}
-        self._verbs = {RELEASES: _("New press release"), CONTACTS: _("New contact"), COVERAGE: _("New press mention")}
-        self.choice = Segment([*self._words.items()], name=_("Press and partners"))
-        self.new = button(self._verbs[RELEASES], "primary", icon="plus", on=self.new_record, tip="Ctrl+N")
+        self._releases, self._contacts, self._coverage = _NO_DATA
+        self._tab_labels = {RELEASES: _("Press releases"), CONTACTS: _("Contacts"), COVERAGE: _("Press mentions")}
+        self._add_labels = {
+            RELEASES: _("New press release"),
+            CONTACTS: _("New contact"),
+            COVERAGE: _("New press mention"),
+        }
+        self.choice = SegmentedControl([*self._tab_labels.items()], name=_("Press and partners"))
+        self.new = button(self._add_labels[RELEASES], "primary", icon="plus", on=self.new_record, tip="Ctrl+N")
         self.new.setEnabled(self._can_write)
         self.bar = Toolbar()
         self.bar.add_left(self.choice)
@@ -60,78 +68,78 @@ class PressPage(Page):
             CONTACTS: self._build_contacts(),
             COVERAGE: self._build_coverage(),
         }
-        self._stack = stacked(self.parts[RELEASES])
+        self._stack = make_stack(self.parts[RELEASES])
         add_page(self._stack, self.parts[CONTACTS])
         add_page(self._stack, self.parts[COVERAGE])
         self.setLayout(column(self.bar, (self._stack, 1), spacing=0))
-        self.choice.chosen.connect(lambda _key: self._show_part())
-        self.live = Live(self, context, self._read, self._show)
+        self.choice.chosen.connect(lambda _key: self._show_current_pane())
+        self.live = LiveQuery(self, context, self._load_data, self._show_data)
 
-    def _part(
+    def _build_pane(
         self,
-        rows: ListCard,
+        rows: FilteredListCard,
         empty: EmptyState,
-        tell: Callable[..., Any],
+        describe: Callable[..., Any],
         remove: Callable[[int], object],
-        offer: Callable[[Any], list[Offer]],
+        build_actions: Callable[[Any], list[CharterMenuItem]],
         edit: Callable[[Any], object],
         count: Callable[..., str],
-    ) -> PressPart:
+    ) -> PressListPane:
         def delete(row: Any) -> None:
             if self._can_write:
                 act(self.context, lambda _progress: remove(row.id), owner=self)
 
-        return PressPart(
+        return PressListPane(
             self.context,
             rows,
             empty,
-            tell=lambda row: tell(row, self._coverage),
+            describe=lambda row: describe(row, self._coverage),
             remove=delete,
             count=count,
-            offer=lambda row: [*offer(row), (_("Delete"), partial(delete, row), self._can_write)],
+            build_actions=lambda row: [*build_actions(row), (_("Delete"), partial(delete, row), self._can_write)],
             edit=lambda row: self._can_write and edit(row),
         )
 
-    def _build_releases(self) -> PressPart:
+    def _build_releases(self) -> PressListPane:
         chips = (
             ("all", pgettext("debts", "All"), bool),
             ("unsent", _("To send"), lambda row: not row.sent or row.waiting),
         )
-        rows = ListCard(
-            release_columns(), chips, hint=_("Title"), name=self._words[RELEASES], nothing=_("Nothing here")
+        rows = FilteredListCard(
+            build_release_columns(), chips, hint=_("Title"), name=self._tab_labels[RELEASES], nothing=_("Nothing here")
         )
         empty = EmptyState(
             "send", _("No press release yet"), _("A new one begins with today’s figures of the association.")
         )
 
-        def offer(row: ReleaseRow) -> list[Offer]:
-            see: Offer = (_("See the page"), partial(self.print_release, row), True)
-            change: Offer = (_("Edit"), partial(self.edit_release, row), self._can_write)
+        def build_actions(row: ReleaseRow) -> list[CharterMenuItem]:
+            see: CharterMenuItem = (_("See the page"), partial(self.print_release, row), True)
+            change: CharterMenuItem = (_("Edit"), partial(self.edit_release, row), self._can_write)
             return [
-                (_("Send the release…"), partial(self.context.go_to, SendingRelease(row.id)), self._can_write),
-                *((change, see) if unapproved_words(row) else (see, change)),
+                (_("Send the release…"), partial(self.context.go_to, SendPressReleaseRoute(row.id)), self._can_write),
+                *((change, see) if format_quote_warning(row) else (see, change)),
                 (_("New press mention"), partial(self.edit_article, None, row.id), self._can_write),
             ]
 
-        return self._part(
+        return self._build_pane(
             rows,
             empty,
-            told_release,
+            summarize_release,
             self.context.opened.press.remove_release,
-            offer,
+            build_actions,
             self.edit_release,
-            lambda shown: ngettext("{count} press release", "{count} press releases", len(shown)),
+            lambda visible_rows: ngettext("{count} press release", "{count} press releases", len(visible_rows)),
         )
 
-    def _build_contacts(self) -> PressPart:
+    def _build_contacts(self) -> PressListPane:
         chips = (
             ("all", pgettext("debts", "All"), bool),
             ("press", _("Journalists"), lambda row: row.kind is ContactKind.JOURNALIST),
             ("partners", _("Partners"), lambda row: row.kind is ContactKind.PARTNER),
             ("stale", _("Silent for 3 years"), lambda row: row.is_stale),
         )
-        rows = ListCard(
-            contact_columns(),
+        rows = FilteredListCard(
+            build_press_contact_columns(),
             chips,
             hint=_("Medium, name, area"),
             name=_("Press and partners"),
@@ -141,129 +149,137 @@ class PressPage(Page):
             "people", _("No contact yet"), _("Add the journalists and partners who are to get your releases.")
         )
 
-        def offer(row: PressContactRow) -> list[Offer]:
+        def build_actions(row: PressContactRow) -> list[CharterMenuItem]:
             return [
                 (_("Edit"), partial(self.edit_contact, row), self._can_write),
                 (_("Copy the address"), partial(self._copy, row.email), bool(row.email)),
             ]
 
-        return self._part(
+        return self._build_pane(
             rows,
             empty,
-            told_contact,
+            summarize_press_contact,
             self.context.opened.press.remove_contact,
-            offer,
+            build_actions,
             self.edit_contact,
-            lambda shown: ngettext("{count} contact", "{count} contacts", len(shown)),
+            lambda visible_rows: ngettext("{count} contact", "{count} contacts", len(visible_rows)),
         )
 
-    def _build_coverage(self) -> PressPart:
+    def _build_coverage(self) -> PressListPane:
         year = self.context.today().year
         chips = (
             ("all", pgettext("decisions", "All"), bool),
             ("year", _("This year"), lambda row: row.published_on.year == year),
         )
-        rows = ListCard(
-            coverage_columns(), chips, hint=_("Title, medium"), name=self._words[COVERAGE], nothing=_("Nothing here")
+        rows = FilteredListCard(
+            build_coverage_columns(),
+            chips,
+            hint=_("Title, medium"),
+            name=self._tab_labels[COVERAGE],
+            nothing=_("Nothing here"),
         )
         empty = EmptyState(
             "globe", _("No press mention yet"), _("Note each article or broadcast: the report counts them.")
         )
 
-        def offer(row: CoverageRow) -> list[Offer]:
+        def build_actions(row: CoverageRow) -> list[CharterMenuItem]:
             return [
                 (
                     _("Read the article"),
-                    partial(hand_over, QUrl(row.link), partial(self._copy, row.link)),
+                    partial(open_external_url, QUrl(row.link), partial(self._copy, row.link)),
                     bool(row.link),
                 ),
                 (_("Edit"), partial(self.edit_article, row), self._can_write),
             ]
 
-        return self._part(
+        return self._build_pane(
             rows,
             empty,
-            told_article,
+            summarize_article,
             self.context.opened.press.remove_coverage,
-            offer,
+            build_actions,
             self.edit_article,
-            coverage_words,
+            format_coverage_counts,
         )
 
     @property
-    def part(self) -> PressPart:
-        """The list that is shown."""
+    def current_pane(self) -> PressListPane:
+        """Return the visible list pane."""
         return self.parts[self.choice.current()]
 
-    def _read(self, app: Application) -> _Found:
+    def _load_data(self, app: Application) -> _PageData:
         return app.press.releases(), app.press.contacts(), app.press.coverage()
 
-    def _show(self, found: _Found) -> None:
-        self._releases, self._contacts, self._coverage = found
-        for (key, part), rows in zip(self.parts.items(), found, strict=True):
+    def _show_data(self, data: _PageData) -> None:
+        self._releases, self._contacts, self._coverage = data
+        for (key, part), rows in zip(self.parts.items(), data, strict=True):
             part.show_rows(rows)
-            self.choice.set_text(key, f"{self._words[key]} · {len(rows)}" if rows else self._words[key])
-        self.parts[CONTACTS].list.hide_unused(("stale",))
+            self.choice.set_text(key, f"{self._tab_labels[key]} · {len(rows)}" if rows else self._tab_labels[key])
+        self.parts[CONTACTS].list.hide_unused_filters(("stale",))
 
-    def _show_part(self) -> None:
-        self._stack.setCurrentWidget(self.part)
-        self.new.setText(self._verbs[self.choice.current()])
+    def _show_current_pane(self) -> None:
+        self._stack.setCurrentWidget(self.current_pane)
+        self.new.setText(self._add_labels[self.choice.current()])
 
     def _copy(self, text: str) -> None:
         QGuiApplication.clipboard().setText(text)
         self.context.notify(_("Copied: {text}", text=text))
 
     def edit_release(self, row: ReleaseRow | None) -> None:
-        """Count today's figures, then open the text."""
-        papers = self.context.opened.press_papers
+        """Compute today's figures, then open the dialog of a release (a new one if None)."""
+        documents = self.context.opened.press_documents
         act(
             self.context,
-            lambda _progress: papers.start(),
+            lambda _progress: documents.build_release_defaults(),
             owner=self,
             on_done=lambda start: (
-                self.findChild(FormDialog) or forms.open_release(self, row, start, self.parts[RELEASES].choose)
+                self.findChild(FormDialog)
+                or forms.open_release_dialog(self, row, start, self.parts[RELEASES].select_row)
             ),
         )
 
     def edit_contact(self, row: PressContactRow | None) -> None:
-        """One contact, or a new one."""
-        form = forms.contact_form(self.context, row, self._contacts)
-        self.parts[CONTACTS].type_in(form, self.context.opened.press.save_contact)
+        """Open the form of a press contact, or of a new one if None."""
+        form = forms.build_press_contact_form(self.context, row, self._contacts)
+        self.parts[CONTACTS].edit_in_form(form, self.context.opened.press.save_contact)
 
     def edit_article(self, row: CoverageRow | None, release_id: int | None = None) -> None:
-        """One article, or a new one, which may follow a release."""
-        known: dict[str, Sequence[str]] = {
-            "medium": [*(each.medium for each in self._contacts), *(each.medium for each in self._coverage)],
-            "author": [each.name for each in self._contacts],
-            "dispatch": [each.dispatch for each in self._coverage],
+        """Open the form of a press mention, or of a new one optionally linked to a release."""
+        suggestions: dict[str, Sequence[str]] = {
+            "medium": [
+                *(contact.medium for contact in self._contacts),
+                *(article.medium for article in self._coverage),
+            ],
+            "author": [contact.name for contact in self._contacts],
+            "dispatch": [article.dispatch for article in self._coverage],
         }
         self.choice.choose(COVERAGE)
-        form = forms.coverage_form(self.context, row, self._releases, known, release_id)
-        self.parts[COVERAGE].type_in(form, self.context.opened.press.save_coverage)
+        form = forms.build_coverage_form(self.context, row, self._releases, suggestions, release_id)
+        self.parts[COVERAGE].edit_in_form(form, self.context.opened.press.save_coverage)
 
     def print_release(self, row: ReleaseRow) -> None:
-        """Its page, to print or to keep."""
-        papers = self.context.opened.press_papers
+        """Open the print preview of a press release."""
+        documents = self.context.opened.press_documents
         preview_print(
             self.context,
             self,
-            lambda target, _progress: papers.write_release(row.id, target),
+            lambda target, _progress: documents.write_release(row.id, target),
             title=_("Press release"),
             file_name=safe_file_name(f"{row.title}.pdf"),
         )
 
-    # What Courrier asks
+    # Page interface
 
     def activate(self) -> None:
-        self.part.list.table.setFocus()
+        self.current_pane.list.table.setFocus()
 
-    def go_to(self, place: Place) -> None:
-        if isinstance(place, Press):
-            self.choice.choose(place.part or RELEASES)
-            self.live.when_shown(self.new_record if isinstance(place, NewRelease) else self.activate)
+    def go_to(self, route: Route) -> None:
+        if isinstance(route, PressRoute):
+            self.choice.choose(route.part or RELEASES)
+            self.live.call_when_loaded(self.new_record if isinstance(route, NewPressReleaseRoute) else self.activate)
 
     def search_field(self) -> SearchField:
-        return self.part.list.search
+        return self.current_pane.list.search
 
     def new_record(self) -> None:
         edit: dict[str, Callable[[None], None]] = {
@@ -274,8 +290,8 @@ class PressPage(Page):
         if self._can_write:
             edit[self.choice.current()](None)
 
-    def step_back(self) -> None:
-        self.part.step_back()
+    def on_escape(self) -> None:
+        self.current_pane.on_escape()
 
-    def areas(self) -> list[QWidget]:
-        return [self.bar, self.part.list, self.part.side]
+    def focus_areas(self) -> list[QWidget]:
+        return [self.bar, self.current_pane.list, self.current_pane.side]

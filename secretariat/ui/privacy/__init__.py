@@ -1,1 +1,1 @@
-"""Personal data: one person, the register of requests, the list of the year, the times of keeping."""
+"""Show personal data screens: people, requests, the yearly erasure list, retention periods."""

@@ -1,4 +1,4 @@
-"""The register of requests: who asked what, the last day to answer, and what was answered."""
+"""Show the register of GDPR requests with their deadlines and answers."""
 
 from __future__ import annotations
 
@@ -6,25 +6,25 @@ from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import Qt
 
-from secretariat.base import formats
-from secretariat.base.i18n import _
-from secretariat.base.text import is_same_name
-from secretariat.privacy.phrases import request_state
-from secretariat.privacy.rows import PersonRow, RequestRow
+from secretariat.core import formatting
+from secretariat.core.i18n import _
+from secretariat.core.text_normalization import is_same_name
+from secretariat.privacy.rows import DataRequestRow, DataSubjectRow
+from secretariat.privacy.text import format_request_state
 from secretariat.ui.context import UiContext
-from secretariat.ui.privacy.request_form import open_request
-from secretariat.ui.privacy.section import DataSection, take_what_is_left
-from secretariat.ui.widgets.basics import button, label
-from secretariat.ui.widgets.columns import Column
-from secretariat.ui.widgets.rows_model import RowsModel
-from secretariat.ui.widgets.rows_view import RowsView
+from secretariat.ui.privacy.request_form import open_data_request_dialog
+from secretariat.ui.privacy.section_base import PrivacySection, fill_remaining_height
+from secretariat.ui.widgets.basic_controls import button, label
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
 
 if TYPE_CHECKING:
     from secretariat.application import Application
 
 
-class RequestsSection(DataSection):
-    """``wanted`` is the request to stand on once the list is read."""
+class RequestsSection(PrivacySection):
+    """List GDPR requests; ``wanted`` is the id to select once the list is loaded."""
 
     def __init__(self, context: UiContext, window: Any) -> None:
         super().__init__(
@@ -37,36 +37,36 @@ class RequestsSection(DataSection):
             ),
         )
         self.wanted: int | None = None
-        self._people: tuple[PersonRow, ...] | None = None
-        self.model = RowsModel(self._columns())
-        self.view = RowsView(self.model, row_height=46, lead=12, name=_("Requests received"))
-        take_what_is_left(self.view)
+        self._people: tuple[DataSubjectRow, ...] | None = None
+        self.model = RowTableModel(self._build_columns())
+        self.view = RowTableView(self.model, row_height=46, lead=12, name=_("Requests received"))
+        fill_remaining_height(self.view)
         self.view.activated_row.connect(lambda _row: self._show_person())
-        self.view.edit_asked.connect(lambda _row: self._edit())
+        self.view.edit_requested.connect(lambda _row: self._edit())
         self.empty = label(_("No request was noted yet."), "small")
         self.empty.setAlignment(Qt.AlignmentFlag.AlignTop)
         self.body.add((self.view, 1), (self.empty, 1))
         self.add = button(_("Note a request…"), icon="plus", on=self.new_request)
-        self.head.addWidget(self.recording(self.add))
+        self.head.addWidget(self.hide_if_read_only(self.add))
         self.edit = button(_("Note the answer…"), icon="edit", on=self._edit)
-        self.treat = button(_("See all that is held"), "primary", on=self._show_person)
-        self.foot = self.add_foot(None, self.recording(self.edit), self.treat)
+        self.show_data_button = button(_("See all that is held"), "primary", on=self._show_person)
+        self.foot = self.add_footer(None, self.hide_if_read_only(self.edit), self.show_data_button)
         self._show_rows(())
 
     def load(self) -> None:
-        self.read(_read, self._show)
+        self.run_query(_load_data, self._show_data)
 
     def take_focus(self) -> None:
         (self.view if self.model.rows or self.is_read_only else self.add).setFocus(Qt.FocusReason.OtherFocusReason)
 
     def new_request(self) -> None:
-        """Open the form, once it is known who may be meant."""
-        self._live.when_shown(lambda: open_request(self, self._people or ()))
+        """Open the dialog for a new request once the list of people is loaded."""
+        self._live.call_when_loaded(lambda: open_data_request_dialog(self, self._people or ()))
 
-    def _columns(self) -> tuple[Column, ...]:
+    def _build_columns(self) -> tuple[TableColumn, ...]:
         today = self.context.today
         return (
-            Column(
+            TableColumn(
                 key="name",
                 title=lambda: _("Who asks"),
                 kind="two_lines",
@@ -75,58 +75,60 @@ class RequestsSection(DataSection):
                 stretch=4,
                 second=lambda row: " · ".join(filter(None, (_(row.kind.label), row.answer))),
             ),
-            Column(
+            TableColumn(
                 key="received_on",
                 title=lambda: _("Came on"),
                 value=lambda row: row.received_on,
                 width=110,
-                text=lambda row: formats.short_date(row.received_on),
+                text=lambda row: formatting.format_short_date(row.received_on),
                 min_width=100,
             ),
-            Column(
+            TableColumn(
                 key="state",
                 title=lambda: _("State"),
                 kind="pill",
                 width=230,
                 min_width=220,
-                text=lambda row: request_state(row, today()),
+                text=lambda row: format_request_state(row, today()),
                 sort=lambda row: (bool(row.answered_on), row.due_on),
                 tone=lambda row: "ok" if row.answered_on else "bad" if row.due_on < today() else "warn",
                 sign=lambda row: "done" if row.answered_on else "act" if row.due_on < today() else "wait",
             ),
         )
 
-    def _show(self, found: tuple[tuple[RequestRow, ...], tuple[PersonRow, ...]]) -> None:
-        is_first, (rows, self._people) = self._people is None, found
-        new = [each.id for each in rows if each.id not in {known.id for known in self.model.rows}]
+    def _show_data(self, data: tuple[tuple[DataRequestRow, ...], tuple[DataSubjectRow, ...]]) -> None:
+        is_first, (rows, self._people) = self._people is None, data
+        new_ids = [request.id for request in rows if request.id not in {listed.id for listed in self.model.rows}]
         self._show_rows(rows)
-        if rows and (new or self.view.current_row() is None):
-            self.view.select_id(self.wanted if self.wanted in new else next(iter(new), rows[0].id))
+        if rows and (new_ids or self.view.current_row() is None):
+            self.view.select_id(self.wanted if self.wanted in new_ids else next(iter(new_ids), rows[0].id))
         if is_first and self.add.hasFocus():
             self.take_focus()
 
-    def _show_rows(self, rows: tuple[RequestRow, ...]) -> None:
+    def _show_rows(self, rows: tuple[DataRequestRow, ...]) -> None:
         self.model.replace(rows)
         for part in (self.view, self.foot):
             part.setVisible(bool(rows))
         self.empty.setVisible(not rows)
 
     def _edit(self) -> None:
-        if (row := self.view.row_in_hand()) is not None and not self.is_read_only:
-            open_request(self, (), row=row).form.focus("answered_on")
+        if (row := self.view.select_action_row()) is not None and not self.is_read_only:
+            open_data_request_dialog(self, (), row=row).form.focus("answered_on")
 
     def _show_person(self) -> None:
-        if (row := self.view.row_in_hand()) is None:
+        if (row := self.view.select_action_row()) is None:
             return
-        same = [each for each in self._people or () if is_same_name(row.name, each.name)]
-        same = [each for each in same if each.email == row.email.casefold()] or same
-        if (person_id := row.person_id or (same[0].id if len(same) == 1 else None)) is not None:
+        namesakes = [person for person in self._people or () if is_same_name(row.name, person.name)]
+        namesakes = [person for person in namesakes if person.email == row.email.casefold()] or namesakes
+        if (person_id := row.person_id or (namesakes[0].id if len(namesakes) == 1 else None)) is not None:
             self.dialog.show_person(person_id)
-        elif same:
-            self.say(_("Several people bear this name: look for the right one under “One person”."))
+        elif namesakes:
+            self.show_hint(_("Several people bear this name: look for the right one under “One person”."))
         else:
-            self.say(_("The file holds no record and no registration of this name: tell them, then note the answer."))
+            self.show_hint(
+                _("The file holds no record and no registration of this name: tell them, then note the answer.")
+            )
 
 
-def _read(app: Application) -> tuple[tuple[RequestRow, ...], tuple[PersonRow, ...]]:
+def _load_data(app: Application) -> tuple[tuple[DataRequestRow, ...], tuple[DataSubjectRow, ...]]:
     return app.privacy.requests(), app.privacy.people()

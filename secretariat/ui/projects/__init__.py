@@ -1,1 +1,1 @@
-"""Labelled projects: their list, one of them step by step, their forms."""
+"""List labelled projects and guide each through its workflow."""

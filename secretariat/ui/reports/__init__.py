@@ -1,1 +1,1 @@
-"""The report of a year, and the page of each member."""
+"""Show the annual report and members' yearly summaries."""

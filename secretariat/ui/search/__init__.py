@@ -1,1 +1,1 @@
-"""« Rechercher partout »: the sheet that Ctrl+K lays over any page."""
+"""Provide the search palette (« Rechercher partout ») that Ctrl+K opens over any page."""

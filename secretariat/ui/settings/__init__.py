@@ -1,1 +1,1 @@
-"""The settings of this seat and of the association, its backups and its history."""
+"""Provide the settings of the workstation and the association, with its backups and history."""

@@ -1,4 +1,4 @@
-"""The backups of the file: looked at, restored, copied to another place."""
+"""View, restore, copy and mirror the backups of the database file."""
 
 from __future__ import annotations
 
@@ -7,67 +7,67 @@ from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from secretariat.base import formats, places
-from secretariat.base.i18n import N_, _, ngettext
-from secretariat.base.progress import Progress
-from secretariat.store.backup import Backup
+from secretariat.core import formatting, unsafe_locations
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.progress import Progress
+from secretariat.db.backup import Backup
 from secretariat.ui.context import UiContext
-from secretariat.ui.dialogs.files import ask_folder
-from secretariat.ui.home.safer_place import SUFFIX
-from secretariat.ui.home.safety import moment_text, place_text
-from secretariat.ui.settings.section import Section
-from secretariat.ui.widgets.basics import button, fill, label, row
-from secretariat.ui.widgets.columns import Column
-from secretariat.ui.widgets.notices import ResultStrip
+from secretariat.ui.dialogs.file_chooser import ask_folder
+from secretariat.ui.home.backup_status_text import format_backup_time, format_mirror_status
+from secretariat.ui.home.unsafe_location import SUFFIX
+from secretariat.ui.settings.section_base import SettingsSection
+from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row
+from secretariat.ui.widgets.message_bars import ResultStrip
 from secretariat.ui.widgets.panels import EmptyState
-from secretariat.ui.widgets.rows_model import RowsModel
-from secretariat.ui.widgets.rows_view import RowsView
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.application.copies import CopiesStanding
+    from secretariat.application.backup_manager import BackupStatus
 
 _SAME_DISK = N_("This copy is on the same disk as your file: make one on a memory stick too.")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class BackupLine:
-    """One backup of the list; ``id`` is its place."""
+    """Hold one row of the backup list; ``id`` is the backup's path."""
 
     id: str
     backup: Backup
 
 
-def _when(backup: Backup) -> str:
-    when = moment_text(backup.made_at)
+def _format_backup_time(backup: Backup) -> str:
+    when = format_backup_time(backup.created_at)
     if backup.is_damaged:
         return _("{when}, damaged", when=when)
-    return _("{when}, made by hand", when=when) if backup.is_by_hand else when
+    return _("{when}, made by hand", when=when) if backup.is_manual else when
 
 
 COLUMNS = (
-    Column(
+    TableColumn(
         key="at",
         title=lambda: _("Made on"),
-        text=lambda each: _when(each.backup),
+        text=lambda line: _format_backup_time(line.backup),
         kind="strong",
-        sort=lambda each: each.backup.made_at,
+        sort=lambda line: line.backup.created_at,
         width=250,
         stretch=1,
     ),
-    Column(
+    TableColumn(
         key="members",
         title=lambda: _("Members"),
-        text=lambda each: formats.number(each.backup.member_count),
-        sort=lambda each: each.backup.member_count,
+        text=lambda line: formatting.format_number(line.backup.member_count),
+        sort=lambda line: line.backup.member_count,
         kind="number",
         width=110,
     ),
-    Column(
+    TableColumn(
         key="size",
         title=lambda: _("Size"),
-        text=lambda each: formats.file_size(each.backup.size),
-        sort=lambda each: each.backup.size,
+        text=lambda line: formatting.format_file_size(line.backup.size),
+        sort=lambda line: line.backup.size,
         kind="number",
         width=110,
     ),
@@ -75,17 +75,17 @@ COLUMNS = (
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class _Read:
+class _BackupsState:
     backups: tuple[Backup, ...]
     is_server: bool
     member_count: int
     target: str
-    copies: CopiesStanding | None
-    latest: dict[int, str]  # the last actions, by their place in the journal
+    copies: BackupStatus | None
+    latest: dict[int, str]  # labels of the latest actions, by journal entry id
 
 
-class BackupsSection(Section):
-    """Backups are made at rest and on closing; seven days, four weeks and twelve months of them are kept."""
+class BackupsSection(SettingsSection):
+    """List the backups, made when idle and on closing, of the last 7 days, 4 weeks and 12 months."""
 
     def __init__(self, context: UiContext, window: Any) -> None:
         super().__init__(
@@ -98,28 +98,28 @@ class BackupsSection(Section):
                 "yourself."
             ),
         )
-        self._found: _Read | None = None
+        self._state: _BackupsState | None = None
         self.now_button = button(_("Make a backup now"), icon="refresh", on=self._backup_now)
         self.copy_button = button(_("Copy elsewhere…"), "primary", icon="upload", on=self.copy_elsewhere)
-        fill(self.head, self.now_button, self.copy_button)
-        self.copied = ResultStrip("info")
-        self.place_button = button(_("Second place…"), icon="folder", compact=True, on=self.choose_place)
-        self.place_button.setToolTip(
+        fill_layout(self.head, self.now_button, self.copy_button)
+        self.copy_status = ResultStrip("info")
+        self.mirror_button = button(_("Second place…"), icon="folder", compact=True, on=self.choose_mirror)
+        self.mirror_button.setToolTip(
             _("A folder on a memory stick, another disk or the network: every backup goes there too when it is there")
         )
-        self.stop_button = button(_("No longer"), "ghost", compact=True, on=lambda: self._serve(None))
-        self.copied.add_action(self.stop_button)
-        self.copied.add_action(self.place_button)
-        self.body.add(self.copied)
-        self.model = RowsModel(COLUMNS)
-        self.view = RowsView(self.model, row_height=36, lead=12, name=_("Backups"))
+        self.stop_button = button(_("No longer"), "ghost", compact=True, on=lambda: self._set_mirror(None))
+        self.copy_status.add_action(self.stop_button)
+        self.copy_status.add_action(self.mirror_button)
+        self.body.add(self.copy_status)
+        self.model = RowTableModel(COLUMNS)
+        self.view = RowTableView(self.model, row_height=36, lead=12, name=_("Backups"))
         self.view.setMinimumHeight(112)
-        self.view.current_changed.connect(lambda _row: self._enable())
-        self.view.activated_row.connect(lambda _row: self.look())
+        self.view.current_changed.connect(lambda _row: self._update_buttons())
+        self.view.activated_row.connect(lambda _row: self.view_backup())
         self.empty = EmptyState("download", _("No backup yet"), _("The first one is made when the file is closed."))
-        self.look_button = button(_("Look at it"), icon="search", on=self.look)
+        self.view_button = button(_("Look at it"), icon="search", on=self.view_backup)
         self.restore_button = button(_("Restore…"), "danger", icon="undo", on=self.restore)
-        self.body.add((self.view, 1), self.empty, row(None, self.look_button, self.restore_button))
+        self.body.add((self.view, 1), self.empty, row(None, self.view_button, self.restore_button))
         self.server = label(
             _("This association is on a server, which keeps its own backups: ask the person who looks after it."),
             "muted",
@@ -129,112 +129,111 @@ class BackupsSection(Section):
         self.body.content.addStretch(0)
         self.server.hide()
         self.empty.hide()
-        self._enable()
+        self._update_buttons()
 
     def load(self) -> None:
-        self.read(_read, self._show)
+        self.run_query(_load_state, self._show)
 
-    def _show(self, found: _Read) -> None:
-        self._found = found
-        self.model.replace([BackupLine(id=str(each.path), backup=each) for each in found.backups])
-        for widget in (self.now_button, self.copy_button, self.look_button, self.restore_button, self.copied):
-            widget.setVisible(not found.is_server)
-        self.view.setVisible(bool(found.backups))
+    def _show(self, state: _BackupsState) -> None:
+        self._state = state
+        self.model.replace([BackupLine(id=str(backup.path), backup=backup) for backup in state.backups])
+        for widget in (self.now_button, self.copy_button, self.view_button, self.restore_button, self.copy_status):
+            widget.setVisible(not state.is_server)
+        self.view.setVisible(bool(state.backups))
         content = self.body.content
-        content.setStretch(content.count() - 1, 0 if found.backups else 1)  # without a table, the rest stays at the top
-        self.empty.setVisible(not found.backups and not found.is_server)
-        self.server.setVisible(found.is_server)
-        self._say_copied(found)
-        if found.backups and self.view.current_row() is None:
-            self.view.select_id(str(found.backups[0].path))
-        self._enable()
+        content.setStretch(content.count() - 1, 0 if state.backups else 1)  # without a table, the rest stays at the top
+        self.empty.setVisible(not state.backups and not state.is_server)
+        self.server.setVisible(state.is_server)
+        self._show_copy_status(state)
+        if state.backups and self.view.current_row() is None:
+            self.view.select_id(str(state.backups[0].path))
+        self._update_buttons()
 
-    def _say_copied(self, found: _Read) -> None:
-        day = self.context.settings.ui.get("copies", {}).get(found.target)
-        place = found.copies.place if found.copies is not None else None
-        self.stop_button.setVisible(place is not None)
-        if found.copies is not None and place is not None:
-            is_served = found.copies.is_place_there and found.copies.served_at is not None
+    def _show_copy_status(self, state: _BackupsState) -> None:
+        day = self.context.settings.ui.get("copies", {}).get(state.target)
+        mirror = state.copies.mirror if state.copies is not None else None
+        self.stop_button.setVisible(mirror is not None)
+        if state.copies is not None and mirror is not None:
+            is_mirrored = state.copies.is_mirror_available and state.copies.mirrored_at is not None
             tone, title = (
                 ("info", _("Backups also go to a second place"))
-                if is_served
+                if is_mirrored
                 else ("warn", _("The second place receives no backup now"))
             )
-            if found.copies.is_on_same_disk:
+            if state.copies.is_on_same_disk:
                 tone, title = "warn", _(_SAME_DISK)
-            self.copied.set_result(tone, title, place_text(found.copies))
-        elif found.is_server:
-            self.copied.set_result("info", "")
+            self.copy_status.set_result(tone, title, format_mirror_status(state.copies))
+        elif state.is_server:
+            self.copy_status.set_result("info", "")
         elif day:
-            self.copied.set_result(
-                "info", _("Last copy elsewhere: {day}", day=formats.long_date(date.fromisoformat(str(day))))
+            self.copy_status.set_result(
+                "info", _("Last copy elsewhere: {day}", day=formatting.format_long_date(date.fromisoformat(str(day))))
             )
         else:
-            self.copied.set_result(
+            self.copy_status.set_result(
                 "warn",
                 _("No copy outside this computer has been made yet"),
                 _("A memory stick or another disk keeps your work if this computer breaks or is stolen."),
             )
 
-    def choose_place(self) -> None:
-        """Ask for the folder that shall have every backup too, and serve it at once."""
-        place = ask_folder(self, _("Folder for the backups"))
-        if place is not None:
-            self._serve(place)
+    def choose_mirror(self) -> None:
+        """Ask for the backup mirror folder, and copy the latest backup to it."""
+        mirror = ask_folder(self, _("Folder for the backups"))
+        if mirror is not None:
+            self._set_mirror(mirror)
 
-    def _serve(self, place: Path | None) -> None:
-        self.change(lambda app: app.copies.choose_second_place(place), title=_("Copying"))
+    def _set_mirror(self, mirror: Path | None) -> None:
+        self.run_change(lambda app: app.backup_manager.set_mirror(mirror), title=_("Copying"))
 
-    def chosen(self) -> Backup | None:
-        """The backup of the current row."""
+    def selected_backup(self) -> Backup | None:
         line: BackupLine | None = self.view.current_row()
         return line.backup if line is not None else None
 
-    def _enable(self) -> None:
-        for each in (self.look_button, self.restore_button):
-            each.setEnabled(self.chosen() is not None)
+    def _update_buttons(self) -> None:
+        for action_button in (self.view_button, self.restore_button):
+            action_button.setEnabled(self.selected_backup() is not None)
 
     def _backup_now(self) -> None:
-        self.change(lambda app: app.backup_now(), title=_("Backing up"))
+        self.run_change(lambda app: app.backup_now(), title=_("Backing up"))
 
     def copy_elsewhere(self) -> None:
-        """Write a whole copy where the user chooses, and remember the day."""
-        found, app = self._found, self.context.app
-        if found is None or app is None:
+        """Ask for a file name and copy the database to it. Records the date if it is on another disk."""
+        state, app = self._state, self.context.app
+        if state is None or app is None:
             return
-        today = self.context.local(app.clock.now()).date()
-        name = f"{Path(found.target).stem}-{today.isoformat()}{SUFFIX}"
+        today = self.context.to_local_time(app.clock.now()).date()
+        name = f"{Path(state.target).stem}-{today.isoformat()}{SUFFIX}"
         target = self.context.ask_save(self, _("Copy elsewhere"), name, [(_("Secrétariat files"), f"*{SUFFIX}")])
         if target is None:
             return
 
         def done(_result: object) -> None:
-            if places.is_on_same_disk(target, Path(found.target)):
+            if unsafe_locations.is_on_same_disk(target, Path(state.target)):
                 self.context.notify(_(_SAME_DISK), kind="warning", written=target)
                 return
             settings = self.context.settings
-            settings.ui.setdefault("copies", {})[found.target] = today.isoformat()
+            settings.ui.setdefault("copies", {})[state.target] = today.isoformat()
             settings.save()
             self.context.notify(_("Copied to {name}", name=target.name), written=target)
 
-        self.change(lambda app: app.copy_to(target), then=done, title=_("Copying"))
+        self.run_change(lambda app: app.copy_to(target), then=done, title=_("Copying"))
 
-    def look(self) -> None:
-        """Open the backup in a window of its own, to be read only."""
-        backup = self.chosen()
+    def view_backup(self) -> None:
+        """Open the selected backup in a separate read-only window."""
+        backup = self.selected_backup()
         if backup is not None:
-            self.main_window.opening.look_at(
-                backup.path, _("Backup of {when}, to be read only", when=moment_text(backup.made_at))
+            self.main_window.opening.open_read_only_copy(
+                backup.path, _("Backup of {when}, to be read only", when=format_backup_time(backup.created_at))
             )
 
     def restore(self) -> None:
-        """Ask, then put the backup in the place of the file; the replaced file stays beside it."""
-        backup, found = self.chosen(), self._found
-        if backup is None or found is None:
+        """Ask for confirmation, then replace the database with the selected backup. The old file is kept."""
+        backup, state = self.selected_backup(), self._state
+        if backup is None or state is None:
             return
         then = ngettext("The backup holds {count} member", "The backup holds {count} members", backup.member_count)
         now = ngettext(
-            "the file of today holds {count} member", "the file of today holds {count} members", found.member_count
+            "the file of today holds {count} member", "the file of today holds {count} members", state.member_count
         )
         text = _(
             "{then}; {now}. What was recorded since will no longer be shown; the file of today is kept beside the "
@@ -242,13 +241,17 @@ class BackupsSection(Section):
             then=then,
             now=now,
         )
-        if since := [said for at, said in found.latest.items() if backup.last is not None and at > backup.last[0]]:
-            more = ["…"] if len(since) == len(found.latest) > 1 else []
+        if since := [
+            action_text
+            for entry_id, action_text in state.latest.items()
+            if backup.last is not None and entry_id > backup.last[0]
+        ]:
+            more = ["…"] if len(since) == len(state.latest) > 1 else []
             text += "\n\n" + "\n• ".join([_("The last things done since:"), *since, *more])
             text += "\n\n" + _("Numbers of payments and members that were given since will be given again.")
         if self.context.ask(
             self,
-            _("Restore the backup of {when}?", when=moment_text(backup.made_at)),
+            _("Restore the backup of {when}?", when=format_backup_time(backup.created_at)),
             text,
             verb=_("Restore the backup"),
             safe=_("Keep the file of today"),
@@ -260,12 +263,12 @@ class BackupsSection(Section):
             window.opening.restore(backup.path)
 
 
-def _read(app: Application, _progress: Progress | None = None) -> _Read:
-    return _Read(
-        backups=tuple(app.backups() or app.copies.elsewhere()),
+def _load_state(app: Application, _progress: Progress | None = None) -> _BackupsState:
+    return _BackupsState(
+        backups=tuple(app.backups() or app.backup_manager.list_mirrored()),
         is_server=app.store.is_server,
-        member_count=app.directory.counts().members,
+        member_count=app.overview.counts().members,
         target=app.store.target,
-        latest={each.id: each.sentence for each in app.history(limit=5)},
-        copies=app.copies.standing(),
+        latest={entry.id: entry.sentence for entry in app.history(limit=5)},
+        copies=app.backup_manager.status(),
     )

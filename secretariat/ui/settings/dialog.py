@@ -1,4 +1,4 @@
-"""The settings: sections at the left, the one chosen at the right."""
+"""Show the settings dialog, with the list of sections beside the selected one."""
 
 from __future__ import annotations
 
@@ -11,84 +11,112 @@ from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QKeyEvent, QShowEvent
 from PySide6.QtWidgets import QButtonGroup, QPushButton, QStackedWidget, QWidget
 
-from secretariat.base.i18n import N_, _
+from secretariat.core.i18n import N_, _
 from secretariat.ui.context import UiContext
-from secretariat.ui.dialogs.base import SheetDialog
+from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.icons import set_icon
-from secretariat.ui.settings.section import Section
-from secretariat.ui.widgets.basics import column, line, row, spaced
+from secretariat.ui.settings.section_base import SettingsSection
+from secretariat.ui.widgets.basic_controls import column, divider_line, row, set_layout_spacing
 from secretariat.ui.widgets.panels import Panel
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SectionSpec:
-    """One entry at the left: its class, in the module of its key, is imported when it is first shown."""
+    """Describe one entry of the side bar. ``section`` is a ``"module:Class"`` under ``ui``, imported on first use."""
 
     key: str
     label: str
     icon: str
-    name: str
+    section: str
     needs_association: bool = True
-    folder: str = "settings"
 
-    def build(self, context: UiContext, window: Any) -> Section:
-        made: Callable[..., Section] = getattr(import_module(f"secretariat.ui.{self.folder}.{self.key}"), self.name)
-        return made(context, window)
+    def build(self, context: UiContext, window: Any) -> SettingsSection:
+        """Import the section's class and create its widget."""
+        module, _colon, name = self.section.partition(":")
+        section_class: Callable[..., SettingsSection] = getattr(import_module(f"secretariat.ui.{module}"), name)
+        return section_class(context, window)
 
 
 SECTIONS = (
-    SectionSpec(key="seat", label=N_("This computer"), icon="settings", name="SeatSection", needs_association=False),
-    SectionSpec(key="association", label=N_("Association"), icon="building", name="IdentitySection"),
-    SectionSpec(key="signatories", label=N_("Logo and signatures"), icon="sign", name="SignatoriesSection"),
-    SectionSpec(key="statutes", label=N_("Statutes"), icon="vote", name="StatutesSection"),
-    SectionSpec(key="categories", label=N_("Categories and colleges"), icon="tag", name="CategoriesSection"),
-    SectionSpec(key="own_fields", label=N_("Fields of the association"), icon="columns", name="OwnFieldsSection"),
-    SectionSpec(key="events", label=N_("Events"), icon="calendar", name="EventsSection"),
-    SectionSpec(key="account", label=N_("Sending account"), icon="send", name="AccountSection"),
-    SectionSpec(key="backups", label=N_("Backups"), icon="download", name="BackupsSection"),
-    SectionSpec(key="history", label=N_("History"), icon="clock", name="HistorySection"),
+    SectionSpec(
+        key="seat",
+        label=N_("This computer"),
+        icon="settings",
+        section="settings.workstation:WorkstationSection",
+        needs_association=False,
+    ),
+    SectionSpec(
+        key="association", label=N_("Association"), icon="building", section="settings.association:IdentitySection"
+    ),
+    SectionSpec(
+        key="signatories",
+        label=N_("Logo and signatures"),
+        icon="sign",
+        section="settings.signatories:SignatoriesSection",
+    ),
+    SectionSpec(key="statutes", label=N_("Statutes"), icon="vote", section="settings.statutes:StatutesSection"),
+    SectionSpec(
+        key="categories",
+        label=N_("Categories and colleges"),
+        icon="tag",
+        section="settings.categories:CategoriesSection",
+    ),
+    SectionSpec(
+        key="own_fields",
+        label=N_("Fields of the association"),
+        icon="columns",
+        section="settings.custom_fields:CustomFieldsSection",
+    ),
+    SectionSpec(key="events", label=N_("Events"), icon="calendar", section="settings.events:EventsSection"),
+    SectionSpec(
+        key="account", label=N_("Sending account"), icon="send", section="settings.mail_account:AccountSection"
+    ),
+    SectionSpec(key="backups", label=N_("Backups"), icon="download", section="settings.backups:BackupsSection"),
+    SectionSpec(key="history", label=N_("History"), icon="clock", section="settings.history:HistorySection"),
 )
 _SIZE = QSize(1200, 664)
 _NAV_WIDTH = 216
 
 
-class SectionsDialog(SheetDialog):
-    """Sections are built at their first visit; what they change is recorded at once or by their own button."""
+class SectionsDialog(ModalDialog):
+    """Show a list of sections beside the selected one. Each is built on first visit and saves itself."""
 
     def __init__(self, window: Any, context: UiContext, title: str, specs: Sequence[SectionSpec], section: str) -> None:
         super().__init__(window, title, size=_SIZE)
         self._context, self._window, self._specs = context, window, specs
-        self._sections: dict[str, Section] = {}
+        self._sections: dict[str, SettingsSection] = {}
         self._buttons: dict[str, QPushButton] = {}
         self._group = QButtonGroup(self)
         self.nav = Panel("surface", margins=(16, 8, 12, 8), spacing=2)
         self.nav.setFixedWidth(_NAV_WIDTH)
         for spec in specs:
             if context.app is not None or not spec.needs_association:
-                self.nav.add(self._entry(spec))
+                self.nav.add(self._build_nav_button(spec))
         self.nav.add(None)
         self.stack = QStackedWidget()
-        spaced(self.body, spacing=0)
-        self.body.addLayout(column(line(), row(self.nav, line(vertical=True), (self.stack, 1), spacing=0), spacing=0))
+        set_layout_spacing(self.body, spacing=0)
+        self.body.addLayout(
+            column(divider_line(), row(self.nav, divider_line(vertical=True), (self.stack, 1), spacing=0), spacing=0)
+        )
         self.close_button = self.add_button(_("Close"), on=self.accept)
         self.choose(section if section in self._buttons else specs[0].key)
 
-    def _entry(self, spec: SectionSpec) -> QPushButton:
-        made = QPushButton(_(spec.label).replace("&", "&&"))
-        made.setProperty("kind", "nav")
-        made.setCheckable(True)
-        made.setAutoDefault(False)
-        set_icon(made, spec.icon, "text2", 16, on_token="accent_text")
-        made.clicked.connect(lambda _checked=False, key=spec.key: self.choose(key))
-        self._group.addButton(made)
-        self._buttons[spec.key] = made
-        return made
+    def _build_nav_button(self, spec: SectionSpec) -> QPushButton:
+        nav_button = QPushButton(_(spec.label).replace("&", "&&"))
+        nav_button.setProperty("kind", "nav")
+        nav_button.setCheckable(True)
+        nav_button.setAutoDefault(False)
+        set_icon(nav_button, spec.icon, "text2", 16, on_token="accent_text")
+        nav_button.clicked.connect(lambda _checked=False, key=spec.key: self.choose(key))
+        self._group.addButton(nav_button)
+        self._buttons[spec.key] = nav_button
+        return nav_button
 
     def choose(self, key: str) -> None:
-        """Show a section."""
+        """Show and reload the section with this key, building it if needed."""
         section = self._sections.get(key)
         if section is None:
-            spec = next(each for each in self._specs if each.key == key)
+            spec = next(candidate for candidate in self._specs if candidate.key == key)
             section = self._sections[key] = spec.build(self._context, self._window)
             self.stack.addWidget(section)
         self._buttons[key].setChecked(True)
@@ -96,7 +124,7 @@ class SectionsDialog(SheetDialog):
         section.load()
 
     def section(self, key: str) -> QWidget:
-        """A section that was shown."""
+        """Return a section that has already been shown."""
         return self._sections[key]
 
     def showEvent(self, event: QShowEvent) -> None:
@@ -106,25 +134,25 @@ class SectionsDialog(SheetDialog):
             current.setFocus(Qt.FocusReason.OtherFocusReason)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
-        # Entrée belongs to the fields of the section; it never closes the settings.
+        # Enter is for the section's fields, and never closes the dialog.
         if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             return
         super().keyPressEvent(event)
 
 
 class SettingsDialog(SectionsDialog):
-    """The settings of this computer and of the association."""
+    """Show the settings of this computer and of the association."""
 
     def __init__(self, window: Any, context: UiContext, section: str) -> None:
         super().__init__(window, context, _("Settings"), SECTIONS, section)
 
 
 def open_settings(window: Any, context: UiContext, section: str) -> SettingsDialog:
-    """Show the settings over the window, on a section; the one that is open already changes its section."""
-    for open_one in window.findChildren(SettingsDialog):
-        if open_one.isVisible():
-            open_one.choose(section)
-            return open_one
+    """Open the settings dialog at a section, reusing the dialog if it is already open."""
+    for existing in window.findChildren(SettingsDialog):
+        if existing.isVisible():
+            existing.choose(section)
+            return existing
     dialog = SettingsDialog(window, context, section)
     dialog.open()
     return dialog

@@ -1,4 +1,4 @@
-"""What events are planned with: the first month of a season, the closings of the office, the kinds of event."""
+"""Edit the event settings: first month of the season, office closures and event kinds."""
 
 from __future__ import annotations
 
@@ -9,37 +9,37 @@ from typing import TYPE_CHECKING, Any
 
 from PySide6.QtWidgets import QCheckBox, QLineEdit
 
-from secretariat.base.dates import Tense
-from secretariat.base.i18n import _, ngettext
-from secretariat.events.commands.kinds import SaveKind
-from secretariat.events.rows.kinds import KindRow
+from secretariat.core.dates import DateTense
+from secretariat.core.i18n import _, ngettext
+from secretariat.events.commands.event_kinds import SaveEventKind
+from secretariat.events.rows.kinds_and_venues import EventKindRow
 from secretariat.events.rules import EventGroup
-from secretariat.seasons.commands import SaveClosing
-from secretariat.seasons.phrases import month_name
-from secretariat.seasons.rules import Calendar, ClosingRow
+from secretariat.recurrence.commands import SaveClosing
+from secretariat.recurrence.rules import AssociationCalendar, ClosingRow
+from secretariat.recurrence.text import format_month_name
 from secretariat.ui.context import UiContext
-from secretariat.ui.events import words
-from secretariat.ui.settings.cards import CardList, RowCard
-from secretariat.ui.settings.section import Section
-from secretariat.ui.widgets.basics import button, label, named, row
-from secretariat.ui.widgets.dates import DateEdit
-from secretariat.ui.widgets.fields import ComboField
+from secretariat.ui.events import event_text
+from secretariat.ui.settings.record_cards import CardList, RecordEditCard
+from secretariat.ui.settings.section_base import SettingsSection
+from secretariat.ui.widgets.basic_controls import button, label, row, with_accessible_name
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.form_fields import ComboField
 
 if TYPE_CHECKING:
     from secretariat.application import Application
 
 
-class EventsSection(Section):
-    """The month is recorded at once; a closing and a kind by the button of their card."""
+class EventsSection(SettingsSection):
+    """Edit the event settings. The month is saved at once; each card has its own Save button."""
 
     def __init__(self, context: UiContext, window: Any) -> None:
         super().__init__(context, window, _("Events"))
-        months = [(number, month_name(date(2000, number, 1))) for number in range(1, 13)]
-        self.month = named(ComboField(months), _("A season begins in"), width=160)
+        months = [(number, format_month_name(date(2000, number, 1))) for number in range(1, 13)]
+        self.month = with_accessible_name(ComboField(months), _("A season begins in"), width=160)
         self.month.activated.connect(self._set_month)
         self.closings, self.kinds = (
-            CardList(context.drafts, kind, partial(made, self), empty=_("None yet."), spacing=8)
-            for kind, made in (("closing", ClosingCard), ("event_kind", KindCard))
+            CardList(context.drafts, kind, partial(card_class, self), empty=_("None yet."), spacing=8)
+            for kind, card_class in (("closing", OfficeClosureCard), ("event_kind", EventKindCard))
         )
         self.add_closing = button(_("Add a closing"), icon="plus", on=self.closings.add)
         self.add_kind = button(_("Add a kind"), icon="plus", on=self.kinds.add)
@@ -57,65 +57,67 @@ class EventsSection(Section):
         )
 
     def load(self) -> None:
-        self.read(lambda app: (app.seasons.calendar(), app.events.kinds()), self._show)
+        self.run_query(lambda app: (app.recurrence.calendar(), app.events.kinds()), self._show)
 
-    def _show(self, found: tuple[Calendar, Sequence[KindRow]]) -> None:
-        calendar, kinds = found
+    def _show(self, result: tuple[AssociationCalendar, Sequence[EventKindRow]]) -> None:
+        calendar, kinds = result
         self.month.set_value(calendar.first_month)
         self.closings.show_rows(calendar.closings)
-        self.kinds.show_rows(sorted(kinds, key=lambda each: each.kind_id or 0))  # a new one stays where it was typed
+        self.kinds.show_rows(sorted(kinds, key=lambda kind: kind.kind_id or 0))  # a new one stays where it was typed
 
     def _set_month(self) -> None:
         month = self.month.value()
-        self.change(lambda app: app.seasons.set_first_month(month))
+        self.run_change(lambda app: app.recurrence.set_first_month(month))
 
 
-class ClosingCard(RowCard):
-    """From one day to another."""
+class OfficeClosureCard(RecordEditCard):
+    """Edit the first and last date of a yearly office closure."""
 
-    shown: ClosingRow | None
+    record: ClosingRow | None
 
-    def __init__(self, section: EventsSection, shown: ClosingRow | None, position: int, draft: str) -> None:
-        super().__init__(section, shown, position, margins=(8, 8, 8, 10), spacing=6)
+    def __init__(self, section: EventsSection, record: ClosingRow | None, position: int, draft: str) -> None:
+        super().__init__(section, record, position, margins=(8, 8, 8, 10), spacing=6)
         for key, title in (("starts_on", _("First day")), ("ends_on", _("Last day"))):
-            day = DateEdit(Tense.COMING, getattr(shown, key, None), today=section.context.today)
+            day = DateEdit(DateTense.COMING, getattr(record, key, None), today=section.context.today)
             self.form.add(key, title, day, 6, required=True)
-        self.foot(draft, _("each year"), {})
+        self.add_footer(draft, _("each year"), {})
 
-    def command(self, row_id: int | None, version: int | None) -> SaveClosing:
+    def build_command(self, row_id: int | None, version: int | None) -> SaveClosing:
         return SaveClosing(id=row_id, version=version, **self.form.values())
 
-    def perform(self, app: Application, command: SaveClosing) -> None:
-        app.seasons.save_closing(command)
+    def execute_command(self, app: Application, command: SaveClosing) -> None:
+        app.recurrence.save_closing(command)
 
-    def withdraw(self, app: Application, row_id: int) -> None:
-        app.seasons.remove_closing(row_id)
+    def delete_record(self, app: Application, row_id: int) -> None:
+        app.recurrence.remove_closing(row_id)
 
 
-class KindCard(RowCard):
-    """A kind with its family; one that came with the program keeps its family, and is put away, not removed."""
+class EventKindCard(RecordEditCard):
+    """Edit an event kind. A built-in kind keeps its family, and can be hidden but not removed."""
 
-    shown: KindRow | None
+    record: EventKindRow | None
 
-    def __init__(self, section: EventsSection, shown: KindRow | None, position: int, draft: str) -> None:
-        super().__init__(section, shown, position, margins=(8, 8, 8, 10), spacing=6)
-        is_own = shown is None or shown.kind_id is not None
-        self.form.add("name", _("Name"), QLineEdit(shown.name if shown else ""), 8, required=True)
-        family = ComboField([(key, text) for key, text in words.legend() if key != words.ASSEMBLY])
-        family.set_value(shown.family if shown else EventGroup.GATHERING)
-        family.setEnabled(is_own)
+    def __init__(self, section: EventsSection, record: EventKindRow | None, position: int, draft: str) -> None:
+        super().__init__(section, record, position, margins=(8, 8, 8, 10), spacing=6)
+        is_custom = record is None or record.kind_id is not None
+        self.form.add("name", _("Name"), QLineEdit(record.name if record else ""), 8, required=True)
+        family = ComboField([(key, text) for key, text in event_text.list_legend_items() if key != event_text.ASSEMBLY])
+        family.set_value(record.family if record else EventGroup.GATHERING)
+        family.setEnabled(is_custom)
         self.form.add("family", _("Family"), family, 4)
         self.is_offered = QCheckBox(_("offered"))
-        self.is_offered.setChecked(shown is None or shown.is_offered)
-        used = shown.used_count if shown else 0
-        remove = self.foot(draft, ngettext("{count} event", "{count} events", used), {"is_offered": self.is_offered})
-        remove.setEnabled(is_own and not used)
+        self.is_offered.setChecked(record is None or record.is_offered)
+        used = record.used_count if record else 0
+        remove = self.add_footer(
+            draft, ngettext("{count} event", "{count} events", used), {"is_offered": self.is_offered}
+        )
+        remove.setEnabled(is_custom and not used)
 
-    def command(self, row_id: str | None, version: int | None) -> SaveKind:
-        return SaveKind(key=row_id, version=version, is_offered=self.is_offered.isChecked(), **self.form.values())
+    def build_command(self, row_id: str | None, version: int | None) -> SaveEventKind:
+        return SaveEventKind(key=row_id, version=version, is_offered=self.is_offered.isChecked(), **self.form.values())
 
-    def perform(self, app: Application, command: SaveKind) -> None:
+    def execute_command(self, app: Application, command: SaveEventKind) -> None:
         app.events.save_kind(command)
 
-    def withdraw(self, app: Application, row_id: str) -> None:
+    def delete_record(self, app: Application, row_id: str) -> None:
         app.events.remove_kind(row_id)

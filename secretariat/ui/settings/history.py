@@ -1,4 +1,4 @@
-"""What was done in this association, by whom and when, and how to take it back."""
+"""List the past actions with their author and time, and undo them."""
 
 from __future__ import annotations
 
@@ -7,16 +7,16 @@ from datetime import datetime
 from typing import TYPE_CHECKING, Any
 from zoneinfo import ZoneInfo
 
-from secretariat.base import formats
-from secretariat.base.i18n import _
+from secretariat.core import formatting
+from secretariat.core.i18n import _
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
-from secretariat.ui.settings.section import Section
-from secretariat.ui.widgets.basics import button, fill
-from secretariat.ui.widgets.columns import Column
-from secretariat.ui.widgets.fields import SearchField
-from secretariat.ui.widgets.rows_model import RowsModel
-from secretariat.ui.widgets.rows_view import RowsView
+from secretariat.ui.settings.section_base import SettingsSection
+from secretariat.ui.widgets.basic_controls import button, fill_layout
+from secretariat.ui.widgets.form_fields import SearchField
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_model import RowTableModel
+from secretariat.ui.widgets.table_view import RowTableView
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -25,8 +25,8 @@ _LIMIT = 500
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class HistoryLine:
-    """One action; ``at`` is in the association's zone."""
+class ActionHistoryLine:
+    """Hold one action of the history; ``at`` is in the association's time zone."""
 
     id: int
     at: datetime
@@ -38,8 +38,10 @@ class HistoryLine:
 
 
 COLUMNS = (
-    Column(key="at", title=lambda: _("When"), text=lambda line: _when(line.at), sort=lambda line: line.at, width=150),
-    Column(
+    TableColumn(
+        key="at", title=lambda: _("When"), text=lambda line: _format_time(line.at), sort=lambda line: line.at, width=150
+    ),
+    TableColumn(
         key="label",
         title=lambda: _("Action"),
         kind="two_lines",
@@ -49,7 +51,7 @@ COLUMNS = (
         min_width=190,
         stretch=4,
     ),
-    Column(
+    TableColumn(
         key="actor",
         title=lambda: _("Who"),
         width=150,
@@ -57,12 +59,12 @@ COLUMNS = (
         max_width=180,
         stretch=1,
     ),
-    Column(key="state", title=lambda: _("State"), kind="muted", width=110),
+    TableColumn(key="state", title=lambda: _("State"), kind="muted", width=110),
 )
 
 
-class HistorySection(Section):
-    """The table of actions; one of them can be undone while nothing was built upon it."""
+class HistorySection(SettingsSection):
+    """Show the table of actions. An action can be undone unless a later one depends on it."""
 
     def __init__(self, context: UiContext, window: Any) -> None:
         super().__init__(
@@ -74,55 +76,55 @@ class HistorySection(Section):
                 "it touched was not changed since."
             ),
         )
-        self.model = RowsModel(COLUMNS)
-        self.view = RowsView(self.model, row_height=46, lead=12, name=_("History"))
+        self.model = RowTableModel(COLUMNS)
+        self.view = RowTableView(self.model, row_height=46, lead=12, name=_("History"))
         self.view.setMinimumHeight(220)
         self.undo = button(_("Undo this action"), icon="undo", on=self._undo)
         self.search = SearchField(_("Search the history"))
         self.search.setMinimumWidth(theme.current().px(240))
         self.search.searched.connect(self.model.set_search)
         self.search.searched.connect(lambda _text: self.strip.hide())
-        fill(self.head, self.search, self.undo)
+        fill_layout(self.head, self.search, self.undo)
         self.body.add((self.view, 1))
-        self.view.current_changed.connect(lambda _row: self._enable())
-        self._enable()
+        self.view.current_changed.connect(lambda _row: self._update_undo_button())
+        self._update_undo_button()
 
     def load(self) -> None:
-        self.read(_read, self._show)
+        self.run_query(_load_history, self._show)
 
-    def _show(self, lines: tuple[HistoryLine, ...]) -> None:
+    def _show(self, lines: tuple[ActionHistoryLine, ...]) -> None:
         self.model.replace(lines)
-        self._enable()
+        self._update_undo_button()
 
-    def _enable(self) -> None:
+    def _update_undo_button(self) -> None:
         line = self.view.current_row()
         self.undo.setEnabled(line is not None and line.is_undoable)
 
     def _undo(self) -> None:
-        line = self.view.row_in_hand()
+        line = self.view.select_action_row()
         if line is not None:
-            self.change(lambda app: app.undo(line.id))
+            self.run_change(lambda app: app.undo(line.id))
 
 
-def _read(app: Application) -> tuple[HistoryLine, ...]:
+def _load_history(app: Application) -> tuple[ActionHistoryLine, ...]:
     zone: ZoneInfo = app.zone
     rows = app.history(limit=_LIMIT)
-    changes = app.directory.changes([row.id for row in rows])
+    changes = app.overview.describe_changes([row.id for row in rows])
     return tuple(
-        HistoryLine(
+        ActionHistoryLine(
             id=row.id,
             at=row.at.astimezone(zone),
             actor=row.actor,
             label=row.label,
             changes=" ; ".join(changes.get(row.id, ())),
-            state=_state(row.kind, row.is_undone, row.is_undoable),
+            state=_format_state(row.kind, row.is_undone, row.is_undoable),
             is_undoable=row.kind == "do" and row.is_undoable and not row.is_undone,
         )
         for row in rows
     )
 
 
-def _state(kind: str, is_undone: bool, is_undoable: bool) -> str:
+def _format_state(kind: str, is_undone: bool, is_undoable: bool) -> str:
     if is_undone:
         return _("undone")
     if kind == "undo":
@@ -132,5 +134,5 @@ def _state(kind: str, is_undone: bool, is_undoable: bool) -> str:
     return "" if is_undoable else _("cannot be undone")
 
 
-def _when(at: datetime) -> str:
-    return f"{formats.short_date(at.date())} {formats.time_text(at.time())}"
+def _format_time(instant: datetime) -> str:
+    return f"{formatting.format_short_date(instant.date())} {formatting.format_time(instant.time())}"

@@ -1,4 +1,4 @@
-"""The logo, and who signs the association's letters with the image of their signature."""
+"""Edit the logo, the signatories of letters and their signature images."""
 
 from __future__ import annotations
 
@@ -12,27 +12,27 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 
 from secretariat.association.commands import SaveSignatory
 from secretariat.association.rows import SignatoryRow
-from secretariat.base.databases import read_chosen
-from secretariat.base.errors import Refusal
-from secretariat.base.i18n import _
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
+from secretariat.core.safe_file_access import read_user_file
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.icons import icon_pixmap
-from secretariat.ui.settings.cards import CardList, RowCard
-from secretariat.ui.settings.section import Section
-from secretariat.ui.widgets.basics import button, column, icon_button, label, row
-from secretariat.ui.widgets.draft_pill import DraftPill
+from secretariat.ui.settings.record_cards import CardList, RecordEditCard
+from secretariat.ui.settings.section_base import SettingsSection
+from secretariat.ui.widgets.basic_controls import button, column, icon_button, label, row
+from secretariat.ui.widgets.draft_badge import DraftPill
 from secretariat.ui.widgets.panels import SectionTitle
 
 if TYPE_CHECKING:
     from secretariat.application import Application
 
 
-LARGEST_IMAGE = 2_000_000
+MAX_IMAGE_BYTES = 2_000_000
 
 
 class ImageField(QWidget):
-    """Shows an image on paper; ``chosen`` gives the bytes of a new one, or ``None`` when it is taken away."""
+    """Preview and choose an image. ``chosen`` emits its bytes, or None when it is removed."""
 
     chosen = Signal(object)
     refused = Signal(str)
@@ -43,8 +43,8 @@ class ImageField(QWidget):
         self.preview = ImagePreview(title, size)
         self.choose_button = button(_("Choose…"), icon="upload", on=self._choose, compact=True)
         self.remove_button = button(_("Remove"), "quiet", icon="trash", on=lambda: self.chosen.emit(None), compact=True)
-        for each in (self.choose_button, self.remove_button):
-            each.setAccessibleName(f"{title} : {each.text()}")
+        for action_button in (self.choose_button, self.remove_button):
+            action_button.setAccessibleName(f"{title} : {action_button.text()}")
         layout = row(self.preview, column(self.choose_button, self.remove_button, None, spacing=4), None, spacing=12)
         layout.setContentsMargins(0, 0, 0, 0)
         self.setLayout(layout)
@@ -59,21 +59,21 @@ class ImageField(QWidget):
         if file is None:
             return
         try:
-            content = read_chosen(file, LARGEST_IMAGE)
-        except Refusal as refusal:
-            self.refused.emit(str(refusal))
+            content = read_user_file(file, MAX_IMAGE_BYTES)
+        except UserError as error:
+            self.refused.emit(str(error))
             return
         except OSError:
             self.refused.emit(_("“{name}” cannot be read. Check its rights or choose another one.", name=file.name))
             return
-        if len(content) > LARGEST_IMAGE:
+        if len(content) > MAX_IMAGE_BYTES:
             self.refused.emit(_("This image is larger than 2 MB: reduce it or choose another one."))
             return
         self.chosen.emit(content)
 
 
 class ImagePreview(QWidget):
-    """The image as large as the frame allows, always on white as on paper."""
+    """Show an image scaled to its frame, on a white background as in print."""
 
     def __init__(self, name: str, size: QSize) -> None:
         super().__init__()
@@ -82,14 +82,14 @@ class ImagePreview(QWidget):
         self.setAccessibleName(name)
 
     def show_image(self, content: bytes | None) -> None:
-        """Show an image, or nothing."""
+        """Show an image from its bytes, or a placeholder for None."""
         self._pixmap = QPixmap()
         if content is not None:
             self._pixmap.loadFromData(content)
         self.update()
 
     def image_size(self) -> QSize:
-        """The pixels of the image shown; none without one."""
+        """Return the image's size in pixels, which is empty without an image."""
         return self._pixmap.size()
 
     def paintEvent(self, event: QPaintEvent) -> None:
@@ -99,35 +99,35 @@ class ImagePreview(QWidget):
         painter.setPen(look.color("border_strong"))
         painter.setBrush(Qt.GlobalColor.white if not self._pixmap.isNull() else look.color("window"))
         painter.drawRoundedRect(self.rect().toRectF().adjusted(0.5, 0.5, -0.5, -0.5), 6, 6)
-        room = self.rect().adjusted(8, 8, -8, -8)
+        bounds = self.rect().adjusted(8, 8, -8, -8)
         if self._pixmap.isNull():
             mark = icon_pixmap("sign", "text3", 24, self.devicePixelRatioF())
-            painter.drawPixmap(room.center().x() - 12, room.center().y() - 12, mark)
+            painter.drawPixmap(bounds.center().x() - 12, bounds.center().y() - 12, mark)
         else:
-            size = self._pixmap.size().scaled(room.size(), Qt.AspectRatioMode.KeepAspectRatio)
-            left = room.left() + (room.width() - size.width()) // 2
-            top = room.top() + (room.height() - size.height()) // 2
+            size = self._pixmap.size().scaled(bounds.size(), Qt.AspectRatioMode.KeepAspectRatio)
+            left = bounds.left() + (bounds.width() - size.width()) // 2
+            top = bounds.top() + (bounds.height() - size.height()) // 2
             painter.drawPixmap(left, top, size.width(), size.height(), self._pixmap)
         painter.end()
 
 
-_ENOUGH_PIXELS = 600
+_MIN_LOGO_PIXELS = 600
 
 
-class SignatoriesSection(Section):
-    """Changes are recorded when a field is left; each can be undone."""
+class SignatoriesSection(SettingsSection):
+    """Edit the logo and the signatories. Each change can be undone."""
 
     def __init__(self, context: UiContext, window: Any) -> None:
-        said = _("They are printed on letters, cards and minutes.")
-        super().__init__(context, window, _("Logo and signatures"), said)
-        self.has_default = False  # then a new signatory does not sign every letter too
+        description = _("They are printed on letters, cards and minutes.")
+        super().__init__(context, window, _("Logo and signatures"), description)
+        self.has_default = False  # if set, a new signatory does not become the default
         self.logo = ImageField(context, _("Logo"), QSize(220, 110))
-        self.logo.chosen.connect(lambda image: self.change(lambda app: app.association.set_logo(image)))
-        self.logo.refused.connect(lambda text: self.refuse(Refusal(text)))
+        self.logo.chosen.connect(lambda image: self.run_change(lambda app: app.association.set_logo(image)))
+        self.logo.refused.connect(lambda text: self.show_error(UserError(text)))
         self.body.add(SectionTitle(_("Logo"), role="sub"), self.logo)
         self.too_small = label("", "small", tone="warn", wrap=True)
         self.body.add(
-            label(_("A PNG or JPEG image of at least {count} pixels.", count=_ENOUGH_PIXELS), "small"), self.too_small
+            label(_("A PNG or JPEG image of at least {count} pixels.", count=_MIN_LOGO_PIXELS), "small"), self.too_small
         )
         self.list = CardList(
             context.drafts,
@@ -140,13 +140,13 @@ class SignatoriesSection(Section):
         self.body.add(8, row(label(_("Signatories"), "sub"), None, self.add_button), self.list, None)
 
     def load(self) -> None:
-        self.read(lambda app: (app.association.logo(), app.association.signatories()), self._show)
+        self.run_query(lambda app: (app.association.logo(), app.association.signatories()), self._show)
 
-    def _show(self, found: tuple[bytes | None, Sequence[SignatoryRow]]) -> None:
-        logo, rows = found
+    def _show(self, result: tuple[bytes | None, Sequence[SignatoryRow]]) -> None:
+        logo, rows = result
         self.logo.show_image(logo)
         size = self.logo.preview.image_size()
-        self.too_small.setVisible(logo is not None and max(size.width(), size.height()) < _ENOUGH_PIXELS)
+        self.too_small.setVisible(logo is not None and max(size.width(), size.height()) < _MIN_LOGO_PIXELS)
         self.too_small.setText(
             _(
                 "The logo has only {wide} × {high} pixels: it will look blurred on paper.",
@@ -154,37 +154,37 @@ class SignatoriesSection(Section):
                 high=size.height(),
             )
         )
-        self.has_default = any(each.is_default for each in rows)
+        self.has_default = any(signatory.is_default for signatory in rows)
         self.list.show_rows(rows)
 
 
-class SignatoryCard(RowCard):
-    """One signatory: name, title, whether they sign by default, and the signature."""
+class SignatoryCard(RecordEditCard):
+    """Edit a signatory's name, title, default status and signature."""
 
-    shown: SignatoryRow | None
+    record: SignatoryRow | None
 
-    def __init__(self, section: SignatoriesSection, shown: SignatoryRow | None, position: int, draft: str) -> None:
-        super().__init__(section, shown, position, margins=(16, 12, 16, 12), spacing=10)
+    def __init__(self, section: SignatoriesSection, record: SignatoryRow | None, position: int, draft: str) -> None:
+        super().__init__(section, record, position, margins=(16, 12, 16, 12), spacing=10)
         self.form.add("name", _("Name"), QLineEdit(), 5, required=True)
         self.form.add("title", _("Title, as it is printed"), QLineEdit(), 5, required=True)
         holder = QWidget()
         remove = icon_button("trash", _("Remove this signatory"), on=self.remove)
-        save = button(_("Save"), "primary" if shown is None else "secondary", on=self.save, compact=True)
+        save = button(_("Save"), "primary" if record is None else "secondary", on=self.save, compact=True)
         self.default = QCheckBox(_("Signs letters unless another is chosen"))
-        self.default.setChecked(shown.is_default if shown is not None else not section.has_default)
-        if shown is not None:
-            self.form.set_values({"name": shown.name, "title": shown.title})
+        self.default.setChecked(record.is_default if record is not None else not section.has_default)
+        if record is not None:
+            self.form.set_values({"name": record.name, "title": record.title})
         self.draft = DraftPill(section.context.drafts, draft, self.form, {"is_default": self.default})
         holder.setLayout(row(None, self.draft, save, remove))
         self.add(self.form, row(self.default, None, holder))
-        if shown is not None:
-            image = ImageField(section.context, _("Signature of {name}", name=shown.name), QSize(180, 72))
-            image.show_image(shown.signature)
-            image.chosen.connect(self._sign)
-            image.refused.connect(lambda text: section.refuse(Refusal(text)))
+        if record is not None:
+            image = ImageField(section.context, _("Signature of {name}", name=record.name), QSize(180, 72))
+            image.show_image(record.signature)
+            image.chosen.connect(self._save_signature)
+            image.refused.connect(lambda text: section.show_error(UserError(text)))
             self.add(image)
 
-    def command(self, row_id: int | None, version: int | None) -> SaveSignatory:
+    def build_command(self, row_id: int | None, version: int | None) -> SaveSignatory:
         return SaveSignatory(
             id=row_id,
             version=version,
@@ -193,13 +193,13 @@ class SignatoryCard(RowCard):
             **self.form.values(),
         )
 
-    def perform(self, app: Application, command: SaveSignatory) -> None:
+    def execute_command(self, app: Application, command: SaveSignatory) -> None:
         app.association.save_signatory(command)
 
-    def withdraw(self, app: Application, row_id: int) -> None:
+    def delete_record(self, app: Application, row_id: int) -> None:
         app.association.remove_signatory(row_id)
 
-    def _sign(self, image: bytes | None) -> None:
-        shown = self.shown
-        if shown is not None:
-            self.section.change(lambda app: app.association.set_signature(shown.id, image))
+    def _save_signature(self, image: bytes | None) -> None:
+        record = self.record
+        if record is not None:
+            self.section.run_change(lambda app: app.association.set_signature(record.id, image))

@@ -1,21 +1,21 @@
-"""The control that a rule of the statutes is typed in, chosen by what the rule holds."""
+"""Provide the input control for each type of statute rule."""
 
 from __future__ import annotations
 
 from fractions import Fraction
 from typing import Any
 
-from secretariat.association.rules import Parameter, ParameterType
-from secretariat.base import formats
-from secretariat.base.errors import Refusal
-from secretariat.base.i18n import N_, _
-from secretariat.ui.settings.statute_meanings import QUORUM_FRACTIONS
-from secretariat.ui.widgets.fields import ComboField
-from secretariat.ui.widgets.values import ValueEdit
+from secretariat.association.rules import ParameterType, StatuteParameterSpec
+from secretariat.core import formatting
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.ui.settings.statute_explanations import QUORUM_FRACTIONS
+from secretariat.ui.widgets.form_fields import ComboField
+from secretariat.ui.widgets.value_fields import ValueEdit
 
 
-class CountField(ValueEdit[int]):
-    """A whole number; empty means none where that is allowed."""
+class StatuteCountField(ValueEdit[int]):
+    """Edit a whole number. If ``may_be_none``, an empty field means no limit."""
 
     def __init__(self, *, may_be_none: bool) -> None:
         super().__init__()
@@ -24,19 +24,24 @@ class CountField(ValueEdit[int]):
             self.setPlaceholderText(_("no limit"))
 
     def checked_value(self) -> int | None:
-        return super().checked_value() if self._may_be_none else self._read(self.text())
+        return super().checked_value() if self._may_be_none else self._parse(self.text())
 
-    def _read(self, text: str) -> int:
+    def _parse(self, text: str) -> int:
         if not text.strip().isdigit():
-            raise Refusal(N_("Type a number between {low} and {high}."), low=0, high=365)
+            raise UserError(N_("Type a number between {low} and {high}."), low=0, high=365)
         return int(text)
 
 
 class FractionField(ComboField):
-    """The usual fractions, and « aucun »; the value is the exact fraction as text."""
+    """Choose a common fraction or « aucun ». The value is the exact fraction as text."""
 
     def __init__(self) -> None:
-        super().__init__([(None, _("none")), *[(str(each), formats.fraction_words(each)) for each in QUORUM_FRACTIONS]])
+        super().__init__(
+            [
+                (None, _("none")),
+                *[(str(fraction), formatting.format_fraction(fraction)) for fraction in QUORUM_FRACTIONS],
+            ]
+        )
 
     def set_value(self, value: Any) -> None:
         plain = None if value is None else str(Fraction(value))
@@ -45,12 +50,12 @@ class FractionField(ComboField):
         super().set_value(plain)
 
 
-def value_control(parameter: Parameter) -> Any:
-    """The control for a rule."""
+def build_statute_control(parameter: StatuteParameterSpec) -> Any:
+    """Build the input control for the value of a statute rule."""
     if parameter.type is ParameterType.YES_NO:
         return ComboField([(True, _("yes")), (False, _("no"))])
     if parameter.type is ParameterType.WORD:
-        return ComboField([(str(word), _(text)) for word, text in parameter.words.items()])
+        return ComboField([(str(choice), _(text)) for choice, text in parameter.words.items()])
     if parameter.type is ParameterType.FRACTION:
         return FractionField()
-    return CountField(may_be_none=parameter.type is ParameterType.LIMIT)
+    return StatuteCountField(may_be_none=parameter.type is ParameterType.LIMIT)

@@ -1,1 +1,1 @@
-"""« Vos statuts »: the rules of the association, asked as twenty sentences and changed one by one."""
+"""Show « Vos statuts », where the association's rules are entered and edited as twenty questions."""

@@ -1,4 +1,4 @@
-"""« Vos statuts »: the interview while questions wait; later, one rule at a time from a day on."""
+"""Show the « Vos statuts » dialog: first as an interview, later to change one rule at a time."""
 
 from __future__ import annotations
 
@@ -11,332 +11,357 @@ from typing import Any
 from PySide6.QtCore import Qt, QTimer
 from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QShortcut
 
-from secretariat.association.rules.statutes import article_name
-from secretariat.base.errors import Refusal
-from secretariat.base.formats import date_text
-from secretariat.base.i18n import N_, _
-from secretariat.directory.places import YourStatutes
-from secretariat.meetings.phrases import capitalised
-from secretariat.meetings.statutes.phrases import answer_text
-from secretariat.meetings.statutes.rows import Interview, Outcome, StatutesText
-from secretariat.meetings.statutes.rules import Answer
-from secretariat.meetings.statutes.rules.questions import QUESTION_OF
-from secretariat.ui.act import act
+from secretariat.association.rules.statutes import format_article
+from secretariat.core.errors import UserError
+from secretariat.core.formatting import format_date
+from secretariat.core.i18n import N_, _
+from secretariat.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview, StatutesText
+from secretariat.meetings.statutes.rules import StatuteAnswer
+from secretariat.meetings.statutes.rules.questions import QUESTIONS_BY_KEY
+from secretariat.meetings.statutes.text import format_answer
+from secretariat.meetings.text import capitalise_first
+from secretariat.overview.routes import StatutesRoute
+from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.live import Live
-from secretariat.ui.statutes import papers
-from secretariat.ui.statutes.card import SILENCE_KEY, QuestionCard
-from secretariat.ui.statutes.changing import ChangeFoot, proposed_day
-from secretariat.ui.statutes.effects import for_assembly
-from secretariat.ui.statutes.frame import StatutesFrame
-from secretariat.ui.widgets.basics import KeyCap, boxed, button, row
-from secretariat.ui.widgets.plain import opening_line
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.statutes import document_actions
+from secretariat.ui.statutes.dialog_layout import StatutesDialogBase
+from secretariat.ui.statutes.question_card import SILENCE_KEY, QuestionCard
+from secretariat.ui.statutes.rule_change_footer import RuleChangeFooter, suggest_effective_date
+from secretariat.ui.statutes.rule_effects_panel import format_assembly_caption
+from secretariat.ui.widgets.basic_controls import KeyCap, button, row, wrap_layout
+from secretariat.ui.widgets.literal_text_controls import as_navigation_button
 
-_KEYS = tuple(QUESTION_OF)
-_DOUBLED = 300  # milliseconds: Entrée struck twice confirms nothing that was not seen
+_KEYS = tuple(QUESTIONS_BY_KEY)
+_DOUBLE_PRESS_MS = 300  # A double press of Enter must not confirm a question that was not seen.
 
 
-class StatutesDialog(StatutesFrame):
-    """Each answer of the interview is kept at once; a change made later waits for its button."""
+class StatutesDialog(StatutesDialogBase):
+    """Edit the rules of the statutes. Interview answers are saved at once, later changes on confirmation."""
 
-    def __init__(self, window: Any, context: UiContext, place: YourStatutes) -> None:
+    def __init__(self, window: Any, context: UiContext, route: StatutesRoute) -> None:
         super().__init__(window, context)
-        self._window, self._context, self._place = window, context, place
-        self.interview: Interview | None = None
+        self._window, self._context, self._route = window, context, route
+        self.interview: StatutesInterview | None = None
         self.card: QuestionCard | None = None
-        self.change: ChangeFoot | None = None
+        self.change: RuleChangeFooter | None = None
         self._text: StatutesText | None = None
-        self._since = self._asked_since = date.min  # the day of the answers; older ones are asked again
-        self._typed: dict[str, Answer] = {}
+        self._since = self._asked_since = date.min  # Effective date; older answers are asked again.
+        self._unsaved_answers: dict[str, StatuteAnswer] = {}
         self._is_recording = False
-        self._resting = QTimer(self, singleShot=True, interval=_DOUBLED)
-        self._live, self._outcome = Live(self, context), Live(self, context)
-        self._passages = Live(self, context)
-        self._passages.ask(lambda app: app.statutes.text(), self._show_text)
-        self._live.ask(lambda app: app.statutes.interview(), self._show_interview)
-        self.list.chosen.connect(self.choose)
-        self.effects.forget_asked.connect(self._forget)
-        self.since.editingFinished.connect(self._move)
-        QShortcut(QKeySequence(SILENCE_KEY), self, self.say_silent, autoRepeat=False)
+        self._double_press_timer = QTimer(self, singleShot=True, interval=_DOUBLE_PRESS_MS)
+        self._live, self._outcome = LiveQuery(self, context), LiveQuery(self, context)
+        self._passages = LiveQuery(self, context)
+        self._passages.set_query(lambda app: app.statutes.text(), self._show_text)
+        self._live.set_query(lambda app: app.statutes.interview(), self._show_interview)
+        self.list.chosen.connect(self.select_question)
+        self.effects.delete_requested.connect(self._delete_answer)
+        self.since.editingFinished.connect(self._on_effective_date_edited)
+        QShortcut(QKeySequence(SILENCE_KEY), self, self.toggle_statutes_silent, autoRepeat=False)
 
-    def _show_interview(self, interview: Interview) -> None:
+    def _show_interview(self, interview: StatutesInterview) -> None:
         before, self.interview, card = self.interview, interview, self.card
         if before is None:
             self._since = interview.since
             self.since.set_value(self._since)
-            self.is_asking = bool(interview.open_keys()) and self._place == YourStatutes() and not self.is_read_only
+            self.is_asking = (
+                bool(interview.unanswered_keys()) and self._route == StatutesRoute() and not self.is_read_only
+            )
         self._show_answers()
         if before is None:
-            self._begin(interview)
+            self._open_first_question(interview)
         elif card is not None and not card.is_edited:
             key = card.question.key
-            if before.answers[key].lines != interview.answers[key].lines:  # undone, or changed at another seat
-                self._open(key)
+            # Undone, or changed on another workstation.
+            if before.answers[key].lines != interview.answers[key].lines:
+                self._open_question(key)
 
-    def _begin(self, interview: Interview) -> None:
-        wanted = article_name(self._place.article)
-        cited = interview.citing(self._place.article)
-        if wanted and not cited:
-            self.say(_("No rule cites {article}: click the sentence that changed, if one did.", article=wanted), "info")
-        self._open(next(iter(interview.open_keys() if self.is_asking else cited), ""))
+    def _open_first_question(self, interview: StatutesInterview) -> None:
+        article = format_article(self._route.article)
+        cited = interview.find_questions_citing(self._route.article)
+        if article and not cited:
+            self.show_message(
+                _("No rule cites {article}: click the sentence that changed, if one did.", article=article), "info"
+            )
+        self._open_question(next(iter(interview.unanswered_keys() if self.is_asking else cited), ""))
 
     def _show_answers(self) -> None:
         assert self.interview is not None
-        waiting = self.interview.open_keys(self._asked_since)
+        waiting = self.interview.unanswered_keys(self._asked_since)
         for key, line in self.list.lines.items():
-            line.show_answer(self.interview, is_open=key in waiting, is_typed=key in self._typed)
-        self.show_standing(self.interview, len(waiting))
+            line.show_answer(self.interview, is_open=key in waiting, is_typed=key in self._unsaved_answers)
+        self.show_progress(self.interview, len(waiting))
 
     def _show_text(self, text: StatutesText | None) -> None:
         self._text = text
         self.file.setText(text.file_name[-32:] if text else _("Attach the PDF of the statutes…"))
         if text is not None and not text.has_text and self.is_asking:
-            self.say(_("This PDF is a picture: keep it before your eyes."), "info")
+            self.show_message(_("This PDF is a picture: keep it before your eyes."), "info")
         if self.card is not None and not self.card.is_edited:
-            self._open(self.card.question.key)
+            self._open_question(self.card.question.key)
 
-    def choose(self, key: str) -> None:
-        """Open another question; what was chosen in the one that is left is not lost."""
+    def select_question(self, key: str) -> None:
+        """Open another question, first saving the current edit or keeping it as a draft."""
         card = self.card
         if self.is_read_only:
             return
         if card is not None and card.is_edited and self.is_asking and not card.empty_fields():
-            self._record(partial(self._open, key))
+            self._save_answer(partial(self._open_question, key))
             return
         if card is not None and card.is_edited and not self.is_asking:
-            self._typed[card.question.key] = card.typed()
-        self._open(key)
+            self._unsaved_answers[card.question.key] = card.current_answer()
+        self._open_question(key)
 
-    def _open(self, key: str) -> None:
+    def _open_question(self, key: str) -> None:
         assert self.interview is not None
-        left, self.card, self.change = self.card, None, None
+        previous_card, self.card, self.change = self.card, None, None
         if key and not self.is_read_only:
             self.card = self._make_card(self.interview, key)
         self.list.open_card(key if self.card else "", self.card)
         self._show_answers()
         if self.card is not None:
             self.card.focus_first()
-            QTimer.singleShot(0, self.card, self._reveal)
+            QTimer.singleShot(0, self.card, self._scroll_to_current_card)
         else:
-            self.list.lines[left.question.key if left else _KEYS[0]].setFocus()
-        self._fit()
-        self._ask_outcome()
+            self.list.lines[previous_card.question.key if previous_card else _KEYS[0]].setFocus()
+        self._adapt_to_width()
+        self._request_outcome()
 
-    def _make_card(self, interview: Interview, key: str) -> QuestionCard:
-        question, answer = QUESTION_OF[key], interview.answers[key]
+    def _make_card(self, interview: StatutesInterview, key: str) -> QuestionCard:
+        question, answer = QUESTIONS_BY_KEY[key], interview.answers[key]
         passage = self._text.passages.get(key) if self._text and self.is_asking else None
-        shown = self._typed.get(key, answer)
+        initial_answer = self._unsaved_answers.get(key, answer)
         is_former = (answer.since or date.min) < self._asked_since
         was_read = self.is_asking and self._text is not None and self._text.has_text
         if was_read and is_former:
-            shown = replace(shown, since=None)  # new statutes: their words come before the former answer
-        card = QuestionCard(question, shown, interview.board, passage, was_read=was_read)
-        card.is_edited = self._typed.pop(key, None) is not None
-        card.changed.connect(self._ask_outcome)
-        card.page_asked.connect(self.open_page)
-        card.others_asked.connect(self._open_others)
+            initial_answer = replace(initial_answer, since=None)  # The new PDF overrides the former answer.
+        card = QuestionCard(question, initial_answer, interview.board, passage, was_read=was_read)
+        card.is_edited = self._unsaved_answers.pop(key, None) is not None
+        card.changed.connect(self._request_outcome)
+        card.page_requested.connect(self.open_pdf_page)
+        card.other_rules_requested.connect(self._open_other_rules)
         if self.is_asking:
-            card.place.setText(_("{at} of {count}", at=_KEYS.index(key) + 1, count=len(_KEYS)))
-            self._next = boxed(row(KeyCap("Return"), button(_("Next question"), "primary", icon="down", on=self.go_on)))
-            card.beside.addWidget(self._next)
-            if passage is None and was_read and shown.since is None:
+            card.position_label.setText(_("{at} of {count}", at=_KEYS.index(key) + 1, count=len(_KEYS)))
+            self._next = wrap_layout(
+                row(KeyCap("Return"), button(_("Next question"), "primary", icon="down", on=self.save_and_continue))
+            )
+            card.button_row.addWidget(self._next)
+            if passage is None and was_read and initial_answer.since is None:
                 card.note.setText(_("Nothing was found in your PDF: fill this sentence, or say that it is silent."))
                 card.note.show()
             return card
         if answer.since is not None:
-            card.note.setText(_("Since {day}: {rule}", day=date_text(answer.since), rule=answer_text(question, answer)))
+            card.note.setText(
+                _("Since {day}: {rule}", day=format_date(answer.since), rule=format_answer(question, answer))
+            )
             card.note.show()
-        self.change = ChangeFoot(interview, question, self._place.meeting_id, on_save=self.go_on, on_cancel=self.cancel)
-        self.change.changed.connect(self._ask_outcome)
-        self.change.changed.connect(self._fit)
+        self.change = RuleChangeFooter(
+            interview, question, self._route.meeting_id, on_save=self.save_and_continue, on_cancel=self.cancel
+        )
+        self.change.changed.connect(self._request_outcome)
+        self.change.changed.connect(self._adapt_to_width)
         card.foot.addWidget(self.change)
         return card
 
-    def _reveal(self) -> None:
+    def _scroll_to_current_card(self) -> None:
         if self.card is not None:
-            self.reveal(self.card)
+            self.scroll_to_card(self.card)
 
-    def go_on(self) -> None:
-        """Keep the answer, then open the next question; of a change, record it."""
+    def save_and_continue(self) -> None:
+        """Save the answer, then open the next question of the interview or close the edited rule."""
         card, interview = self.card, self.interview
         if card is None or interview is None:
             return
         key = card.question.key
         if not self.is_asking:
-            self._record(partial(self._open, ""))
-        elif card.is_edited or key in interview.open_keys(self._asked_since):
-            self._record(partial(self._open_after, key))
+            self._save_answer(partial(self._open_question, ""))
+        elif card.is_edited or key in interview.unanswered_keys(self._asked_since):
+            self._save_answer(partial(self._open_next_question, key))
         else:
-            self._open_after(key)
+            self._open_next_question(key)
 
-    def _open_after(self, key: str) -> None:
+    def _open_next_question(self, key: str) -> None:
         assert self.interview is not None
-        later = [each for each in _KEYS[_KEYS.index(key) + 1 :] if each not in self.interview.useless]
-        waiting = self.interview.open_keys(self._asked_since)
-        following = next(iter(waiting if set(later).isdisjoint(waiting) else later), "")
-        self.is_asking = bool(following)
-        self._open(following)
-        self._resting.start()
+        later = [later_key for later_key in _KEYS[_KEYS.index(key) + 1 :] if later_key not in self.interview.useless]
+        waiting = self.interview.unanswered_keys(self._asked_since)
+        next_key = next(iter(waiting if set(later).isdisjoint(waiting) else later), "")
+        self.is_asking = bool(next_key)
+        self._open_question(next_key)
+        self._double_press_timer.start()
 
-    def go_back(self) -> None:
-        """The question before."""
+    def open_previous_question(self) -> None:
+        """Open the previous question that applies, if any."""
         if self.card is not None and self.interview is not None:
             before = _KEYS[: _KEYS.index(self.card.question.key)]
-            if asked := [each for each in before if each not in self.interview.useless]:
-                self.choose(asked[-1])
+            if applicable := [key for key in before if key not in self.interview.useless]:
+                self.select_question(applicable[-1])
 
-    def say_silent(self) -> None:
-        """« Nos statuts n’en parlent pas »: in the interview that is the answer, and the next question comes."""
-        if self.card is not None and not self._is_recording and not self._resting.isActive():
+    def toggle_statutes_silent(self) -> None:
+        """Toggle the check box stating that the statutes do not cover the question.
+
+        During the interview, ticking it saves the answer and opens the next question.
+        """
+        if self.card is not None and not self._is_recording and not self._double_press_timer.isActive():
             self.card.silent.toggle()
             if self.is_asking and self.card.silent.isChecked():
-                self.go_on()
+                self.save_and_continue()
 
     def cancel(self) -> None:
-        """Leave a rule as it was."""
-        self._open("")
+        """Close the open question without saving."""
+        self._open_question("")
 
-    def _day(self) -> date:
+    def _get_effective_date(self) -> date:
         if self.change is not None:
             return self.change.effective_on()
         if self.since.checked_value() is None:
-            raise Refusal(N_("Type the day from which the rule holds."))
+            raise UserError(N_("Type the day from which the rule holds."))
         return self._since
 
-    def _record(self, then: Callable[[], Any]) -> None:
+    def _save_answer(self, on_saved: Callable[[], Any]) -> None:
         card, app = self.card, self._context.opened
         if card is None or self._is_recording:
             return
         if card.empty_fields():
-            card.refuse(_("Choose what your statutes say, or tick that they do not speak of it."))
+            card.show_error(_("Choose what your statutes say, or tick that they do not speak of it."))
             card.focus_first()
             return
         try:
-            command = card.command(self._day())
-        except Refusal as refusal:
-            card.refuse(str(refusal))
+            command = card.build_command(self._get_effective_date())
+        except UserError as error:
+            card.show_error(str(error))
             return
 
-        def work(_progress: Any) -> Interview:
-            app.statutes.answer(command)
+        def work(_progress: Any) -> StatutesInterview:
+            app.statutes.record_answer(command)
             return app.statutes.interview()
 
-        def done(interview: Interview) -> None:
+        def done(interview: StatutesInterview) -> None:
             self._is_recording, card.is_edited, self.interview = False, False, interview
-            self.say("")
-            then()
+            self.show_message("")
+            on_saved()
 
         self._is_recording = True
-        job = act(self._context, work, on_done=done, on_refused=self.refuse, owner=self, is_quiet=self.is_asking)
-        job.ended.connect(self._recorded)
+        job = act(self._context, work, on_done=done, on_refused=self.show_error, owner=self, is_quiet=self.is_asking)
+        job.ended.connect(self._on_save_ended)
 
-    def _recorded(self) -> None:
+    def _on_save_ended(self) -> None:
         self._is_recording = False
 
-    def _move(self) -> None:
-        """One day for all: the answers that were given follow it."""
+    def _on_effective_date_edited(self) -> None:
+        """Move the answers already given to the new effective date."""
         try:
             day = self.since.checked_value()
-        except Refusal as refusal:
-            self.refuse(refusal)
+        except UserError as error:
+            self.show_error(error)
             return
         before, app = self._since, self._context.opened
         if day is None or day == before or self.interview is None:
             return
 
-        def take(new: date) -> None:
+        def apply_date(new: date) -> None:
             self._since = new
             self._asked_since = new if self._asked_since > date.min else date.min
             self.since.set_value(new)
-            self.say(_("These statutes apply from {day}.", day=date_text(new)) if new > self.today() else "", "info")
-            self._ask_outcome()
+            self.show_message(
+                _("These statutes apply from {day}.", day=format_date(new)) if new > self.today() else "", "info"
+            )
+            self._request_outcome()
 
-        def refused(refusal: Refusal) -> None:
-            take(before)
-            self.refuse(refusal)
+        def on_error(error: UserError) -> None:
+            apply_date(before)
+            self.show_error(error)
 
-        take(day)
-        if self._text is not None or any(each.since == before for each in self.interview.answers.values()):
-            act(self._context, lambda _progress: app.statutes.move(before, day), on_refused=refused, owner=self)
+        apply_date(day)
+        if self._text is not None or any(answer.since == before for answer in self.interview.answers.values()):
+            act(
+                self._context,
+                lambda _progress: app.statutes.change_effective_date(before, day),
+                on_refused=on_error,
+                owner=self,
+            )
 
-    def _forget(self, day: date) -> None:
+    def _delete_answer(self, day: date) -> None:
         if self.card is not None:
             key, app = self.card.question.key, self._context.opened
             act(
                 self._context,
-                lambda _progress: app.statutes.forget(key, day),
+                lambda _progress: app.statutes.delete_answer(key, day),
                 on_done=lambda _nothing: self.cancel(),
-                on_refused=self.refuse,
+                on_refused=self.show_error,
                 owner=self,
             )
 
-    def ask_again(self) -> None:
-        """The questions that wait; where none does, all of them for statutes that were rewritten."""
+    def resume_interview(self) -> None:
+        """Resume the unanswered questions or, if there are none, ask all again for rewritten statutes."""
         if self.interview is None or self.is_read_only:
             return
-        if not self.interview.open_keys():
-            self._since = self._asked_since = proposed_day(self.interview, self.interview.since, self._place.meeting_id)
+        if not self.interview.unanswered_keys():
+            self._since = self._asked_since = suggest_effective_date(
+                self.interview, self.interview.since, self._route.meeting_id
+            )
         self.since.set_value(self._since)
         self.search.clear()
         self.is_asking = True
-        self._open(next(iter(self.interview.open_keys(self._asked_since)), _KEYS[0]))
+        self._open_question(next(iter(self.interview.unanswered_keys(self._asked_since)), _KEYS[0]))
 
-    def _ask_outcome(self) -> None:
+    def _request_outcome(self) -> None:
         card = self.card
         try:
-            day = self._day()
-            command = card.command(day) if card is not None and not card.empty_fields() else None
-        except Refusal:
+            day = self._get_effective_date()
+            command = card.build_command(day) if card is not None and not card.empty_fields() else None
+        except UserError:
             return
         if self.change is not None and card is not None and not card.is_edited:
             command = None
-        self._outcome.ask(lambda app: app.statutes.outcome(day, command), self._show_outcome)
+        self._outcome.set_query(lambda app: app.statutes.preview_outcome(day, command), self._show_outcome)
 
-    def _show_outcome(self, outcome: Outcome) -> None:
+    def _show_outcome(self, outcome: StatuteEffectsPreview) -> None:
         card = self.card
         if card is not None and self.change is not None and self.interview is not None:
             history = self.interview.histories[card.question.key]
             self.effects.show_change(outcome, card.question, history)
         else:
             self.effects.show_effects(outcome, card.question.effect if card else "")
-            self.reveal_effect()
+            self.scroll_to_effect()
         if card is not None:
             effect = outcome.after[card.question.effect]
-            said = ", ".join(filter(None, (effect.value, effect.detail)))
-            said = _("{title}: {said}.", title=effect.title, said=said)
-            card.show_effect("" if card.empty_fields() else f"{capitalised(for_assembly(outcome))} · {said}")
+            text = ", ".join(filter(None, (effect.value, effect.detail)))
+            text = _("{title}: {said}.", title=effect.title, said=text)
+            card.show_effect(
+                "" if card.empty_fields() else f"{capitalise_first(format_assembly_caption(outcome))} · {text}"
+            )
 
-    def attach(self) -> None:
-        papers.attach_statutes(self._context, self, self._since, self.refuse)
+    def attach_pdf(self) -> None:
+        document_actions.attach_statutes(self._context, self, self._since, self.show_error)
 
-    def open_page(self, page: int = 1) -> None:
+    def open_pdf_page(self, page: int = 1) -> None:
         if self._text is not None:
-            papers.open_page(self._context, self, self._text.file_name, page)
+            document_actions.open_statutes_page(self._context, self, self._text.file_name, page)
 
     def print_rules(self) -> None:
         if self.interview is not None:
-            papers.print_rules(self._context, self, self.interview)
+            document_actions.print_rules(self._context, self, self.interview)
 
-    def _open_others(self) -> None:
+    def _open_other_rules(self) -> None:
         from secretariat.ui.settings.dialog import open_settings
 
         self.finished.connect(lambda _result: open_settings(self._window, self._context, "statutes"))
-        self.leave()
+        self.request_close()
 
-    def leave(self) -> None:
-        """Close; a choice of the interview is kept first, and a change that was not recorded is asked about."""
+    def request_close(self) -> None:
+        """Close the dialog, saving an interview answer first or confirming the loss of an unsaved change."""
         is_edited = self.card is not None and self.card.is_edited and not self.card.empty_fields()
         if is_edited and self.is_asking:
-            self._record(self.accept)
-        elif not (is_edited or self._typed) or self._context.ask(
+            self._save_answer(self.accept)
+        elif not (is_edited or self._unsaved_answers) or self._context.ask(
             self, _("Leave without recording the new rule?"), _("What you typed here is forgotten."), verb=_("Leave")
         ):
             self.accept()
 
     def reject(self) -> None:
-        if self.card is not None and self.is_asking and not self.card.refusal.isHidden():
-            self.card.is_edited = False  # it was told why this cannot be kept
-        self.leave()
+        if self.card is not None and self.is_asking and not self.card.error_label.isHidden():
+            self.card.is_edited = False  # The user has already seen why this cannot be saved.
+        self.request_close()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         if event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
@@ -344,36 +369,36 @@ class StatutesDialog(StatutesFrame):
                 self.cancel()
             else:
                 super().keyPressEvent(event)
-        elif (line := opening_line(self.focusWidget())) is not None:
-            if not event.isAutoRepeat() and not self._resting.isActive():
-                self._resting.start()
+        elif (line := as_navigation_button(self.focusWidget())) is not None:
+            if not event.isAutoRepeat() and not self._double_press_timer.isActive():
+                self._double_press_timer.start()
                 line.click()
         elif self.card is not None and self.focusWidget() is self.since:
             self.card.focus_first()
         elif self.card is not None and not event.isAutoRepeat():
             if event.modifiers() & Qt.KeyboardModifier.ShiftModifier:
-                self.go_back()
-            elif self.card.is_edited or not self._resting.isActive():
-                self.go_on()
+                self.open_previous_question()
+            elif self.card.is_edited or not self._double_press_timer.isActive():
+                self.save_and_continue()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
         super().resizeEvent(event)
-        self._fit()
+        self._adapt_to_width()
 
-    def _fit(self) -> None:
+    def _adapt_to_width(self) -> None:
         if self.card is not None:
             self.card.set_narrow(self.is_narrow)
             if self.is_asking:
                 self._next.setVisible(not self.is_narrow)
-        self.show_change(self.change)
+        self.position_save_button(self.change)
         if self.interview is not None:
             self._show_answers()
 
 
-def open_statutes(window: Any, context: UiContext, place: YourStatutes) -> StatutesDialog:
-    """Show the statutes over the window, unless they are shown already."""
-    dialog = next((each for each in window.findChildren(StatutesDialog) if each.isVisible()), None)
+def open_statutes(window: Any, context: UiContext, route: StatutesRoute) -> StatutesDialog:
+    """Open the statutes dialog over the window, or return the one that is already open."""
+    dialog = next((child for child in window.findChildren(StatutesDialog) if child.isVisible()), None)
     if dialog is None:
-        dialog = StatutesDialog(window, context, place)
+        dialog = StatutesDialog(window, context, route)
         dialog.open()
     return dialog

@@ -1,1 +1,1 @@
-"""The parts that every screen is built from."""
+"""Provide the reusable widgets that all screens are built from."""

@@ -1,4 +1,4 @@
-"""Small painted figures: bars, gauge, ring, curves; each also says its figures in a sentence."""
+"""Provide small bar, gauge and line charts, each with a text description."""
 
 from __future__ import annotations
 
@@ -10,23 +10,23 @@ from PySide6.QtWidgets import QPushButton, QSizePolicy, QWidget
 
 from secretariat.ui import draw, theme
 from secretariat.ui.draw import BarPart
-from secretariat.ui.widgets.basics import Picture, column, fill, label, row
+from secretariat.ui.widgets.basic_controls import ThemedIcon, column, fill_layout, label, row
 
 
-class _Painted(QWidget):
+class _DescribedChart(QWidget):
     def __init__(self, sentence: str = "", parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self.say(sentence)
+        self.set_description(sentence)
 
-    def say(self, sentence: str) -> None:
-        """The same information in words, for screen readers and as tooltip."""
+    def set_description(self, sentence: str) -> None:
+        """Set the chart's text equivalent, for screen readers and the tooltip."""
         self.setAccessibleName(sentence)
         self.setAccessibleDescription(sentence)
         self.setToolTip(sentence)
 
 
-class StackBar(_Painted):
-    """A bar of parts — good, waiting, bad — with an optional mark."""
+class StackBar(_DescribedChart):
+    """Show a horizontal stacked bar with an optional marker."""
 
     def __init__(
         self,
@@ -46,10 +46,10 @@ class StackBar(_Painted):
     def set_parts(
         self, parts: Sequence[BarPart], *, total: float | None = None, mark: float | None = None, sentence: str = ""
     ) -> None:
-        """Show other parts."""
+        """Set the bar's segments, scale, marker and description."""
         self._parts, self._total, self._mark = tuple(parts), total, mark
         if sentence:
-            self.say(sentence)
+            self.set_description(sentence)
         self.updateGeometry()
         self.update()
 
@@ -65,7 +65,7 @@ class StackBar(_Painted):
 
 
 class Legend(QWidget):
-    """The words of a bar's parts, each with its square of colour."""
+    """Show the colour and label of each segment of a bar."""
 
     def __init__(self, parts: Sequence[BarPart] = (), parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -74,7 +74,7 @@ class Legend(QWidget):
         self.set_parts(parts)
 
     def set_parts(self, parts: Sequence[BarPart]) -> None:
-        """Show other words."""
+        """Set the segments that the legend lists."""
         self._parts = tuple(parts)
         self.setAccessibleName(", ".join(part.text for part in parts))
         self.updateGeometry()
@@ -106,8 +106,8 @@ class Legend(QWidget):
         painter.end()
 
 
-class Gauge(_Painted):
-    """A half ring filled by way of being present, with the threshold, a big figure and a sentence below it."""
+class Gauge(_DescribedChart):
+    """Show a semicircular gauge with segments, a threshold, a large figure and a caption."""
 
     def __init__(self, width: int = 160, parent: QWidget | None = None) -> None:
         super().__init__("", parent)
@@ -120,14 +120,17 @@ class Gauge(_Painted):
     def set_gauge(
         self, parts: Sequence[BarPart], *, total: float, threshold: float, figure: str, caption: str, sentence: str
     ) -> None:
-        """``figure`` is shown big; ``sentence`` says the whole, for example « Quorum : 56 voix sur 45 requises »."""
+        """Set the gauge's data.
+
+        ``figure`` is shown large; ``sentence`` is the text equivalent, e.g. « Quorum : 56 voix sur 45 requises ».
+        """
         self._parts, self._total, self._threshold = tuple(parts), total, threshold
         self._figure, self._caption = figure, caption
-        self.say(sentence)
+        self.set_description(sentence)
         self.update()
 
     def set_width(self, width: int) -> None:
-        """Be drawn larger or smaller."""
+        """Set the gauge's diameter in pixels."""
         if width != self._width:
             self._width = width
             self.updateGeometry()
@@ -157,8 +160,8 @@ class Gauge(_Painted):
         painter.end()
 
 
-class Sparkline(_Painted):
-    """A small curve of a figure over time."""
+class Sparkline(_DescribedChart):
+    """Show a small line chart of a value over time."""
 
     def __init__(self, values: Sequence[float] = (), sentence: str = "", parent: QWidget | None = None) -> None:
         super().__init__(sentence, parent)
@@ -166,9 +169,9 @@ class Sparkline(_Painted):
         self.setFixedHeight(44)
 
     def set_values(self, values: Sequence[float], sentence: str = "") -> None:
-        """Show other values, oldest first."""
+        """Set the chart's values, oldest first, and its description."""
         self._values = tuple(values)
-        self.say(sentence)
+        self.set_description(sentence)
         self.update()
 
     def paintEvent(self, event: QPaintEvent) -> None:
@@ -177,8 +180,8 @@ class Sparkline(_Painted):
         painter.end()
 
 
-class MiniBars(_Painted):
-    """Small columns with a letter below each, those gone by in colour."""
+class MiniBars(_DescribedChart):
+    """Show a small labelled column chart with past periods highlighted."""
 
     def __init__(
         self,
@@ -193,9 +196,9 @@ class MiniBars(_Painted):
         self.setFixedHeight(44)
 
     def set_values(self, values: Sequence[float], labels: Sequence[str], past: int, sentence: str = "") -> None:
-        """Show other values; the first ``past`` are in colour."""
+        """Set the chart's values and labels; the first ``past`` columns are highlighted."""
         self._values, self._labels, self._past = tuple(values), tuple(labels), past
-        self.say(sentence)
+        self.set_description(sentence)
         self.update()
 
     def paintEvent(self, event: QPaintEvent) -> None:
@@ -204,8 +207,8 @@ class MiniBars(_Painted):
         painter.end()
 
 
-class FigureCard(QPushButton):
-    """A key figure with its sentence and graph; the whole card is a link to the list it counts."""
+class KeyFigureButton(QPushButton):
+    """Show a key figure with a caption and chart, on a card that links to the underlying list."""
 
     def __init__(
         self,
@@ -222,7 +225,7 @@ class FigureCard(QPushButton):
         self.figure = label("", "fig")
         self.sentence = label("", "small")
         layout = column(
-            row(self.title, None, Picture("right", "text2", 14)),
+            row(self.title, None, ThemedIcon("right", "text2", 14)),
             self.figure,
             self.sentence,
             spacing=2,
@@ -230,7 +233,7 @@ class FigureCard(QPushButton):
         )
         self.setLayout(layout)
         if graph is not None:
-            fill(layout, 4, graph)
+            fill_layout(layout, 4, graph)
         layout.addStretch(1)
         for child in self.findChildren(QWidget):
             child.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
@@ -238,7 +241,7 @@ class FigureCard(QPushButton):
         self.set_figure(figure, sentence)
 
     def set_figure(self, figure: str, sentence: str = "", tone: str = "") -> None:
-        """Show another figure and sentence."""
+        """Set the card's figure, caption and caption tone."""
         self.figure.setText(figure)
         self.sentence.setText(sentence)
         self.sentence.setProperty("tone", tone)
@@ -246,8 +249,8 @@ class FigureCard(QPushButton):
         self.setAccessibleName(f"{self.title.text()} : {figure}. {sentence}")
 
     def sizeHint(self) -> QSize:
-        made = self.layout()
-        return made.sizeHint() if made is not None else super().sizeHint()
+        layout = self.layout()
+        return layout.sizeHint() if layout is not None else super().sizeHint()
 
     def minimumSizeHint(self) -> QSize:
         return self.sizeHint()

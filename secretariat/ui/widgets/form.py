@@ -1,4 +1,4 @@
-"""A form of declared fields: reads and writes their values, checks them at the right moment, moves with Entrée."""
+"""Provide a grid of fields with value access, validation, drafts and Enter key navigation."""
 
 from __future__ import annotations
 
@@ -18,24 +18,24 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from secretariat.base.errors import Refusal
-from secretariat.base.geography import communes
-from secretariat.base.i18n import _
-from secretariat.ui.sight import keep_in_sight
-from secretariat.ui.widgets.basics import label, line, spaced
-from secretariat.ui.widgets.dates import DateEdit
-from secretariat.ui.widgets.fields import FieldRow
-from secretariat.ui.widgets.sending import Sending
-from secretariat.ui.widgets.tags import CommuneCompleter
+from secretariat.core.errors import UserError
+from secretariat.core.geography import find_communes
+from secretariat.core.i18n import _
+from secretariat.ui.ensure_visible import scroll_into_view
+from secretariat.ui.widgets.basic_controls import divider_line, label, set_layout_spacing
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.form_fields import FieldRow
+from secretariat.ui.widgets.form_submission import FormSubmission
+from secretariat.ui.widgets.tag_and_town_fields import CommuneCompleter
 
-Check = Callable[[Any], tuple[str, str] | None]
+FieldValidator = Callable[[Any], tuple[str, str] | None]
 COLUMNS = 12
-BEFORE = "before"
+ORIGINAL_VALUES_KEY = "before"
 _NOTE_HEIGHT = 104
 
 
-def read(control: QWidget) -> Any:
-    """The value of a control: its own ``value()``, its text, or whether it is ticked."""
+def get_control_value(control: QWidget) -> Any:
+    """Return a control's value: its ``value()``, its stripped text, or its checked state."""
     value = getattr(control, "value", None)
     if callable(value):
         return value()
@@ -48,8 +48,8 @@ def read(control: QWidget) -> Any:
     raise TypeError(f"a form cannot read a {type(control).__name__}")
 
 
-def write(control: QWidget, value: Any) -> None:
-    """Show a value in a control."""
+def set_control_value(control: QWidget, value: Any) -> None:
+    """Set the value shown by an input control."""
     setter = getattr(control, "set_value", None)
     if callable(setter):
         setter(value)
@@ -65,29 +65,40 @@ def write(control: QWidget, value: Any) -> None:
         raise TypeError(f"a form cannot write a {type(control).__name__}")
 
 
-def changes(shown: Mapping[str, Any], typed: Mapping[str, Any]) -> dict[str, Any]:
-    """What was typed over what was shown, for a draft: the other fields stay free to follow the record."""
-    changed = {key: value for key, value in typed.items() if value != shown.get(key)}
-    return changed | {BEFORE: {key: shown.get(key) for key in changed}} if changed else {}
+def build_draft_diff(initial: Mapping[str, Any], typed: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the changed fields for a draft, with their initial values under ``ORIGINAL_VALUES_KEY``.
+
+    Unchanged fields are left out, so that they keep following the record. Empty if nothing changed.
+    """
+    changed = {key: value for key, value in typed.items() if value != initial.get(key)}
+    return changed | {ORIGINAL_VALUES_KEY: {key: initial.get(key) for key in changed}} if changed else {}
 
 
-def judged(check: Callable[[str], Any], said: Callable[[Any], str] | None = None) -> Callable[[Any], Any]:
-    """A form's check from a reader that refuses: its refusal is an error, ``said`` tells what was understood."""
+def make_field_validator(
+    parse: Callable[[str], Any], describe: Callable[[Any], str] | None = None
+) -> Callable[[Any], Any]:
+    """Build a field validator from a parser that raises ``UserError``.
 
-    def answer(value: Any) -> tuple[str, str] | None:
+    ``describe`` formats the parsed value as a confirmation message.
+    """
+
+    def validate(value: Any) -> tuple[str, str] | None:
         try:
-            found = check(str(value))
-        except Refusal as refusal:
-            return "error", str(refusal)
-        words = said(found) if said is not None and found else ""
-        return ("ok", words) if words else None
+            parsed = parse(str(value))
+        except UserError as error:
+            return "error", str(error)
+        message = describe(parsed) if describe is not None and parsed else ""
+        return ("ok", message) if message else None
 
-    return answer
+    return validate
 
 
-class Form(QWidget):
-    """Fields on twelve columns. ``changed`` at each change by the user, ``submitted`` by Entrée in the last field,
-    Ctrl+Entrée or Ctrl+S in any. A ``check`` receives the value and answers ``(state, text)`` or ``None``."""
+class FormWidget(QWidget):
+    """Lay out fields on a twelve-column grid.
+
+    Emits ``changed`` on each user edit, and ``submitted`` on Ctrl+Enter, Ctrl+S, or Enter in the last field. A field's
+    ``check`` receives the value and returns ``(state, text)`` or None.
+    """
 
     changed = Signal(str)
     submitted = Signal()
@@ -95,30 +106,30 @@ class Form(QWidget):
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.fields: dict[str, FieldRow] = {}
-        self._checks: dict[str, Check] = {}
+        self._checks: dict[str, FieldValidator] = {}
         self._required: dict[str, str] = {}
         self._keys: dict[QObject, str] = {}
-        self._shown: dict[str, Any] = {}
-        self._meanwhile: dict[str, str] = {}
-        self._unseen: dict[str, Any] = {}  # what stood in those fields when the draft was typed
+        self._initial: dict[str, Any] = {}
+        self._conflict_messages: dict[str, str] = {}
+        self._unconfirmed_conflicts: dict[str, Any] = {}  # values of those fields when the draft was made
         self._towns: dict[str, CommuneCompleter] = {}
         self._grid = QGridLayout(self)
-        spaced(self._grid, spacing=12)
+        set_layout_spacing(self._grid, spacing=12)
         self._grid.setHorizontalSpacing(16)
-        for at in range(COLUMNS):
-            self._grid.setColumnStretch(at, 1)
-            self._grid.setColumnMinimumWidth(at, 0)
-        self._line, self._place = 0, 0
-        self.sending = Sending(self)
+        for index in range(COLUMNS):
+            self._grid.setColumnStretch(index, 1)
+            self._grid.setColumnMinimumWidth(index, 0)
+        self._grid_row, self._grid_column = 0, 0
+        self.sending = FormSubmission(self)
 
-    def section(self, title: str, *, rule: bool = True) -> None:
-        """Begin a part, with a hairline above all but the first."""
+    def add_section(self, title: str, *, rule: bool = True) -> None:
+        """Start a titled group of fields, with a separator above all but the first."""
         self._next_line()
-        if self._line and rule:
-            self._grid.addWidget(line(), self._line, 0, 1, COLUMNS)
-            self._line += 1
-        self._grid.addWidget(label(title, "sub"), self._line, 0, 1, COLUMNS)
-        self._line += 1
+        if self._grid_row and rule:
+            self._grid.addWidget(divider_line(), self._grid_row, 0, 1, COLUMNS)
+            self._grid_row += 1
+        self._grid.addWidget(label(title, "sub"), self._grid_row, 0, 1, COLUMNS)
+        self._grid_row += 1
 
     def add(
         self,
@@ -128,21 +139,23 @@ class Form(QWidget):
         span: int = COLUMNS,
         *,
         required: bool = False,
-        check: Check | None = None,
+        check: FieldValidator | None = None,
         help: str = "",
         missing: str = "",
     ) -> FieldRow:
-        """Add a field over ``span`` of the twelve columns; ``key`` is the name of the command's field, ``missing`` what
-        is said when it is needed and empty."""
+        """Add a labelled field that spans ``span`` of the twelve columns.
+
+        ``key`` is the name of the command's field. ``missing`` is the error shown if a required field is empty.
+        """
         field = FieldRow(text, control, required=required, help=help)
         if isinstance(control, (QPlainTextEdit, QTextEdit)):
             control.setTabChangesFocus(True)
             if control.maximumHeight() > _NOTE_HEIGHT * 4:
                 control.setFixedHeight(_NOTE_HEIGHT)
-        if self._place + span > COLUMNS:
+        if self._grid_column + span > COLUMNS:
             self._next_line()
-        self._grid.addWidget(field, self._line, self._place, 1, span, Qt.AlignmentFlag.AlignTop)
-        self._place += span
+        self._grid.addWidget(field, self._grid_row, self._grid_column, 1, span, Qt.AlignmentFlag.AlignTop)
+        self._grid_column += span
         self.fields[key] = field
         if check is not None:
             self._checks[key] = check
@@ -151,85 +164,87 @@ class Form(QWidget):
         for watched in {control, control.focusProxy() or control}:
             self._keys[watched] = key
             watched.installEventFilter(self)
-        self._listen(control)
+        self._connect_change_signals(control)
         if key.endswith("city"):
-            self._tie_town(key)
+            self._link_town_to_postcode(key)
         return field
 
-    def _tie_town(self, key: str) -> None:
-        """A town goes with the postcode beside it, in France."""
+    def _link_town_to_postcode(self, key: str) -> None:
+        """Complete a town field from the matching postcode field, for French addresses."""
         prefix = key.removesuffix("city")
 
         def towns_of(postcode: str) -> Sequence[str]:
             is_abroad = f"{prefix}country" in self.fields and self.value(f"{prefix}country") not in ("", "FR", "NC")
-            return () if is_abroad else communes(postcode)
+            return () if is_abroad else find_communes(postcode)
 
         if f"{prefix}postcode" in self.fields:
             postcode, town = (self.fields[name].control for name in (f"{prefix}postcode", key))
             assert isinstance(postcode, QLineEdit)
             assert isinstance(town, QLineEdit)
             self._towns[key] = CommuneCompleter(postcode, town, towns_of)
-            self._towns[key].found.connect(lambda: self.validate(key))
+            self._towns[key].towns_updated.connect(lambda: self.validate(key))
 
-    def set_check(self, key: str, check: Check) -> None:
-        """Give a field its check, or another one."""
+    def set_check(self, key: str, check: FieldValidator) -> None:
+        """Set or replace the validator of a field."""
         self._checks[key] = check
 
     def add_widget(self, widget: QWidget, span: int = COLUMNS) -> None:
-        """Add something that is not a field."""
-        if self._place + span > COLUMNS:
+        """Add a widget that is not a field to the grid."""
+        if self._grid_column + span > COLUMNS:
             self._next_line()
-        self._grid.addWidget(widget, self._line, self._place, 1, span)
-        self._place += span
+        self._grid.addWidget(widget, self._grid_row, self._grid_column, 1, span)
+        self._grid_column += span
 
     def finish(self) -> None:
-        """Keep the fields at the top when there is room left below."""
+        """Add a final stretch that keeps the fields at the top."""
         self._next_line()
-        self._grid.setRowStretch(self._line, 1)
+        self._grid.setRowStretch(self._grid_row, 1)
 
     def value(self, key: str) -> Any:
-        return read(self.fields[key].control)
+        return get_control_value(self.fields[key].control)
 
     def values(self) -> dict[str, Any]:
-        """Every field's value by key."""
-        return {key: read(field.control) for key, field in self.fields.items()}
+        """Return the value of every field, by key."""
+        return {key: get_control_value(field.control) for key, field in self.fields.items()}
 
     def set_values(self, values: Mapping[str, Any]) -> None:
-        """Show values by key; keys that no field has are skipped, messages are cleared."""
+        """Set the initial values by key and clear all messages. Unknown keys are ignored."""
         for key, field in self.fields.items():
             if key in values:
-                write(field.control, values[key])
+                set_control_value(field.control, values[key])
             field.set_state("")
-        self._shown, self._meanwhile, self._unseen = self.typed(), {}, {}
+        self._initial, self._conflict_messages, self._unconfirmed_conflicts = self.get_raw_input(), {}, {}
 
-    def typed(self) -> dict[str, Any]:
-        """What stands in the fields as plain values, for a draft."""
-        kept: dict[str, Any] = {}
+    def get_raw_input(self) -> dict[str, Any]:
+        """Return the unparsed content of the fields as JSON-compatible values, for a draft."""
+        raw: dict[str, Any] = {}
         for key, field in self.fields.items():
             control = field.control
-            value = control.text() if isinstance(control, QLineEdit) else read(control)
+            value = control.text() if isinstance(control, QLineEdit) else get_control_value(control)
             if value is None or isinstance(value, (str, int, bool)):
-                kept[key] = value
+                raw[key] = value
             elif isinstance(value, tuple):
-                kept[key] = list(value)
-        return kept
+                raw[key] = list(value)
+        return raw
 
-    def edited(self) -> dict[str, Any]:
-        """The draft of a change: what differs from what was shown, and under ``BEFORE`` what stood there."""
-        draft = changes(self._shown, self.typed())
-        draft.get(BEFORE, {}).update({key: before for key, before in self._unseen.items() if key in draft})
+    def build_draft(self) -> dict[str, Any]:
+        """Return the fields that the user changed, with their initial values under ``ORIGINAL_VALUES_KEY``."""
+        draft = build_draft_diff(self._initial, self.get_raw_input())
+        draft.get(ORIGINAL_VALUES_KEY, {}).update(
+            {key: before for key, before in self._unconfirmed_conflicts.items() if key in draft}
+        )
         return draft
 
-    def stop_at_overtaken(self) -> None:
-        """Before a draft replaces what somebody recorded since, have those fields looked at, once."""
-        edited, unseen, self._unseen = self.edited(), self._unseen, {}
+    def flag_draft_conflicts(self) -> None:
+        """Mark as errors, once, the fields in which a draft would overwrite a value saved since."""
+        edited, unseen, self._unconfirmed_conflicts = self.build_draft(), self._unconfirmed_conflicts, {}
         for key in unseen.keys() & edited.keys():
-            self.set_error(key, _("{told}. Save again to replace it.", told=self._meanwhile[key]))
+            self.set_error(key, _("{told}. Save again to replace it.", told=self._conflict_messages[key]))
 
-    def set_typed(self, typed: Mapping[str, Any]) -> None:
-        """Show a draft again; say beside a field what somebody else recorded there since it was typed."""
-        before, recorded = typed.get(BEFORE, {}), self.typed()
-        for key, value in typed.items():
+    def restore_draft(self, draft: Mapping[str, Any]) -> None:
+        """Restore a draft, with a warning on each field whose saved value changed since."""
+        before, recorded = draft.get(ORIGINAL_VALUES_KEY, {}), self.get_raw_input()
+        for key, value in draft.items():
             field = self.fields.get(key)
             if field is None:
                 continue
@@ -238,47 +253,47 @@ class Form(QWidget):
             if isinstance(control, QLineEdit):
                 control.setText(str(value or ""))
             else:
-                write(control, value)
+                set_control_value(control, value)
             if key in before and recorded.get(key) not in (before[key], value):
-                self._meanwhile[key] = _("Recorded meanwhile: “{text}”", text=present or "—")
-                self._unseen[key] = before[key]
-                field.set_state("warning", self._meanwhile[key])
+                self._conflict_messages[key] = _("Recorded meanwhile: “{text}”", text=present or "—")
+                self._unconfirmed_conflicts[key] = before[key]
+                field.set_state("warning", self._conflict_messages[key])
 
     def validate(self, key: str) -> bool:
-        """Check one field and show its message; false when it is wrong."""
+        """Validate one field, show its message and return whether it is valid."""
         field = self.fields[key]
-        state, text = self._judge(key)
+        state, text = self._compute_state(key)
         field.set_state(state, text)
         return state != "error"
 
     def validate_all(self) -> bool:
-        """Check every field, in order."""
+        """Validate every field and return whether all are valid."""
         answers = [self.validate(key) for key in self.fields]
         return all(answers)
 
     def set_error(self, key: str, text: str) -> bool:
-        """Show an error that came from elsewhere; false when no field has that key."""
+        """Show an external error on a field; return False if no field has that key."""
         if key not in self.fields:
             return False
         self.fields[key].set_state("error", text)
         return True
 
-    def wrong_keys(self) -> tuple[str, ...]:
-        """The fields that are wrong, in the order of the form."""
+    def invalid_keys(self) -> tuple[str, ...]:
+        """Return the keys of the fields in error, in form order."""
         return tuple(key for key, field in self.fields.items() if field.state == "error")
 
     def focus(self, key: str) -> None:
-        """Go to a field."""
+        """Focus a field and scroll it into view."""
         control = self.fields[key].control
         control.setFocus(Qt.FocusReason.OtherFocusReason)
         if isinstance(control, QLineEdit):
             control.selectAll()
-        keep_in_sight(control)  # it may have had the cursor before
+        scroll_into_view(control)  # needed if it already had the focus
 
     def focus_first_empty(self) -> None:
-        """Go to the first field without a value, or to the first one."""
+        """Focus the first empty field, or the first field if none is empty."""
         usable = [key for key, field in self.fields.items() if field.control.isEnabled()]
-        empty = [key for key in usable if read(self.fields[key].control) in (None, "", ())]
+        empty = [key for key in usable if get_control_value(self.fields[key].control) in (None, "", ())]
         if usable:
             self.focus((empty or usable)[0])
 
@@ -288,14 +303,14 @@ class Form(QWidget):
         if isinstance(event, QFocusEvent) and event.lostFocus():
             popup = event.reason() == Qt.FocusReason.PopupFocusReason
             control = self.fields[key].control
-            was_judged = self.fields[key].state not in ("", "help")
-            if not popup and (read(control) not in (None, "", ()) or was_judged or self._is_unclear(key)):
+            was_validated = self.fields[key].state not in ("", "help")
+            if not popup and (get_control_value(control) not in (None, "", ()) or was_validated or self._has_text(key)):
                 self.validate(key)
         elif event.type() == QEvent.Type.KeyPress and isinstance(event, QKeyEvent):
-            return self._answer_key(key, watched, event)
+            return self._handle_key(key, watched, event)
         return False
 
-    def _answer_key(self, key: str, watched: QObject, event: QKeyEvent) -> bool:
+    def _handle_key(self, key: str, watched: QObject, event: QKeyEvent) -> bool:
         if event.isAutoRepeat() and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_S):
             return event.key() != Qt.Key.Key_S or event.matches(QKeySequence.StandardKey.Save)  # a key held down
         if event.matches(QKeySequence.StandardKey.Save):
@@ -318,44 +333,44 @@ class Form(QWidget):
         if isinstance(watched, QComboBox) and watched.view().isVisible():
             return False
         keys = [name for name, field in self.fields.items() if field.control.isEnabled() and field.isVisible()]
-        at = keys.index(key) if key in keys else len(keys) - 1
-        if at == len(keys) - 1:
+        index = keys.index(key) if key in keys else len(keys) - 1
+        if index == len(keys) - 1:
             self.submitted.emit()
         else:
-            self.focus(keys[at + 1])
+            self.focus(keys[index + 1])
         return True
 
-    def _judge(self, key: str) -> tuple[str, str]:
+    def _compute_state(self, key: str) -> tuple[str, str]:
         control = self.fields[key].control
         checked = getattr(control, "checked_value", None)
         try:
-            value = checked() if callable(checked) else read(control)
-        except Refusal as refusal:
-            return "error", str(refusal)
+            value = checked() if callable(checked) else get_control_value(control)
+        except UserError as error:
+            return "error", str(error)
         if key in self._required and value in (None, "", ()):
             return "error", self._required[key]
         check = self._checks.get(key)
         answer = check(value) if check is not None and value not in (None, "") else None
-        doubt = control.doubt() if isinstance(control, DateEdit) else ""
-        if answer is None and doubt:
-            answer = "warning", doubt
+        warning = control.get_warning() if isinstance(control, DateEdit) else ""
+        if answer is None and warning:
+            answer = "warning", warning
         if key in self._towns and (answer or ("ok",))[0] == "ok":
-            answer = self._towns[key].doubt() or answer
-        if answer is None and key in self._meanwhile:
-            answer = "warning", self._meanwhile[key]
+            answer = self._towns[key].get_hint() or answer
+        if answer is None and key in self._conflict_messages:
+            answer = "warning", self._conflict_messages[key]
         return answer or ("", "")
 
-    def _is_unclear(self, key: str) -> bool:
+    def _has_text(self, key: str) -> bool:
         control = self.fields[key].control
         return isinstance(control, QLineEdit) and bool(control.text().strip())
 
-    def _listen(self, control: QWidget) -> None:
+    def _connect_change_signals(self, control: QWidget) -> None:
         for name in ("textEdited", "value_changed", "activated", "toggled", "textChanged", "valueChanged"):
             signal = getattr(control, name, None)
             if signal is not None and not (name == "textChanged" and isinstance(control, QLineEdit)):
-                signal.connect(self._control_changed)
+                signal.connect(self._on_control_changed)
 
-    def _control_changed(self, *_values: object) -> None:
+    def _on_control_changed(self, *_values: object) -> None:
         sender = self.sender()
         key = self._keys.get(sender) if sender is not None else None
         if key is None:
@@ -365,5 +380,5 @@ class Form(QWidget):
         self.changed.emit(key)
 
     def _next_line(self) -> None:
-        if self._place:
-            self._line, self._place = self._line + 1, 0
+        if self._grid_column:
+            self._grid_row, self._grid_column = self._grid_row + 1, 0

@@ -1,4 +1,4 @@
-"""The places on a screen: cards, headers, toolbars, side panels, and what stands there when nothing does."""
+"""Provide screen containers: cards, headers, toolbars, side panels and empty states."""
 
 from __future__ import annotations
 
@@ -18,26 +18,26 @@ from PySide6.QtWidgets import (
     QWidget,
 )
 
-from secretariat.base.i18n import _
-from secretariat.base.near import near_names
-from secretariat.ui.widgets.basics import (
-    Item,
-    Tile,
-    boxed,
+from secretariat.core.fuzzy import find_similar_names
+from secretariat.core.i18n import _
+from secretariat.ui.widgets.basic_controls import (
+    IconTile,
+    LayoutItem,
     button,
-    clear,
+    clear_layout,
     column,
-    fill,
+    divider_line,
+    fill_layout,
     icon_button,
     label,
-    line,
     row,
-    spaced,
+    set_layout_spacing,
+    wrap_layout,
 )
 
 
 class Panel(QFrame):
-    """One background — ``surface``, ``window``, ``sunken``, ``card`` or ``soft`` — with a vertical layout."""
+    """Lay out widgets vertically on a ``surface``, ``window``, ``sunken``, ``card`` or ``soft`` background."""
 
     def __init__(
         self,
@@ -51,22 +51,22 @@ class Panel(QFrame):
         self.setProperty("panel", kind)
         self.setAttribute(Qt.WidgetAttribute.WA_StyledBackground)
         self.content = QVBoxLayout(self)
-        spaced(self.content, *margins, spacing=spacing)
+        set_layout_spacing(self.content, *margins, spacing=spacing)
 
-    def add(self, *items: Item) -> None:
-        """Add things one below the other, as :func:`fill` takes them."""
-        fill(self.content, *items)
-
-
-def centred(thing: QWidget, kind: str = "surface") -> Panel:
-    """A panel with one thing in its middle: what is said where a list would stand."""
-    made = Panel(kind)
-    made.add(None, thing, None)
-    return made
+    def add(self, *items: LayoutItem) -> None:
+        """Append items to the panel's vertical layout; see :func:`fill_layout` for their forms."""
+        fill_layout(self.content, *items)
 
 
-class Card(Panel):
-    """A white sheet with an edge, and a title with a link at the right if wanted."""
+def make_centred_panel(widget: QWidget, kind: str = "surface") -> Panel:
+    """Create a panel with one widget centred vertically, typically an empty state."""
+    panel = Panel(kind)
+    panel.add(None, widget, None)
+    return panel
+
+
+class CardPanel(Panel):
+    """Show a bordered card with an optional title and link."""
 
     def __init__(
         self,
@@ -84,15 +84,15 @@ class Card(Panel):
             self.content.addWidget(SectionTitle(title, link=link, on_link=on_link, icon=icon, role="sub"))
 
 
-def framed(thing: QWidget) -> Card:
-    """A card around a table or a text that comes up to its edge."""
-    made = Card(margins=(1,), spacing=0)
-    made.add(thing)
-    return made
+def wrap_in_card(widget: QWidget) -> CardPanel:
+    """Wrap a widget, such as a table, in a bordered card without padding."""
+    card = CardPanel(margins=(1,), spacing=0)
+    card.add(widget)
+    return card
 
 
 class SectionTitle(QWidget):
-    """The title of a part, with what can be done about it at the right."""
+    """Show a section title with an optional link at the right."""
 
     def __init__(
         self,
@@ -114,17 +114,18 @@ class SectionTitle(QWidget):
             layout.addWidget(self.link)
 
     def insert(self, widget: QWidget) -> None:
-        """Put something, a pill for instance, right after the words."""
+        """Insert a widget, such as a badge, right after the title."""
         self.layout_().insertWidget(1, widget)
 
     def layout_(self) -> QHBoxLayout:
-        made = self.layout()
-        assert isinstance(made, QHBoxLayout)
-        return made
+        """Return the title's layout, typed as ``QHBoxLayout``."""
+        layout = self.layout()
+        assert isinstance(layout, QHBoxLayout)
+        return layout
 
 
-class Section(Panel):
-    """A part of a side panel: a title, its content, a hairline below the whole."""
+class SidePanelSection(Panel):
+    """Show one titled section of a side panel."""
 
     def __init__(
         self,
@@ -141,38 +142,38 @@ class Section(Panel):
 
 
 class Toolbar(QFrame):
-    """The bar of 56 pixels above a list: search and filters at the left, the one primary action at the right."""
+    """Show the bar above a list: search and filters at the left, the primary action at the right."""
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.setProperty("panel", "surface")
-        self._right = 0
+        self._right_count = 0
         self._bar = row(None, margins=(16, 0, 16, 0))
-        whole = column(spacing=0)
-        self.setLayout(whole)
-        # A layout is never higher than its lowest part allows; a widget around it fills the bar.
-        whole.addWidget(boxed(self._bar), 1)
-        whole.addWidget(line())
+        outer = column(spacing=0)
+        self.setLayout(outer)
+        # A bare layout is limited by the height of its shortest item; a wrapper widget fills the bar.
+        outer.addWidget(wrap_layout(self._bar), 1)
+        outer.addWidget(divider_line())
         self.setFixedHeight(57)
 
     def add_left(self, *widgets: QWidget | int) -> None:
-        """Add from the left; a number is a space."""
+        """Append widgets to the left side of the toolbar. An integer adds spacing."""
         for widget in widgets:
-            at = self._bar.count() - 1 - self._right
+            index = self._bar.count() - 1 - self._right_count
             if isinstance(widget, int):
-                self._bar.insertSpacing(at, widget)
+                self._bar.insertSpacing(index, widget)
             else:
-                self._bar.insertWidget(at, widget)
+                self._bar.insertWidget(index, widget)
 
     def add_right(self, *widgets: QWidget) -> None:
-        """Add at the right end."""
+        """Append widgets to the right side of the toolbar."""
         for widget in widgets:
             self._bar.addWidget(widget)
-            self._right += 1
+            self._right_count += 1
 
 
 class PageHeader(QWidget):
-    """A page's title and second line, with its actions at the right."""
+    """Show a page's title and subtitle, with its actions at the right."""
 
     def __init__(self, title: str, subtitle: str = "", *actions: QWidget, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -182,16 +183,16 @@ class PageHeader(QWidget):
         self.setLayout(row((column(self.beside, self.subtitle, spacing=2), 1), *actions))
 
     def set_texts(self, title: str, subtitle: str = "") -> None:
-        """Show another title and second line."""
+        """Set the title and the subtitle."""
         self.title.setText(title)
         self.subtitle.setText(subtitle)
 
 
 class ScrollColumn(QScrollArea):
-    """A column of content that scrolls when the window is low, and never squeezes what it holds."""
+    """Scroll a column of content when the window is short, instead of squeezing it."""
 
     has_own_height = False
-    """Whether the parts of the content say themselves how high they are, at once, as the paragraphs of a letter do."""
+    """Whether the content's widgets set their own height, as the paragraphs of a letter do."""
 
     def __init__(self, content: QWidget, parent: QWidget | None = None) -> None:
         super().__init__(parent)
@@ -203,18 +204,18 @@ class ScrollColumn(QScrollArea):
         self._content = content
 
     def event(self, event: QEvent) -> bool:
-        # The content is measured only once the column has its place: see add_page().
+        # Defer measuring the content until the scroll area has its final parent; see add_page().
         if event.type() == QEvent.Type.Polish and self.widget() is None:
             self.setWidget(self._content)
         content = self.widget() if event.type() in (QEvent.Type.Polish, QEvent.Type.LayoutRequest) else None
         if content is not None and not self.has_own_height and content.minimumHeight() <= 1:
-            # Wrapped text is as high as its width makes it: Qt would keep the height of its narrowest shape, empty.
+            # Otherwise Qt reserves the height that wrapped text needs at its narrowest, leaving a gap.
             content.setMinimumHeight(int(content.hasHeightForWidth()))
         return super().event(event)
 
 
 class SidePanel(QFrame):
-    """The panel at the right of a list: a head, a scrolling body, a foot. ``closed`` when the user closes it."""
+    """Show a header, scrolling body and footer beside a list. Emits ``closed`` when the user closes it."""
 
     closed = Signal()
 
@@ -226,25 +227,25 @@ class SidePanel(QFrame):
         self.body = Panel("surface", margins=(0,), spacing=0)
         self.scroller = ScrollColumn(self.body)
         self.foot = row(margins=(16, 12, 16, 12))
-        self._foot = boxed(column(line(), self.foot, spacing=0))
+        self._foot = wrap_layout(column(divider_line(), self.foot, spacing=0))
         self._foot.hide()
         self.setLayout(column(self.head, (self.scroller, 1), self._foot, spacing=0))
 
-    def set_head(self, *widgets: Item, can_close: bool = True) -> None:
-        """Fill the head; a cross stands at its right end."""
+    def set_head(self, *widgets: LayoutItem, can_close: bool = True) -> None:
+        """Add widgets to the header, followed by a close button if ``can_close``."""
         self.head.addLayout(row(*widgets, spacing=4), 1)
         if can_close:
             self.head.addWidget(icon_button("x", _("Close the panel"), on=self.closed.emit, key="Esc"))
 
-    def set_foot(self, *widgets: Item) -> None:
-        """Fill the foot, which stays in sight."""
+    def set_foot(self, *widgets: LayoutItem) -> None:
+        """Add widgets to the footer, which does not scroll, and show it."""
         self.foot.addLayout(row(*widgets), 1)
         self._foot.show()
 
     def add_section(self, section: QWidget, rule: bool = True) -> None:
-        """Add a part to the body, with a hairline above all but the first."""
+        """Append a section to the body, with a separator above all but the first."""
         if rule and self.body.content.count():
-            self.body.content.addWidget(line())
+            self.body.content.addWidget(divider_line())
         self.body.content.addWidget(section)
 
     def keyPressEvent(self, event: Any) -> None:
@@ -255,39 +256,39 @@ class SidePanel(QFrame):
 
 
 class Inspector(QStackedWidget):
-    """Reads one row beside the list: previous, next, position, then the sheet; « Choisissez une ligne » when none.
+    """Show the details of the selected row beside a list, with previous and next buttons.
 
-    Subclasses build the sheet once in ``panel`` and change its words in ``set_row``.
+    Subclasses build their widgets once in ``panel`` and update them in ``set_row``.
     """
 
-    previous_asked = Signal()
-    next_asked = Signal()
-    enlarge_asked = Signal()
+    previous_requested = Signal()
+    next_requested = Signal()
+    enlarge_requested = Signal()
     closed = Signal()
 
     def __init__(self, width: int = 376, *, can_enlarge: bool = True, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.panel = SidePanel(width)
         self.position: QLabel = label("", "small")
-        self.previous = icon_button("up", _("Previous"), on=self.previous_asked.emit, steps=True)
-        self.next = icon_button("down", _("Next"), on=self.next_asked.emit, steps=True)
-        enlarge = [icon_button("expand", _("Enlarge"), on=self.enlarge_asked.emit)] if can_enlarge else []
+        self.previous = icon_button("up", _("Previous"), on=self.previous_requested.emit, repeatable=True)
+        self.next = icon_button("down", _("Next"), on=self.next_requested.emit, repeatable=True)
+        enlarge = [icon_button("expand", _("Enlarge"), on=self.enlarge_requested.emit)] if can_enlarge else []
         self.panel.set_head(self.previous, self.next, self.position, None, *enlarge)
         self.panel.closed.connect(self.closed)
         self.empty = EmptyState("list", _("Choose a row"), _("Its details appear here."))
-        self.addWidget(centred(self.empty))
+        self.addWidget(make_centred_panel(self.empty))
         self.addWidget(self.panel)
 
-    def set_position(self, at: int, count: int) -> None:
-        """Say « 12 sur 158 » (``at`` counts from 1) and show the sheet; 0 shows the empty state."""
-        self.setCurrentIndex(1 if at else 0)
-        self.position.setText(_("{at} of {count}", at=at, count=count) if at else "")
-        self.previous.setEnabled(at > 1)
-        self.next.setEnabled(0 < at < count)
+    def set_position(self, position: int, count: int) -> None:
+        """Show the details with a 1-based position (« 12 sur 158 »), or the empty state for position 0."""
+        self.setCurrentIndex(1 if position else 0)
+        self.position.setText(_("{at} of {count}", at=position, count=count) if position else "")
+        self.previous.setEnabled(position > 1)
+        self.next.setEnabled(0 < position < count)
 
 
 class EmptyState(QWidget):
-    """Instead of a blank list: what happened, why, and up to two things to do."""
+    """Replace an empty list with an explanation and up to two actions."""
 
     def __init__(
         self,
@@ -302,18 +303,18 @@ class EmptyState(QWidget):
         super().__init__(parent)
         self.title = label(title, "strong", wrap=True)
         self.text = label(text, "small", wrap=True)
-        for said in (self.title, self.text):
-            said.setAlignment(Qt.AlignmentFlag.AlignHCenter)
+        for text_label in (self.title, self.text):
+            text_label.setAlignment(Qt.AlignmentFlag.AlignHCenter)
         self.buttons = row(margins=(0, 6, 0, 0))
         self.set_actions(actions)
-        self.near = column(spacing=2)
+        self.suggestions = column(spacing=2)
         self.setLayout(
             column(
-                (Tile(icon, tone, 48), Qt.AlignmentFlag.AlignHCenter),
+                (IconTile(icon, tone, 48), Qt.AlignmentFlag.AlignHCenter),
                 4,
                 self.title,
                 self.text,
-                self.near,
+                self.suggestions,
                 self.buttons,
                 spacing=6,
                 margins=(16,),
@@ -322,25 +323,25 @@ class EmptyState(QWidget):
         self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Maximum)
 
     def set_texts(self, title: str, text: str = "") -> None:
-        """Say something else."""
+        """Set the title and the explanation, and clear any suggestions."""
         self.title.setText(title)
         self.text.setText(text)
         self.text.setVisible(bool(text))
-        clear(self.near)
+        clear_layout(self.suggestions)
 
-    def offer_near(self, typed: str, names: Iterable[str], choose: Callable[[str], object]) -> None:
-        """Below the words, the names that were perhaps meant by what was typed; ``choose`` is given one of them."""
-        found = near_names(typed, names)
-        clear(self.near)
-        if found:
-            self.near.addWidget(label(_("Nearby names:"), "small"), 0, Qt.AlignmentFlag.AlignHCenter)
-        for name in found:
-            offered = button(name, "link", compact=True, on=lambda _checked=False, name=name: choose(name))
-            self.near.addWidget(offered, 0, Qt.AlignmentFlag.AlignHCenter)
+    def suggest_similar_names(self, typed: str, names: Iterable[str], choose: Callable[[str], object]) -> None:
+        """Show links to the names similar to the typed text. ``choose`` receives the clicked name."""
+        similar = find_similar_names(typed, names)
+        clear_layout(self.suggestions)
+        if similar:
+            self.suggestions.addWidget(label(_("Nearby names:"), "small"), 0, Qt.AlignmentFlag.AlignHCenter)
+        for name in similar:
+            link = button(name, "link", compact=True, on=lambda _checked=False, name=name: choose(name))
+            self.suggestions.addWidget(link, 0, Qt.AlignmentFlag.AlignHCenter)
 
     def set_actions(self, actions: Sequence[QPushButton]) -> None:
-        """Offer other actions."""
-        clear(self.buttons)
+        """Replace the action buttons."""
+        clear_layout(self.buttons)
         self.buttons.addStretch(1)
         for action in actions:
             self.buttons.addWidget(action)

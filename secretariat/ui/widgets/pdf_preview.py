@@ -1,4 +1,4 @@
-"""Shows the pages of a PDF sharply, and keeps the old page until the new one is there."""
+"""Show the pages of a PDF, keeping the old page visible until the new one is rendered."""
 
 from __future__ import annotations
 
@@ -8,33 +8,41 @@ from PySide6.QtCore import QRect, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QImage, QPainter, QPaintEvent, QWheelEvent
 from PySide6.QtWidgets import QScrollArea, QSizePolicy, QWidget
 
-from secretariat.base.i18n import _
-from secretariat.base.progress import Progress
-from secretariat.documents.rendering import Rendered, rendered
+from secretariat.core.i18n import _
+from secretariat.core.progress import Progress
+from secretariat.pdf.page_rasterizer import RenderedPdfPage, render_pdf_page
 from secretariat.ui import theme
-from secretariat.ui.jobs import Job, JobRunner
-from secretariat.ui.pause import pause
-from secretariat.ui.widgets.basics import boxed, column, fill, icon_button, label, line, row
+from secretariat.ui.background_jobs import Job, JobRunner
+from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.widgets.basic_controls import (
+    column,
+    divider_line,
+    fill_layout,
+    icon_button,
+    label,
+    row,
+    wrap_layout,
+)
 
-_PAPER = 1.15  # a screen stands a little further away than a sheet is held
+_READING_ZOOM = 1.15  # a screen is a little further from the eyes than a sheet of paper
 ZOOMS = (0.5, 0.75, 1.0, 1.25, 1.5, 2.0, 3.0)
 
 
-def image_of(page: Rendered) -> QImage:
-    """A page that could be drawn, as an image, which holds on to its bytes."""
+def rendered_page_to_image(page: RenderedPdfPage) -> QImage:
+    """Wrap the pixels of a rendered PDF page in a ``QImage``, which keeps a reference to them."""
     return QImage(page.pixels, page.width, page.height, QImage.Format.Format_RGBX8888)
 
 
-class _Sheet(QWidget):
+class _PdfPageCanvas(QWidget):
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.image: QImage | None = None
-        self.shown = QSize(1, 1)
-        said = _("This page cannot be shown: it is damaged, locked or too heavy. Ask for another copy of this PDF.")
-        self.fault = label(said, wrap=True)
-        self.fault.setAlignment(Qt.AlignmentFlag.AlignCenter)
-        self.setLayout(column(self.fault, margins=(24, 0, 24, 0)))
-        self.fault.hide()
+        self.display_size = QSize(1, 1)
+        text = _("This page cannot be shown: it is damaged, locked or too heavy. Ask for another copy of this PDF.")
+        self.error_label = label(text, wrap=True)
+        self.error_label.setAlignment(Qt.AlignmentFlag.AlignCenter)
+        self.setLayout(column(self.error_label, margins=(24, 0, 24, 0)))
+        self.error_label.hide()
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Expanding)
 
     def paintEvent(self, event: QPaintEvent) -> None:
@@ -42,17 +50,17 @@ class _Sheet(QWidget):
         painter = QPainter(self)
         painter.fillRect(event.rect(), look.color("sunken"))
         if self.image is not None:
-            left, top = max(0, (self.width() - self.shown.width()) // 2), 12
-            if self.height() > self.shown.height() + 24:
-                top = (self.height() - self.shown.height()) // 2
-            box = QRect(left, top, self.shown.width(), self.shown.height())
+            left, top = max(0, (self.width() - self.display_size.width()) // 2), 12
+            if self.height() > self.display_size.height() + 24:
+                top = (self.height() - self.display_size.height()) // 2
+            box = QRect(left, top, self.display_size.width(), self.display_size.height())
             painter.fillRect(box.adjusted(-1, -1, 1, 1), look.color("border"))
             painter.drawImage(QRectF(box), self.image)
         painter.end()
 
 
 class PdfPreview(QWidget):
-    """A page on a grey desk, with previous, next and zoom. ``page_changed`` gives (page from 1, count)."""
+    """Show a PDF page with paging and zoom. ``page_changed`` emits (1-based page, page count)."""
 
     page_changed = Signal(int, int)
 
@@ -62,29 +70,29 @@ class PdfPreview(QWidget):
         self._source: bytes | None = None
         self._job: Job | None = None
         self._is_slow = False
-        self._failed: dict[int, Rendered] = {}  # pages that are not tried again
+        self._failed: dict[int, RenderedPdfPage] = {}  # pages that are not tried again
         self._page, self._count, self._zoom = 0, 0, 0.0
-        self._whole = 0
-        self._ticket = self._begun = 0
+        self._total_pages = 0
+        self._latest_request = self._running_request = 0
         self._page_size: tuple[float, float] = (595.0, 842.0)
-        self._sheet = _Sheet()
-        self._sheet.setAccessibleName(_("Preview"))
+        self._canvas = _PdfPageCanvas()
+        self._canvas.setAccessibleName(_("Preview"))
         self._scroll = QScrollArea()
-        self._scroll.setWidget(self._sheet)
+        self._scroll.setWidget(self._canvas)
         self._scroll.setWidgetResizable(True)
         self._scroll.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
         self._scroll.setAccessibleName(_("Preview"))
-        self.where = label("", "small")
-        self._previous = icon_button("left", _("Previous page"), on=lambda: self.turn(-1), steps=True)
-        self._next = icon_button("right", _("Next page"), on=lambda: self.turn(1), steps=True)
-        self._bar = boxed(
+        self.position_label = label("", "small")
+        self._previous = icon_button("left", _("Previous page"), on=lambda: self.turn(-1), repeatable=True)
+        self._next = icon_button("right", _("Next page"), on=lambda: self.turn(1), repeatable=True)
+        self._bar = wrap_layout(
             row(
-                self.where,
+                self.position_label,
                 None,
                 self._previous,
                 self._next,
-                icon_button("minus", _("Smaller"), on=lambda: self.step_zoom(-1), steps=True),
-                icon_button("plus", _("Larger"), on=lambda: self.step_zoom(1), steps=True),
+                icon_button("minus", _("Smaller"), on=lambda: self.step_zoom(-1), repeatable=True),
+                icon_button("plus", _("Larger"), on=lambda: self.step_zoom(1), repeatable=True),
                 icon_button("expand", _("Fit the page"), on=self.fit),
                 spacing=4,
                 margins=(12, 6, 12, 6),
@@ -93,12 +101,12 @@ class PdfPreview(QWidget):
         layout = column(spacing=0)
         self.setLayout(layout)
         if has_bar:
-            fill(layout, self._bar, line())
+            fill_layout(layout, self._bar, divider_line())
         else:
             self._bar.setParent(self)
             self._bar.hide()
         layout.addWidget(self._scroll, 1)
-        self._delay = pause(self, 150, self._render)
+        self._delay = make_debounce_timer(self, 150, self._render)
 
     @property
     def page_count(self) -> int:
@@ -106,15 +114,15 @@ class PdfPreview(QWidget):
 
     @property
     def page(self) -> int:
-        """The page shown, from 1; 0 when there is none."""
+        """Return the 1-based number of the page shown, or 0 if there is none."""
         return self._page + 1 if self._count else 0
 
-    def show_pdf(self, source: bytes, page: int = 1, *, whole: int = 0) -> None:
-        """Show another document, once it is rendered; the page shown stays until then.
+    def show_pdf(self, source: bytes, page: int = 1, *, total_pages: int = 0) -> None:
+        """Render and show a page of a PDF. The previous page stays visible until then.
 
-        ``whole`` says how many pages there will be when these are only the first ones.
+        ``total_pages`` is the final page count if ``source`` holds only the first pages.
         """
-        self._whole = whole
+        self._total_pages = total_pages
         if source != self._source:
             self._source, self._failed = source, {}
         self._page = page - 1
@@ -127,24 +135,24 @@ class PdfPreview(QWidget):
             self._render()
 
     def turn(self, by: int) -> None:
-        """Go to the next or previous page."""
+        """Move forward or back by a number of pages."""
         self.go_to(self._page + 1 + by)
 
     def fit(self) -> None:
-        """Show the whole page."""
+        """Zoom so that the whole page is visible."""
         self._zoom = 0.0
         self._render()
 
-    def read(self) -> None:
-        """Show the page at the size of paper, or as wide as there is room for."""
-        room = self._scroll.viewport().width() - 32 - self._scroll.verticalScrollBar().sizeHint().width()
-        self._zoom = max(0.5, min(_PAPER, room / self._page_size[0] * 72 / 96))
+    def zoom_to_reading_size(self) -> None:
+        """Zoom to about the printed size, limited to the available width."""
+        available = self._scroll.viewport().width() - 32 - self._scroll.verticalScrollBar().sizeHint().width()
+        self._zoom = max(0.5, min(_READING_ZOOM, available / self._page_size[0] * 72 / 96))
         self._render()
 
     def step_zoom(self, by: int) -> None:
-        """Next larger (1) or smaller (-1) zoom."""
-        now = self._scale() * 72 / 96
-        larger, smaller = [z for z in ZOOMS if z > now + 0.01], [z for z in ZOOMS if z < now - 0.01]
+        """Zoom in (1) or out (-1) by one level."""
+        current = self._scale() * 72 / 96
+        larger, smaller = [z for z in ZOOMS if z > current + 0.01], [z for z in ZOOMS if z < current - 0.01]
         self._zoom = (larger[0] if larger else ZOOMS[-1]) if by > 0 else (smaller[-1] if smaller else ZOOMS[0])
         self._render()
 
@@ -167,65 +175,65 @@ class PdfPreview(QWidget):
             super().keyPressEvent(event)
 
     def _scale(self) -> float:
-        """Logical pixels per point."""
+        """Return the number of logical pixels per point."""
         if self._zoom:
             return self._zoom * 96 / 72
-        room = self._scroll.viewport().size() - QSize(24, 24)
+        available = self._scroll.viewport().size() - QSize(24, 24)
         width, height = self._page_size
-        return max(0.2, min(room.width() / width, room.height() / height))
+        return max(0.2, min(available.width() / width, available.height() / height))
 
     def _render(self) -> None:
         if self._source is None:
             return
-        self._ticket += 1
-        if self._job is not None:  # one at a time: a heavy page must not fill the lane
-            self._drop_stale()
+        self._latest_request += 1
+        if self._job is not None:  # one at a time, so that a heavy page cannot fill the thread pool
+            self._cancel_stale_job()
             return
-        self._begun = self._ticket
+        self._running_request = self._latest_request
         source, page, ratio, failed = self._source, self._page, self.devicePixelRatioF(), self._failed
-        room = self._scroll.viewport().size() - QSize(24, 24)
-        size = self._zoom * 96 / 72 * ratio or (room.width() * ratio, room.height() * ratio)
+        available = self._scroll.viewport().size() - QSize(24, 24)
+        size = self._zoom * 96 / 72 * ratio or (available.width() * ratio, available.height() * ratio)
 
-        def work(progress: Progress) -> tuple[Rendered, QImage | None]:
-            made = failed.get(page) or rendered(source, page, size, progress)
-            if not made.pixels:
-                failed[made.page] = made
-            return made, image_of(made) if made.pixels else None
+        def work(progress: Progress) -> tuple[RenderedPdfPage, QImage | None]:
+            rendered_page = failed.get(page) or render_pdf_page(source, page, size, progress)
+            if not rendered_page.pixels:
+                failed[rendered_page.page] = rendered_page
+            return rendered_page, rendered_page_to_image(rendered_page) if rendered_page.pixels else None
 
-        self._job = self._runner.submit(work, lane="files", title=_("Preview"), on_done=self._rendered)
+        self._job = self._runner.submit(work, lane="files", title=_("Preview"), on_done=self._on_rendered)
         for end in (self._job.finished, self._job.failed, self._job.cancelled):  # before the runner says it is idle
-            end.connect(self._ended)
-        self._job.slow.connect(self._slowed)
+            end.connect(self._on_job_ended)
+        self._job.slow.connect(self._on_job_slow)
         self.destroyed.connect(self._job.cancel)
 
-    def _slowed(self) -> None:
+    def _on_job_slow(self) -> None:
         self._is_slow = True
-        self._drop_stale()
+        self._cancel_stale_job()
 
-    def _drop_stale(self) -> None:
-        """A quick page is waited for, since stopping it costs a new process."""
-        if self._job is not None and self._is_slow and self._begun != self._ticket:
+    def _cancel_stale_job(self) -> None:
+        """Cancel a superseded render only if it is slow, because cancelling costs a new process."""
+        if self._job is not None and self._is_slow and self._running_request != self._latest_request:
             self._job.cancel()
 
-    def _ended(self) -> None:
+    def _on_job_ended(self) -> None:
         self._job, self._is_slow = None, False
-        if self._begun != self._ticket:
+        if self._running_request != self._latest_request:
             self._render()
 
-    def _rendered(self, result: tuple[Rendered, QImage | None]) -> None:
-        if self._begun != self._ticket:
+    def _on_rendered(self, result: tuple[RenderedPdfPage, QImage | None]) -> None:
+        if self._running_request != self._latest_request:
             return
-        made, image = result
-        page, count = made.page, made.page_count or 1
-        self._page, self._count, self._page_size = page, count, made.points
-        self._sheet.image = image
-        self._sheet.fault.setVisible(image is None)
-        self._sheet.shown = QSize(made.width, made.height) / self.devicePixelRatioF()
-        self._sheet.setMinimumSize(self._sheet.shown + QSize(24, 24) if self._zoom else QSize(1, 1))
-        self._sheet.update()
-        said = _("page {page} of {count}", page=page + 1, count=max(count, self._whole))
-        self.where.setText(said)
-        self._sheet.setAccessibleDescription(said)
+        rendered_page, image = result
+        page, count = rendered_page.page, rendered_page.page_count or 1
+        self._page, self._count, self._page_size = page, count, rendered_page.points
+        self._canvas.image = image
+        self._canvas.error_label.setVisible(image is None)
+        self._canvas.display_size = QSize(rendered_page.width, rendered_page.height) / self.devicePixelRatioF()
+        self._canvas.setMinimumSize(self._canvas.display_size + QSize(24, 24) if self._zoom else QSize(1, 1))
+        self._canvas.update()
+        text = _("page {page} of {count}", page=page + 1, count=max(count, self._total_pages))
+        self.position_label.setText(text)
+        self._canvas.setAccessibleDescription(text)
         self._previous.setEnabled(page > 0)
         self._next.setEnabled(page < count - 1)
         self.page_changed.emit(page + 1, count)

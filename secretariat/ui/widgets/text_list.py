@@ -1,4 +1,4 @@
-"""A list of texts without item objects, in place of ``QListWidget``, whose ``clear()`` can crash in PySide."""
+"""Provide a text list to replace ``QListWidget``, whose ``clear()`` can crash in PySide."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ _ROW_FLAGS = Qt.ItemFlag.ItemIsEnabled | Qt.ItemFlag.ItemIsSelectable | Qt.ItemF
 
 
 class TextListModel(QStringListModel):
-    """Read-only texts, some of which may be headings."""
+    """Hold read-only texts, some of which may be headings."""
 
     _headings: Collection[int] = ()
 
@@ -27,7 +27,7 @@ class TextListModel(QStringListModel):
 
 
 class TextList(QListView):
-    """A view of texts. Its owner keeps what the rows stand for in a Python list of the same order."""
+    """Show a list of texts. The owner keeps the underlying objects in a Python list of the same order."""
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)

@@ -1,1 +1,1 @@
-"""Stands in for the package of every country in the built program: the one that is asked for is imported by name."""
+"""Replace ``holidays.countries`` in the built program, so that countries are imported only on demand."""

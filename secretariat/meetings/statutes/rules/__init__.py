@@ -1,4 +1,4 @@
-"""A question is sentences with blanks; each blank stands for one or several rules of the statutes."""
+"""Model interview questions as sentences whose blanks set rules of the statutes."""
 
 from __future__ import annotations
 
@@ -9,86 +9,90 @@ from datetime import date
 from typing import Any
 
 from secretariat.association.rules import MeetingKind
-from secretariat.base.i18n import _
+from secretariat.core.i18n import _
 
-UNSAID: Any = ...
-"""In a value: the rule is left to the law."""
-Value = tuple[Any, ...]
-"""What a blank holds: one stored value for each rule that it stands for."""
-Filled = Mapping[str, Value]
-"""The values of a sentence, by the names of its blanks."""
+UNSPECIFIED: Any = ...
+"""Marker for a rule that the statutes leave to the law."""
+BlankValue = tuple[Any, ...]
+"""The content of a blank: one stored value for each of its rules."""
+FilledBlanks = Mapping[str, BlankValue]
+"""The values of a sentence, by blank name."""
 _BLANK = re.compile(r"\{(\w+)\}")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Blank:
-    """The rules that a blank stands for and the values it offers, ``usual`` first shown; no options: free text.
+class SentenceBlank:
+    """Describe a blank: its rule names, options (none for free text) and default.
 
-    ``word`` says a value; ``cue`` gives the pattern by which statutes say it, in lower case and without accents.
+    ``format_value`` labels a value. ``cue`` returns the regular expression that finds it in lower-case, unaccented
+    statutes.
     """
 
     names: tuple[str, ...]
-    options: tuple[Value, ...]
-    usual: Value
-    word: Callable[[Value], str]
-    cue: Callable[[Value], str] = lambda _value: ""
-    is_closed: bool = False  # it has words for its options only
+    options: tuple[BlankValue, ...]
+    default: BlankValue
+    format_value: Callable[[BlankValue], str]
+    cue: Callable[[BlankValue], str] = lambda _value: ""
+    is_closed: bool = False  # Only the listed options can be formatted.
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Line:
-    """One sentence, about one kind of meeting; ``offer`` names it where it may be added to a question.
+class StatuteSentence:
+    """Describe one sentence about one kind of meeting; ``add_label`` names it if it is optional.
 
-    ``otherwise`` gives other words, with fewer blanks, for some values of the first one.
+    ``otherwise`` maps some values of the first blank to another text with fewer blanks.
     """
 
     key: str
     text: str
-    blanks: Mapping[str, Blank]
+    blanks: Mapping[str, SentenceBlank]
     kind: MeetingKind = MeetingKind.ORDINARY
-    offer: str = ""
-    otherwise: Mapping[Value, str] = field(default_factory=dict)
+    add_label: str = ""
+    otherwise: Mapping[BlankValue, str] = field(default_factory=dict)
 
     @property
     def names(self) -> tuple[str, ...]:
+        """Return the names of all rules that the blanks of the sentence set."""
         return tuple(name for blank in self.blanks.values() for name in blank.names)
 
-    def usual(self) -> dict[str, Value]:
-        return {key: blank.usual for key, blank in self.blanks.items()}
+    def default_values(self) -> dict[str, BlankValue]:
+        """Return the default value of each blank, by blank name."""
+        return {key: blank.default for key, blank in self.blanks.items()}
 
-    def pieces(self, filled: Filled) -> Iterator[tuple[str, str]]:
-        """The sentence in order: plain words with no name, and what each blank says with its name."""
+    def iter_pieces(self, filled: FilledBlanks) -> Iterator[tuple[str, str]]:
+        """Yield the sentence as ``(text, blank name)`` pieces; the name is empty for fixed text."""
         text = _(self.otherwise.get(filled[next(iter(self.blanks))], self.text))
-        for at, piece in enumerate(_BLANK.split(text)):
-            if at % 2:
-                yield self.blanks[piece].word(filled[piece]), piece
+        for index, piece in enumerate(_BLANK.split(text)):
+            if index % 2:
+                yield self.blanks[piece].format_value(filled[piece]), piece
             elif piece:
                 yield piece, ""
 
-    def sentence(self, filled: Filled) -> str:
-        return "".join(words for words, _name in self.pieces(filled))
+    def format_sentence(self, filled: FilledBlanks) -> str:
+        """Return the sentence with its blanks filled in."""
+        return "".join(text for text, _name in self.iter_pieces(filled))
 
-    def said(self, filled: Filled) -> dict[str, Any]:
-        """The rules that the sentence sets, by name; a blank that it does not show sets none."""
-        shown = _BLANK.findall(self.otherwise.get(filled[next(iter(self.blanks))], self.text))
-        pairs = (pair for key in shown for pair in zip(self.blanks[key].names, filled[key], strict=True))
-        return {name: value for name, value in pairs if value is not UNSAID}
+    def to_rule_values(self, filled: FilledBlanks) -> dict[str, Any]:
+        """Return the rule values that a filled sentence sets, by name. Hidden blanks set none."""
+        visible_keys = _BLANK.findall(self.otherwise.get(filled[next(iter(self.blanks))], self.text))
+        pairs = (pair for key in visible_keys for pair in zip(self.blanks[key].names, filled[key], strict=True))
+        return {name: value for name, value in pairs if value is not UNSPECIFIED}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Question:
-    """One of the twenty: its first line is asked, the others are added by who needs them.
+class StatuteQuestion:
+    """Describe an interview question: a main sentence followed by optional ones.
 
-    ``silence`` says what holds where the statutes do not speak of it; ``effect`` names the figure that it moves;
-    ``cue`` finds its passage. ``links`` are the additions that stand in sight, each with the keys of its lines.
-    What ``is_scattered`` is read in several sentences of an article, its additions too; ``sequel`` is the cue of
-    those that say nothing alone and go on with the passage in its article.
+    ``silence`` states the rule that applies if the statutes are silent. ``effect`` is the key of the effect that the
+    answer changes. ``cue`` is the pattern that finds its passage, and ``sequel`` that of sentences continuing the
+    passage in the same article. ``is_scattered`` means that the answer spans several sentences of an article. ``links``
+    lists the visible additions as ``(label, sentence keys)``.
     """
 
     key: str
     chapter: str
     title: str
-    lines: Sequence[Line]
+    lines: Sequence[StatuteSentence]
     silence: str
     effect: str
     cue: str
@@ -97,20 +101,22 @@ class Question:
     links: Sequence[tuple[str, Sequence[str]]] = ()
 
     @property
-    def main(self) -> Line:
+    def main(self) -> StatuteSentence:
+        """Return the first, mandatory sentence of the question."""
         return self.lines[0]
 
-    def line(self, key: str) -> Line:
-        return next(each for each in self.lines if each.key == key)
+    def line(self, key: str) -> StatuteSentence:
+        """Return the sentence of the question that has the given key."""
+        return next(line for line in self.lines if line.key == key)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Answer:
-    """What was recorded of a question ``since`` a day: the sentences that the statutes say, and their articles.
+class StatuteAnswer:
+    """Hold the filled sentences and articles recorded for a question, effective from ``since``.
 
-    Without its first line, the statutes were said to be silent; without a day, nobody answered yet.
+    A missing main sentence means that the statutes are silent; ``since`` is None if unanswered.
     """
 
-    lines: Mapping[str, Filled] = field(default_factory=dict)
+    lines: Mapping[str, FilledBlanks] = field(default_factory=dict)
     articles: Mapping[str, str] = field(default_factory=dict)
     since: date | None = None

@@ -1,4 +1,4 @@
-"""The twenty questions, in the order in which they are asked, and those that other answers make useless."""
+"""Define the twenty questions about the statutes, in order, and find those that do not apply."""
 
 from __future__ import annotations
 
@@ -6,24 +6,24 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from secretariat.association.rules import MeetingKind, Statutes
-from secretariat.base.i18n import N_
-from secretariat.meetings.statutes.rules import Question
-from secretariat.meetings.statutes.rules import sentences as s
-from secretariat.meetings.statutes.rules.blanks import ASKING, MORE_FOR
-from secretariat.meetings.statutes.rules.sentences import extraordinary
+from secretariat.core.i18n import N_
+from secretariat.meetings.statutes.rules import StatuteQuestion
+from secretariat.meetings.statutes.rules import question_sentences as s
+from secretariat.meetings.statutes.rules.question_blanks import MORE_FOR_PATTERN, REQUEST_PATTERN
+from secretariat.meetings.statutes.rules.question_sentences import build_extraordinary_variant
 
 _CONVENING, _VOTERS, _QUORUM, _PROXIES = N_("Convening"), N_("Who votes"), N_("Quorum"), N_("Proxies")
 _VOTES, _EXTRAORDINARY = N_("Votes and majorities"), N_("Extraordinary general meeting")
 _BOARD = N_("Board of directors")
-_DELIBERATES = (
+_QUORUM_PATTERN = (
     "quorum|(?:deliber|statu)\\w+ valablement|valablement (?:deliberer|statuer)|ne (?:peut )?deliberer?"
     "|(?:membres|conseil) doi(?:t|vent) (?:etre present|prendre part)"
 )
-_SENIOR = "anciennete|depuis (?:au moins|plus d)"
-_PROXY = "pouvoirs?|procurations?"
+_SENIORITY_PATTERN = "anciennete|depuis (?:au moins|plus d)"
+_PROXY_PATTERN = "pouvoirs?|procurations?"
 
-QUESTIONS: tuple[Question, ...] = (
-    Question(
+QUESTIONS: tuple[StatuteQuestion, ...] = (
+    StatuteQuestion(
         key="convener",
         chapter=_CONVENING,
         title=N_("Who convenes the assembly"),
@@ -32,7 +32,7 @@ QUESTIONS: tuple[Question, ...] = (
         silence=N_("The president convenes."),
         lines=(
             s.CONVENER,
-            extraordinary(s.CONVENER, N_("The extraordinary assembly is convened by {organ}.")),
+            build_extraordinary_variant(s.CONVENER, N_("The extraordinary assembly is convened by {organ}.")),
             s.REQUEST,
             s.EXTRAORDINARY_REQUEST,
             s.AGENDA,
@@ -40,9 +40,9 @@ QUESTIONS: tuple[Question, ...] = (
             s.UNANNOUNCED,
             s.WITHIN,
         ),
-        links=((s.REQUEST.offer, ("request",)),),
+        links=((s.REQUEST.add_label, ("request",)),),
     ),
-    Question(
+    StatuteQuestion(
         key="notice",
         chapter=_CONVENING,
         title=N_("Notice of the convocation"),
@@ -51,12 +51,14 @@ QUESTIONS: tuple[Question, ...] = (
         silence=N_("The law asks for a reasonable notice: 15 days are advised, and never printed as a rule."),
         lines=(
             s.NOTICE,
-            extraordinary(s.NOTICE, N_("For an extraordinary assembly, they leave at least {delay} before, {mode}.")),
+            build_extraordinary_variant(
+                s.NOTICE, N_("For an extraordinary assembly, they leave at least {delay} before, {mode}.")
+            ),
             s.CHANNEL,
             s.CLAUSE,
         ),
     ),
-    Question(
+    StatuteQuestion(
         key="voters",
         chapter=_VOTERS,
         title=N_("Right to vote"),
@@ -65,38 +67,41 @@ QUESTIONS: tuple[Question, ...] = (
         silence=N_("All members vote, whether they have paid or not."),
         lines=(s.VOTERS, s.LEGAL_PERSONS, s.ATTENDANCE),
     ),
-    Question(
+    StatuteQuestion(
         key="seniority",
         chapter=_VOTERS,
         title=N_("Seniority"),
         effect="voters",
-        cue=f"(?:vot|assemblee).*(?:{_SENIOR})|(?:{_SENIOR}).*vot",
+        cue=f"(?:vot|assemblee).*(?:{_SENIORITY_PATTERN})|(?:{_SENIORITY_PATTERN}).*vot",
         silence=N_("New members vote too."),
         lines=(s.SENIORITY,),
     ),
-    Question(
+    StatuteQuestion(
         key="votes",
         chapter=_VOTERS,
         title=N_("Votes of each member"),
         effect="voters",
         cue="une (?:seule )?voix",
         silence=N_("One vote each, unless you give more to a category."),
-        lines=(s.VOTES, extraordinary(s.VOTES, N_("At an extraordinary assembly, each member has {votes}."))),
+        lines=(
+            s.VOTES,
+            build_extraordinary_variant(s.VOTES, N_("At an extraordinary assembly, each member has {votes}.")),
+        ),
     ),
-    Question(
+    StatuteQuestion(
         key="quorum",
         chapter=_QUORUM,
         title=N_("Quorum of the ordinary assembly"),
         effect="quorum",
-        cue=_DELIBERATES,
+        cue=_QUORUM_PATTERN,
         silence=N_("There is then no quorum: the assembly decides whatever the number present."),
         lines=(s.QUORUM, s.BOUNDS, s.HALVED, s.STATUTES_QUORUM, s.DISSOLUTION_QUORUM),
         links=(
             (N_("Another quorum for a subject"), ("statutes_quorum", "dissolution_quorum")),
-            (s.BOUNDS.offer, ("bounds",)),
+            (s.BOUNDS.add_label, ("bounds",)),
         ),
     ),
-    Question(
+    StatuteQuestion(
         key="second",
         chapter=_QUORUM,
         title=N_("Second assembly, when the quorum fails"),
@@ -107,62 +112,68 @@ QUESTIONS: tuple[Question, ...] = (
         lines=(
             s.SECOND,
             s.SECOND_BOUNDS,
-            extraordinary(s.SECOND, N_("A second extraordinary assembly meets {gap}, {quorum}.")),
+            build_extraordinary_variant(s.SECOND, N_("A second extraordinary assembly meets {gap}, {quorum}.")),
             s.EXTRAORDINARY_SECOND_BOUNDS,
         ),
         links=((N_("Otherwise at an extraordinary assembly"), ("extraordinary_second",)),),
     ),
-    Question(
+    StatuteQuestion(
         key="remote",
         chapter=_QUORUM,
         title=N_("Members on video"),
         effect="quorum",
         cue="visio|a distance",
         silence=N_("Video is not provided for: who is connected does not count for the quorum."),
-        lines=(s.REMOTE, extraordinary(s.REMOTE, N_("At an extraordinary assembly, they {count}."))),
+        lines=(s.REMOTE, build_extraordinary_variant(s.REMOTE, N_("At an extraordinary assembly, they {count}."))),
     ),
-    Question(
+    StatuteQuestion(
         key="holder",
         chapter=_PROXIES,
         title=N_("Who may hold a proxy"),
         effect="proxies",
-        cue=f"(?:faire|etre) representer? par|faire representer|donner (?:un |une )?(?:{_PROXY})|vote par procuration",
+        cue=(
+            f"(?:faire|etre) representer? par|faire representer|donner (?:un |une )?(?:{_PROXY_PATTERN})|"
+            "vote par procuration"
+        ),
         silence=N_("A member is represented by whoever he or she likes."),
         lines=(
             s.HOLDER,
-            extraordinary(s.HOLDER, N_("At an extraordinary assembly, by {holder}.")),
+            build_extraordinary_variant(s.HOLDER, N_("At an extraordinary assembly, by {holder}.")),
             s.PROXIES_DUE,
-            s.CARRIED,
+            s.PROXY_CARRY_OVER,
         ),
     ),
-    Question(
+    StatuteQuestion(
         key="cap",
         chapter=_PROXIES,
         title=N_("Number of proxies"),
         effect="proxies",
-        cue=f"(?:plus d|maximum|limite|au plus|qu'un).*(?:{_PROXY})|(?:{_PROXY}).*(?:maximum|limite|au plus)",
+        cue=(
+            f"(?:plus d|maximum|limite|au plus|qu'un).*(?:{_PROXY_PATTERN})|"
+            f"(?:{_PROXY_PATTERN}).*(?:maximum|limite|au plus)"
+        ),
         silence=N_("One may hold any number of them."),
         lines=(s.CAP, s.PRESIDENT_CAP),
     ),
-    Question(
+    StatuteQuestion(
         key="blank",
         chapter=_PROXIES,
         title=N_("Proxy without a name"),
         effect="proxies",
-        cue=f"(?:{_PROXY}).*(?:en blanc|sans (?:nom|indication|mandataire))",
+        cue=f"(?:{_PROXY_PATTERN}).*(?:en blanc|sans (?:nom|indication|mandataire))",
         silence=N_("It is not counted."),
         lines=(s.BLANK_PROXY,),
     ),
-    Question(
+    StatuteQuestion(
         key="majority",
         chapter=_VOTES,
         title=N_("Majority"),
         effect="majority",
-        cue=f"majorite|{MORE_FOR}",
+        cue=f"majorite|{MORE_FOR_PATTERN}",
         silence=N_("It takes more for than against."),
         lines=(s.MAJORITY,),
     ),
-    Question(
+    StatuteQuestion(
         key="tie",
         chapter=_VOTES,
         title=N_("As many for as against"),
@@ -171,18 +182,18 @@ QUESTIONS: tuple[Question, ...] = (
         silence=N_("The proposal is rejected."),
         lines=(s.TIE,),
     ),
-    Question(
+    StatuteQuestion(
         key="secret",
         chapter=_VOTES,
         title=N_("Secret ballot"),
         effect="secret",
-        cue=rf"secrets?\b.*(?:{ASKING})|(?:{ASKING}).*secrets?\b|mains? levee",
+        cue=rf"secrets?\b.*(?:{REQUEST_PATTERN})|(?:{REQUEST_PATTERN}).*secrets?\b|mains? levee",
         is_scattered=True,
         silence=N_("Whoever chairs decides, with the assembly."),
         lines=(s.SECRET, s.SECRET_ELECTIONS, s.SECRET_STATUTES),
-        links=((s.SECRET_ELECTIONS.offer, ("secret_elections",)),),
+        links=((s.SECRET_ELECTIONS.add_label, ("secret_elections",)),),
     ),
-    Question(
+    StatuteQuestion(
         key="advance",
         chapter=_VOTES,
         title=N_("Voting online or by post"),
@@ -192,27 +203,27 @@ QUESTIONS: tuple[Question, ...] = (
         silence=N_("It is not provided for: one votes at the assembly."),
         lines=(s.ADVANCE, s.ADVANCE_FOR),
     ),
-    Question(
+    StatuteQuestion(
         key="extraordinary_quorum",
         chapter=_EXTRAORDINARY,
         title=N_("Quorum of the extraordinary assembly"),
         effect="extraordinary",
-        cue=f"{_DELIBERATES}|doit (?:se composer|reunir)",
+        cue=f"{_QUORUM_PATTERN}|doit (?:se composer|reunir)",
         silence=N_("It is that of the ordinary assembly."),
         lines=(s.EXTRAORDINARY_QUORUM, replace(s.BOUNDS, kind=MeetingKind.EXTRAORDINARY)),
-        links=((s.BOUNDS.offer, ("bounds",)),),
+        links=((s.BOUNDS.add_label, ("bounds",)),),
     ),
-    Question(
+    StatuteQuestion(
         key="change",
         chapter=_EXTRAORDINARY,
         title=N_("Majority to change the statutes"),
         effect="change",
-        cue=f"majorite|{MORE_FOR}|deux.tiers|trois.quarts",
+        cue=f"majorite|{MORE_FOR_PATTERN}|deux.tiers|trois.quarts",
         silence=N_("It is that of the other decisions."),
         lines=(s.CHANGE, s.DISSOLUTION),
-        links=((s.DISSOLUTION.offer, ("dissolution",)),),
+        links=((s.DISSOLUTION.add_label, ("dissolution",)),),
     ),
-    Question(
+    StatuteQuestion(
         key="board",
         chapter=_BOARD,
         title=N_("Members of the board"),
@@ -221,19 +232,19 @@ QUESTIONS: tuple[Question, ...] = (
         sequel="^(?:ils?|(?:les|ses) (?:administrateurs|membres(?: du conseil)?)|le conseil)(?: d'administration)?"
         " (?:sont|est) (?:(?:elu|nomme|designe)s? .*pour|renouvel)",
         silence=N_("The law asks for no board: describe it among the bodies if you have one."),
-        lines=(s.BOARD, s.ELECTION, s.TIE_BREAK, s.STANDING, s.AGE, s.CANDIDACIES, s.CANDIDATES_DUES),
-        links=((s.ELECTION.offer, ("election",)),),
+        lines=(s.BOARD, s.ELECTION, s.TIE_BREAK, s.CANDIDATE_SENIORITY, s.AGE, s.CANDIDACIES, s.CANDIDATES_DUES),
+        links=((s.ELECTION.add_label, ("election",)),),
     ),
-    Question(
+    StatuteQuestion(
         key="board_meeting",
         chapter=_BOARD,
         title=N_("Meetings of the board"),
         effect="board",
-        cue=f"{_DELIBERATES}|presence d",
+        cue=f"{_QUORUM_PATTERN}|presence d",
         silence=N_("It decides whatever the number present."),
         lines=(s.BOARD_MEETING,),
     ),
-    Question(
+    StatuteQuestion(
         key="vacancy",
         chapter=_BOARD,
         title=N_("Vacant seat"),
@@ -243,19 +254,26 @@ QUESTIONS: tuple[Question, ...] = (
         lines=(s.VACANCY,),
     ),
 )
-QUESTION_OF: Mapping[str, Question] = {each.key: each for each in QUESTIONS}
-ASKED = frozenset((line.kind, name) for each in QUESTIONS for line in each.lines for name in line.names)
-"""The rules that the questions record, each with its kind of meeting."""
+QUESTIONS_BY_KEY: Mapping[str, StatuteQuestion] = {question.key: question for question in QUESTIONS}
+INTERVIEW_RULE_KEYS = frozenset(
+    (line.kind, name) for question in QUESTIONS for line in question.lines for name in line.names
+)
+"""The (meeting kind, rule name) pairs that the questions record."""
 
 
-def useless(ordinary: Statutes, extra: Statutes, board: Statutes, answered: Collection[str]) -> dict[str, str]:
-    """The questions that need no answer under these rules and answers, each with why (an ``N_`` message)."""
-    found: dict[str, str] = {}
+def find_inapplicable_questions(
+    ordinary: Statutes, extra: Statutes, board: Statutes, answered: Collection[str]
+) -> dict[str, str]:
+    """Find the questions about the statutes that other answers make unnecessary.
+
+    Returns a dict from question key to the reason, an untranslated ``N_`` message.
+    """
+    reasons: dict[str, str] = {}
     quorums = (ordinary.quorum, extra.quorum, extra.statutes_quorum, extra.dissolution_quorum)
     if "quorum" in answered and not any(quorums):
-        found["second"] = N_("No need to answer: there is no quorum.")
+        reasons["second"] = N_("No need to answer: there is no quorum.")
     if not ordinary.proxies_allowed and not extra.proxies_allowed:
-        found["cap"] = found["blank"] = N_("No need to answer: there are no proxies.")
+        reasons["cap"] = reasons["blank"] = N_("No need to answer: there are no proxies.")
     if not board.has_board:
-        found["board_meeting"] = found["vacancy"] = N_("No need to answer: there is no board.")
-    return found
+        reasons["board_meeting"] = reasons["vacancy"] = N_("No need to answer: there is no board.")
+    return reasons

@@ -1,1 +1,1 @@
-"""The rules of votes and elections: words, majorities, colleges, rounds, and whose votes a vote is made of."""
+"""Compute majorities, college weighting, election rounds and electorates, without the database."""

@@ -1,4 +1,4 @@
-"""Who is elected: rounds, majorities, ties and lists (AG-27), the same answer for the same figures."""
+"""Determine the winners of an election deterministically: rounds, majorities, ties, lists (AG-27)."""
 
 from __future__ import annotations
 
@@ -8,18 +8,18 @@ from datetime import date, datetime
 from typing import Protocol
 
 from secretariat.association.rules import TieBreak
-from secretariat.base.errors import Refusal
-from secretariat.base.i18n import N_
-from secretariat.meetings.voting.rules.words import ElectionKind
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.meetings.voting.rules.enums import ElectionKind
 
 
-class CountsDisagree(Refusal):
-    """The figures of a round cannot all be true."""
+class InconsistentCountsError(UserError):
+    """Raised when the counts of an election round contradict each other."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Contender:
-    """Someone who stands in a round; the days and the rank drawn serve to break ties only."""
+    """Hold a candidate in a round. The dates and the drawn rank only break ties."""
 
     id: int
     name: str
@@ -32,9 +32,9 @@ class Contender:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RoundCount:
-    """What came out of the box, in votes: ``votes`` by the contender's id (of the head of a list for lists).
+    """Hold the counts of a round, in votes. ``votes`` is keyed by contender id (a list's first one).
 
-    Where each candidate is approved, ``votes`` say yes and ``against`` no.
+    In an approval election, ``votes`` are the yes votes and ``against`` the no votes.
     """
 
     ballot_count: int
@@ -45,20 +45,20 @@ class RoundCount:
 
     @property
     def expressed(self) -> int:
-        """Votes cast: neither blank nor null. The absolute majority is more than half of them."""
+        """Return the number of valid votes: neither blank nor null."""
         return self.ballot_count - self.blank_count - self.null_count
 
     @property
-    def absolute(self) -> int:
-        """The least number of votes that makes more than half."""
+    def absolute_majority(self) -> int:
+        """Return the smallest number of votes that exceeds half of the valid votes."""
         return self.expressed // 2 + 1
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Tie:
-    """Contenders with as many votes, of whom ``seats`` are elected once a lot was drawn among them.
+class ElectionTie:
+    """Hold tied contenders, among whom ``seats`` must be filled by drawing lots.
 
-    It ``may_wait`` for the next round where there is one, and the lot is no rule of the statutes.
+    ``may_wait`` is true if another round follows and the statutes do not prescribe a lot.
     """
 
     contender_ids: tuple[int, ...]
@@ -68,10 +68,10 @@ class Tie:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class RoundOutcome:
-    """What a round gives; with a ``tie`` nothing is final until the lot is drawn.
+    """Hold the result of an election round; with a ``tie`` it is provisional until lots are drawn.
 
-    ``elected`` are in the order of votes; ``staying`` may stand in the next round, if ``needs_next``;
-    ``by_tie_break`` were preferred to others with as many votes; ``vacant`` seats remain after this round.
+    ``elected`` is ordered by votes. ``staying`` may stand in the next round. ``by_tie_break`` won a tie-break.
+    ``vacant`` seats remain.
     """
 
     elected: tuple[int, ...]
@@ -81,11 +81,11 @@ class RoundOutcome:
     needs_next: bool
     staying: tuple[int, ...]
     by_tie_break: tuple[int, ...] = ()
-    tie: Tie | None = None
+    tie: ElectionTie | None = None
 
 
-class Chosen(Protocol):
-    """Whoever stands, with what became of the candidacy."""
+class CandidacyState(Protocol):
+    """Describe a candidate that may have been elected or have withdrawn."""
 
     @property
     def elected_in(self) -> int | None: ...
@@ -93,62 +93,66 @@ class Chosen(Protocol):
     def withdrawn_at(self) -> datetime | None: ...
 
 
-def keeps_seat(candidate: Chosen) -> bool:
-    """Whether somebody was elected and has not declined the seat."""
+def keeps_seat(candidate: CandidacyState) -> bool:
+    """Return whether a candidate was elected and has not declined the seat."""
     return candidate.elected_in is not None and candidate.withdrawn_at is None
 
 
-def seats_left(seats: int, candidates: Iterable[Chosen]) -> int:
-    """How many of the seats are still to fill: one that was declined is free again."""
-    return seats - sum(keeps_seat(each) for each in candidates)
+def count_vacant_seats(seats: int, candidates: Iterable[CandidacyState]) -> int:
+    """Count the seats still to fill in an election, including declined ones."""
+    return seats - sum(keeps_seat(contender) for contender in candidates)
 
 
-def max_names(kind: ElectionKind, seats: int) -> int:
-    """How many names a ballot may hold; a list counts as one name."""
+def get_max_names_per_ballot(kind: ElectionKind, seats: int) -> int:
+    """Return how many names a ballot may hold; a list counts as one name."""
     return seats if kind is ElectionKind.SEVERAL else 1
 
 
-def check_count(count: RoundCount, kind: ElectionKind, seats: int, votes_present: int | None = None) -> None:
-    """Raise :class:`CountsDisagree` for figures that cannot all be true; ``votes_present`` bounds the ballots."""
+def check_round_count(count: RoundCount, kind: ElectionKind, seats: int, votes_present: int | None = None) -> None:
+    """Raise ``InconsistentCountsError`` if a round's counts are impossible or exceed ``votes_present``."""
     if min(count.ballot_count, count.blank_count, count.null_count, *count.votes.values(), *count.against.values()) < 0:
-        raise CountsDisagree(N_("Votes are counted from zero up: correct the negative number."))
+        raise InconsistentCountsError(N_("Votes are counted from zero up: correct the negative number."))
     if votes_present is not None and count.ballot_count > votes_present:
-        raise CountsDisagree(
+        raise InconsistentCountsError(
             N_("{ballots} votes in the box for {present} votes present: count again."),
             ballots=count.ballot_count,
             present=votes_present,
         )
     if count.expressed < 0:
-        raise CountsDisagree(N_("There are more blank and null votes than votes in the box: count again."))
+        raise InconsistentCountsError(N_("There are more blank and null votes than votes in the box: count again."))
     if any(count.against.values()) and kind is not ElectionKind.APPROVAL:
-        raise CountsDisagree(N_("Nobody is voted against in this election: count the votes of each candidate."))
+        raise InconsistentCountsError(
+            N_("Nobody is voted against in this election: count the votes of each candidate.")
+        )
     answers = (count.votes.get(id_, 0) + count.against.get(id_, 0) for id_ in (*count.votes, *count.against))
     if max(answers, default=0) > count.expressed:
-        raise CountsDisagree(
+        raise InconsistentCountsError(
             N_("A candidate has more votes than the {expressed} cast: count again."), expressed=count.expressed
         )
-    if kind is not ElectionKind.APPROVAL and sum(count.votes.values()) > count.expressed * max_names(kind, seats):
-        raise CountsDisagree(
+    if kind is not ElectionKind.APPROVAL and sum(count.votes.values()) > count.expressed * get_max_names_per_ballot(
+        kind, seats
+    ):
+        raise InconsistentCountsError(
             N_("The candidates have {total} votes in all, {most} at most could be cast: count again."),
             total=sum(count.votes.values()),
-            most=count.expressed * max_names(kind, seats),
+            most=count.expressed * get_max_names_per_ballot(kind, seats),
         )
 
 
-def heads_of_lists(contenders: Iterable[Contender]) -> tuple[Contender, ...]:
-    """The first contender of each list, who carries its votes and its days."""
+def find_list_heads(contenders: Iterable[Contender]) -> tuple[Contender, ...]:
+    """Return the first contender of each electoral list, who stands for it in counts and tie-breaks."""
     heads: dict[str, Contender] = {}
-    for each in sorted(contenders, key=lambda each: (each.position, each.id)):
-        heads.setdefault(each.list_name, each)
+    for contender in sorted(contenders, key=lambda contender: (contender.position, contender.id)):
+        heads.setdefault(contender.list_name, contender)
     return tuple(heads.values())
 
 
-def needs_absolute(kind: ElectionKind, number: int, rounds: int, is_first_absolute: bool) -> bool:
-    """Whether round ``number`` of ``rounds`` asks for more than half of the votes cast."""
+def needs_absolute_majority(kind: ElectionKind, number: int, rounds: int, is_first_absolute: bool) -> bool:
+    """Return whether round ``number`` of ``rounds`` requires more than half of the valid votes."""
     return is_first_absolute and number == 1 and rounds > 1 and kind is not ElectionKind.APPROVAL
 
 
-def round_outcome(
+def compute_round_outcome(
     contenders: Iterable[Contender],
     count: RoundCount,
     *,
@@ -159,25 +163,32 @@ def round_outcome(
     is_first_absolute: bool,
     tie_break: TieBreak,
 ) -> RoundOutcome:
-    """Who is elected by round ``number`` of ``rounds`` among those who stand in it, for ``seats`` still to fill.
+    """Compute the winners of round ``number`` of ``rounds``, for the ``seats`` still to fill.
 
-    The first of several rounds asks for more than half of the votes cast (neither blank nor null) where the statutes
-    say so; another one elects those with the most votes. Nobody is elected without a vote. Lists: the one elected
-    takes the seats in the order of its names, as far as it has names. All who are not elected may stand again.
-    Where each is approved, every round elects those with more yes than no, the first by yes up to the seats.
-    Ties are broken by the day of birth, by the day of joining (of the head of a list), and by lot where the statutes
-    say so or where the days do not tell.
+    The first of several rounds requires an absolute majority if ``is_first_absolute``; otherwise the most votes win,
+    and at least one vote is needed. A winning list fills the seats in its order. An approval election elects contenders
+    with more yes than no, by yes votes. All others may stand again.
+    Ties are broken by birth date or joining date (of a list's head), and by lot if the statutes require it or the dates
+    do not decide.
     """
-    standing = tuple(contenders)
-    is_absolute = needs_absolute(kind, number, rounds, is_first_absolute)
-    needed = count.absolute if is_absolute else 1
-    runners = heads_of_lists(standing) if kind is ElectionKind.LIST else standing
-    passed = [each for each in runners if count.votes.get(each.id, 0) >= needed + count.against.get(each.id, 0)]
-    places = min(1, seats) if kind is ElectionKind.LIST else seats
-    chosen, preferred, tie = _best(passed, count.votes, places, tie_break)
-    elected = _members(chosen, standing, seats) if kind is ElectionKind.LIST else tuple(each.id for each in chosen)
+    all_contenders = tuple(contenders)
+    is_absolute = needs_absolute_majority(kind, number, rounds, is_first_absolute)
+    needed = count.absolute_majority if is_absolute else 1
+    runners = find_list_heads(all_contenders) if kind is ElectionKind.LIST else all_contenders
+    qualified = [
+        contender
+        for contender in runners
+        if count.votes.get(contender.id, 0) >= needed + count.against.get(contender.id, 0)
+    ]
+    seat_count = min(1, seats) if kind is ElectionKind.LIST else seats
+    winners, preferred, tie = _select_winners(qualified, count.votes, seat_count, tie_break)
+    elected = (
+        _select_list_members(winners, all_contenders, seats)
+        if kind is ElectionKind.LIST
+        else tuple(contender.id for contender in winners)
+    )
     vacant = seats - len(elected)
-    staying = tuple(each.id for each in standing if each.id not in elected)
+    staying = tuple(contender.id for contender in all_contenders if contender.id not in elected)
     is_filled = bool(elected) if kind is ElectionKind.LIST else not vacant
     return RoundOutcome(
         elected=elected,
@@ -186,58 +197,67 @@ def round_outcome(
         vacant=vacant,
         needs_next=not is_filled and bool(staying) and number < rounds and tie is None,
         staying=staying,
-        by_tie_break=tuple(each.id for each in preferred),
+        by_tie_break=tuple(contender.id for contender in preferred),
         tie=tie,
     )
 
 
-def _members(chosen: Sequence[Contender], standing: Sequence[Contender], seats: int) -> tuple[int, ...]:
-    names = {each.list_name for each in chosen}
-    members = sorted((each for each in standing if each.list_name in names), key=lambda each: (each.position, each.id))
-    return tuple(each.id for each in members[:seats])
+def _select_list_members(
+    winning_heads: Sequence[Contender], contenders: Sequence[Contender], seats: int
+) -> tuple[int, ...]:
+    names = {contender.list_name for contender in winning_heads}
+    members = sorted(
+        (contender for contender in contenders if contender.list_name in names),
+        key=lambda contender: (contender.position, contender.id),
+    )
+    return tuple(contender.id for contender in members[:seats])
 
 
-def _best(
-    passed: Sequence[Contender], votes: Mapping[int, int], places: int, tie_break: TieBreak
-) -> tuple[tuple[Contender, ...], tuple[Contender, ...], Tie | None]:
-    """The ``places`` with the most votes, those whom a tie-break preferred, and a tie that only a lot would break."""
-    ranked = sorted(passed, key=lambda each: (-votes[each.id], each.name, each.id))
-    if len(ranked) <= places:
+def _select_winners(
+    qualified: Sequence[Contender], votes: Mapping[int, int], seat_count: int, tie_break: TieBreak
+) -> tuple[tuple[Contender, ...], tuple[Contender, ...], ElectionTie | None]:
+    """Return (winners, those of them chosen by tie-break, tie that still needs a lot or None)."""
+    ranked = sorted(qualified, key=lambda contender: (-votes[contender.id], contender.name, contender.id))
+    if len(ranked) <= seat_count:
         return tuple(ranked), (), None
-    if places <= 0:
+    if seat_count <= 0:
         return (), (), None
-    limit = votes[ranked[places - 1].id]
-    sure = tuple(each for each in ranked if votes[each.id] > limit)
-    level = [each for each in ranked if votes[each.id] == limit]
-    left = places - len(sure)
-    if len(level) == left:
-        return tuple(ranked[:places]), (), None
-    preferred, tie = _break(level, left, tie_break)
-    return (*sure, *preferred), preferred, tie
+    limit = votes[ranked[seat_count - 1].id]
+    clear_winners = tuple(contender for contender in ranked if votes[contender.id] > limit)
+    tied = [contender for contender in ranked if votes[contender.id] == limit]
+    remaining = seat_count - len(clear_winners)
+    if len(tied) == remaining:
+        return tuple(ranked[:seat_count]), (), None
+    preferred, tie = _break_tie(tied, remaining, tie_break)
+    return (*clear_winners, *preferred), preferred, tie
 
 
-def _break(level: Sequence[Contender], places: int, tie_break: TieBreak) -> tuple[tuple[Contender, ...], Tie | None]:
-    """The first ``places`` among contenders with as many votes; whoever the days do not tell apart draws lots."""
-    days = {each.id: _day(each, tie_break) for each in level}
-    known = {key: day for key, day in days.items() if day is not None}
-    sure: tuple[Contender, ...] = ()
-    among = list(level)
-    if len(known) == len(level):
-        among.sort(key=lambda each: (known[each.id], each.id))
-        limit = known[among[places - 1].id]
-        sure = tuple(each for each in among if known[each.id] < limit)
-        among = [each for each in among if known[each.id] == limit]
-    left = places - len(sure)
-    if len(among) == left:
-        return (*sure, *among), None
-    ranks = {each.id: each.drawn_rank for each in among if each.drawn_rank is not None}
+def _break_tie(
+    tied: Sequence[Contender], seat_count: int, tie_break: TieBreak
+) -> tuple[tuple[Contender, ...], ElectionTie | None]:
+    """Choose among tied contenders by date, then by drawn rank; return (winners, unresolved tie)."""
+    days = {contender.id: _get_tie_break_date(contender, tie_break) for contender in tied}
+    known_dates = {key: day for key, day in days.items() if day is not None}
+    clear_winners: tuple[Contender, ...] = ()
+    among = list(tied)
+    if len(known_dates) == len(tied):
+        among.sort(key=lambda contender: (known_dates[contender.id], contender.id))
+        limit = known_dates[among[seat_count - 1].id]
+        clear_winners = tuple(contender for contender in among if known_dates[contender.id] < limit)
+        among = [contender for contender in among if known_dates[contender.id] == limit]
+    remaining = seat_count - len(clear_winners)
+    if len(among) == remaining:
+        return (*clear_winners, *among), None
+    ranks = {contender.id: contender.drawn_rank for contender in among if contender.drawn_rank is not None}
     if len(set(ranks.values())) < len(among):
-        return sure, Tie(contender_ids=tuple(sorted(each.id for each in among)), seats=left)
-    return (*sure, *sorted(among, key=lambda each: ranks[each.id])[:left]), None
+        return clear_winners, ElectionTie(
+            contender_ids=tuple(sorted(contender.id for contender in among)), seats=remaining
+        )
+    return (*clear_winners, *sorted(among, key=lambda contender: ranks[contender.id])[:remaining]), None
 
 
-class Dated(Protocol):
-    """Whoever stands, with what breaks ties."""
+class TieBreakData(Protocol):
+    """Describe a candidate with the dates and drawn rank that break ties."""
 
     @property
     def id(self) -> int: ...
@@ -249,28 +269,33 @@ class Dated(Protocol):
     def drawn_rank(self) -> int | None: ...
 
 
-def tie_break_used(
-    candidates: Iterable[Dated], votes: Mapping[int, int], preferred: Collection[int], tie_break: TieBreak
+def find_tie_break_used(
+    candidates: Iterable[TieBreakData], votes: Mapping[int, int], preferred: Collection[int], tie_break: TieBreak
 ) -> TieBreak:
-    """The rule that told apart the candidates ``preferred`` in a round from those with as many votes.
+    """Find the tie-break rule that actually selected the ``preferred`` candidates in a round.
 
-    It is the lot where one had to be drawn since the days that the rule goes by are unknown or the same.
+    This is the lot if one was drawn because the relevant dates were unknown or equal.
     """
-    level = {votes.get(id_) for id_ in preferred}
-    tied = [each for each in candidates if votes.get(each.id) in level]
-    days = {_day(each, tie_break) for each in tied}
-    is_told = None not in days and len(days) == len(tied)
-    was_drawn = any(each.drawn_rank is not None for each in tied)
-    return TieBreak.LOT if was_drawn and not is_told else tie_break
+    tied_totals = {votes.get(id_) for id_ in preferred}
+    tied = [contender for contender in candidates if votes.get(contender.id) in tied_totals]
+    days = {_get_tie_break_date(contender, tie_break) for contender in tied}
+    dates_decide = None not in days and len(days) == len(tied)
+    was_drawn = any(contender.drawn_rank is not None for contender in tied)
+    return TieBreak.LOT if was_drawn and not dates_decide else tie_break
 
 
-def _day(contender: Dated, tie_break: TieBreak) -> date | None:
+def _get_tie_break_date(contender: TieBreakData, tie_break: TieBreak) -> date | None:
     if tie_break is TieBreak.LOT:
         return None
     return contender.born_on if tie_break is TieBreak.OLDEST else contender.joined_on
 
 
-def drawn(contenders: Iterable[Contender], order: Sequence[int]) -> tuple[Contender, ...]:
-    """The contenders with the ranks that a drawing gave them, from 1; the others keep theirs."""
+def apply_drawn_ranks(contenders: Iterable[Contender], order: Sequence[int]) -> tuple[Contender, ...]:
+    """Return the contenders with ranks, from 1, taken from the drawn ``order`` of ids.
+
+    Contenders absent from ``order`` keep their rank.
+    """
     ranks = {id_: rank for rank, id_ in enumerate(order, start=1)}
-    return tuple(replace(each, drawn_rank=ranks.get(each.id, each.drawn_rank)) for each in contenders)
+    return tuple(
+        replace(contender, drawn_rank=ranks.get(contender.id, contender.drawn_rank)) for contender in contenders
+    )

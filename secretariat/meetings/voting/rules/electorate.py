@@ -1,4 +1,4 @@
-"""Whose votes one vote is made of: those of the moment, without who steps aside, with who voted in advance."""
+"""Determine the voters of a vote: those attending or voting in advance, minus the recused."""
 
 from __future__ import annotations
 
@@ -6,92 +6,101 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 
 from secretariat.association.rules import Statutes
-from secretariat.meetings.sitting.rules import Elector, Mode, Moment
-from secretariat.meetings.voting.rules.majority import Bases
-from secretariat.meetings.voting.rules.words import CountedAs
+from secretariat.meetings.live_meeting.rules import Elector, ParticipationMode, PresenceSnapshot
+from secretariat.meetings.voting.rules.enums import VoteChannel
+from secretariat.meetings.voting.rules.majority import MajorityBaseTotals
 
-ADVANCE = (CountedAs.ELECTRONIC, CountedAs.POSTAL)
-"""The channels of those who vote without taking part in the sitting."""
-_WAYS = {Mode.ROOM: CountedAs.ROOM, Mode.REMOTE: CountedAs.REMOTE}
+ADVANCE_CHANNELS = (VoteChannel.ELECTRONIC, VoteChannel.POSTAL)
+"""The channels for voting without attending the meeting."""
+_CHANNEL_BY_MODE = {ParticipationMode.ROOM: VoteChannel.ROOM, ParticipationMode.REMOTE: VoteChannel.REMOTE}
 
 
-def ways_in_advance(statutes: Statutes) -> tuple[CountedAs, ...]:
-    """Those of the channels that the statutes provide for (AG-29)."""
+def get_allowed_advance_channels(statutes: Statutes) -> tuple[VoteChannel, ...]:
+    """Return the advance voting channels, online or postal, that the statutes allow (AG-29)."""
     allowed = (statutes.electronic_vote_allowed, statutes.postal_vote_allowed)
-    return tuple(way for way, is_allowed in zip(ADVANCE, allowed, strict=True) if is_allowed)
+    return tuple(channel for channel, is_allowed in zip(ADVANCE_CHANNELS, allowed, strict=True) if is_allowed)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Electorate:
-    """The voters of one vote: ``ways`` tells by which single channel each one's votes may be cast (AG-31).
+    """Hold the voters of one vote; ``channels`` maps each party id to its only voting channel (AG-31).
 
-    ``holders`` maps who is represented to who votes for them; ``roll_votes`` are those of everybody with a vote.
+    ``holders`` maps proxy givers to their holders. ``roll_votes`` is the total of all entitled voters.
     """
 
     electors: Mapping[int, Elector]
-    ways: Mapping[int, CountedAs]
+    channels: Mapping[int, VoteChannel]
     holders: Mapping[int, int]
     roll_votes: int
     cast: frozenset[int] = frozenset()
-    """Those who stay voters if they leave."""
+    """Ids of the parties that already voted, and so remain voters if they leave."""
 
     @property
     def votes(self) -> int:
-        """All votes that may be cast."""
-        return sum(self.electors[party_id].votes for party_id in self.ways)
+        """Return the total number of votes that may be cast."""
+        return sum(self.electors[party_id].votes for party_id in self.channels)
 
-    def votes_by(self, way: CountedAs) -> int:
-        return sum(self.electors[party_id].votes for party_id, how in self.ways.items() if how is way)
-
-    def people_by(self, way: CountedAs) -> int:
-        return sum(how is way for how in self.ways.values())
-
-    def votes_of_college(self, college: str) -> int:
+    def count_channel_votes(self, channel: VoteChannel) -> int:
         return sum(
-            self.electors[party_id].votes for party_id in self.ways if self.electors[party_id].college == college
+            self.electors[party_id].votes
+            for party_id, voter_channel in self.channels.items()
+            if voter_channel is channel
         )
 
-    def givers_of(self, party_id: int) -> tuple[int, ...]:
-        """Those for whom somebody votes."""
+    def count_channel_voters(self, channel: VoteChannel) -> int:
+        return sum(voter_channel is channel for voter_channel in self.channels.values())
+
+    def count_college_votes(self, college: str) -> int:
+        return sum(
+            self.electors[party_id].votes for party_id in self.channels if self.electors[party_id].college == college
+        )
+
+    def get_proxy_givers(self, party_id: int) -> tuple[int, ...]:
+        """Return the ids of the parties that a proxy holder votes for."""
         return tuple(giver for giver, holder in self.holders.items() if holder == party_id)
 
     @property
-    def bases(self) -> Bases:
-        """The bases that the tally does not show; who voted in advance counts as present."""
-        represented = self.votes_by(CountedAs.PROXY)
-        return Bases(present=self.votes - represented, represented=represented, roll=self.roll_votes)
+    def bases(self) -> MajorityBaseTotals:
+        """Return the vote totals of the present, the represented and the roll. Advance voters count as present."""
+        represented = self.count_channel_votes(VoteChannel.PROXY)
+        return MajorityBaseTotals(present=self.votes - represented, represented=represented, roll=self.roll_votes)
 
 
-def electorate_of(
-    moment: Moment,
+def build_electorate(
+    moment: PresenceSnapshot,
     recused: Collection[int] = (),
-    cast: Mapping[int, CountedAs] | None = None,
+    cast: Mapping[int, VoteChannel] | None = None,
     advance_prevails: bool = True,
 ) -> Electorate:
-    """The voters of one vote at a moment; ``cast`` are those who voted already, who stay voters if they leave.
+    """Determine the voters of a vote from the attendance at one moment.
 
-    Who steps aside is in no base of that vote, and the pouvoirs they hold or gave are not cast (CA-8). Who voted in
-    advance votes by that channel only, and their pouvoir falls, unless the statutes let the pouvoir prevail.
+    Parties in ``cast`` already voted and remain voters if they leave. Recused parties count in no base, and the proxies
+    they hold or gave are not cast (CA-8). An advance vote excludes other channels and cancels the voter's proxy, unless
+    ``advance_prevails`` is false.
     """
-    voted = {party_id: way for party_id, way in (cast or {}).items() if party_id in moment.electors}
+    voted = {party_id: channel for party_id, channel in (cast or {}).items() if party_id in moment.electors}
     if not advance_prevails:
-        # A holder who voted in advance did so with the pouvoirs.
-        waiting = {giver for giver, holder in moment.represented.items() if voted.get(holder) not in ADVANCE}
-        voted = {party_id: way for party_id, way in voted.items() if way not in ADVANCE or party_id not in waiting}
-    gone = {party_id for party_id, way in voted.items() if way is not CountedAs.PROXY}
-    ways: dict[int, CountedAs] = {party_id: _WAYS[mode] for party_id, mode in moment.present.items()}
+        # A holder who voted in advance also cast the proxies.
+        waiting = {giver for giver, holder in moment.represented.items() if voted.get(holder) not in ADVANCE_CHANNELS}
+        voted = {
+            party_id: channel
+            for party_id, channel in voted.items()
+            if channel not in ADVANCE_CHANNELS or party_id not in waiting
+        }
+    voted_directly = {party_id for party_id, channel in voted.items() if channel is not VoteChannel.PROXY}
+    channels: dict[int, VoteChannel] = {party_id: _CHANNEL_BY_MODE[mode] for party_id, mode in moment.present.items()}
     holders = {
         giver: holder
         for giver, holder in moment.represented.items()
-        if giver not in gone and giver not in recused and holder not in recused
+        if giver not in voted_directly and giver not in recused and holder not in recused
     }
-    ways.update(dict.fromkeys(holders, CountedAs.PROXY))
-    ways.update(voted)
-    ways = {party_id: way for party_id, way in ways.items() if party_id not in recused}
+    channels.update(dict.fromkeys(holders, VoteChannel.PROXY))
+    channels.update(voted)
+    channels = {party_id: channel for party_id, channel in channels.items() if party_id not in recused}
     return Electorate(
         electors=moment.electors,
-        ways=ways,
+        channels=channels,
         holders=holders,
         cast=frozenset(voted),
-        roll_votes=sum(each.votes for party_id, each in moment.electors.items() if party_id not in recused),
+        roll_votes=sum(elector.votes for party_id, elector in moment.electors.items() if party_id not in recused),
     )

@@ -1,4 +1,4 @@
-"""What a count decides: the bases of a majority, its exact fraction, ties and the chair's casting vote."""
+"""Decide for-or-against votes: majority bases, exact fractions, ties and the chair's casting vote."""
 
 from __future__ import annotations
 
@@ -9,19 +9,19 @@ from fractions import Fraction
 from typing import Any
 
 from secretariat.association.rules import MajorityBase
-from secretariat.base.i18n import N_, Labelled
+from secretariat.core.i18n import N_, TextChoices
 from secretariat.meetings.rules import Reason
-from secretariat.meetings.voting.rules.words import Choice
+from secretariat.meetings.voting.rules.enums import BallotChoice
 
 HALF = Fraction(1, 2)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Tally:
-    """Votes by choice, each at least zero; two tallies add up.
+class VoteTally:
+    """Hold non-negative vote counts by choice. Tallies can be added.
 
-    Between proposals ``boxes`` take the place of for and against: « B » holds the votes of a version, « B1 » to « B5 »
-    those of each mention of a proposal, from the best. Empty boxes are left out.
+    Between proposals, ``boxes`` replaces for and against: key « B » holds a version's votes, « B1 » to « B5 » a
+    proposal's votes per grade, best first. Zero counts are left out.
     """
 
     for_count: int = 0
@@ -38,7 +38,7 @@ class Tally:
 
     @property
     def expressed(self) -> int:
-        """For and against, or for a version; by mentions the votes of the proposal that has most."""
+        """Return the votes for, against or for a version; in majority judgment, the largest proposal total."""
         judged: Counter[str] = Counter()
         for box, votes in self.boxes.items():
             judged[box[0] if box[1:] else ""] += votes
@@ -46,51 +46,51 @@ class Tally:
 
     @property
     def total(self) -> int:
-        """All who took part, abstentions included."""
+        """Return the number of all votes, including abstentions, blank and null votes."""
         return self.expressed + self.abstention_count + self.blank_count + self.null_count
 
     @property
     def is_unanimous(self) -> bool:
-        """Some votes for, and nothing else."""
+        """Return whether there is at least one vote and all votes are in favour."""
         return 0 < self.for_count == self.total
 
-    def __add__(self, other: Tally) -> Tally:
-        return Tally.from_json(Counter(self.to_json()) + Counter(other.to_json()))
+    def __add__(self, other: VoteTally) -> VoteTally:
+        return VoteTally.from_json(Counter(self.to_json()) + Counter(other.to_json()))
 
-    def of(self, choice: Choice | str) -> int:
-        """The votes of a choice, or of a box by its name."""
-        return self.to_json().get(_key(choice), 0)
+    def get_votes(self, choice: BallotChoice | str) -> int:
+        """Return the votes for a choice, or for a key of ``boxes``."""
+        return self.to_json().get(_get_count_key(choice), 0)
 
-    def having(self, choice: Choice | str, votes: int) -> Tally:
-        """This tally with so many votes for a choice or a box."""
-        return Tally.from_json(self.to_json() | {_key(choice): votes})
+    def with_votes(self, choice: BallotChoice | str, votes: int) -> VoteTally:
+        """Return a copy of the tally with the count of one choice or box set to ``votes``."""
+        return VoteTally.from_json(self.to_json() | {_get_count_key(choice): votes})
 
-    def plus(self, choice: Choice | str, votes: int) -> Tally:
-        """This tally with ``votes`` more of one choice or box."""
-        return self.having(choice, self.of(choice) + votes)
+    def with_added_votes(self, choice: BallotChoice | str, votes: int) -> VoteTally:
+        """Return a copy of the tally with ``votes`` added to one choice or box."""
+        return self.with_votes(choice, self.get_votes(choice) + votes)
 
     def to_json(self) -> dict[str, int]:
-        """Every number under its name, those of the boxes too."""
-        return {**{name: getattr(self, name) for name in _COUNTS}, **self.boxes}
+        """Return all counts, including those of ``boxes``, as a flat dict."""
+        return {**{name: getattr(self, name) for name in _COUNT_FIELDS}, **self.boxes}
 
     @classmethod
-    def from_json(cls, plain: Mapping[str, int]) -> Tally:
-        boxes = {name: votes for name, votes in plain.items() if name not in _COUNTS}
-        return cls(**{name: plain.get(name, 0) for name in _COUNTS}, boxes=boxes)
+    def from_json(cls, data: Mapping[str, int]) -> VoteTally:
+        boxes = {name: votes for name, votes in data.items() if name not in _COUNT_FIELDS}
+        return cls(**{name: data.get(name, 0) for name in _COUNT_FIELDS}, boxes=boxes)
 
 
-def _key(choice: Choice | str) -> str:
-    return f"{choice.value}_count" if isinstance(choice, Choice) else choice
+def _get_count_key(choice: BallotChoice | str) -> str:
+    return f"{choice.value}_count" if isinstance(choice, BallotChoice) else choice
 
 
-_COUNTS = tuple(map(_key, Choice))
+_COUNT_FIELDS = tuple(map(_get_count_key, BallotChoice))
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MajorityRule:
-    """The rule of one vote (AG-24); ``fraction`` None is the simple majority: more for than against (AG-23).
+    """Hold the majority required by a vote (AG-24).
 
-    Unanimity is the fraction 1, not strict.
+    ``fraction`` None is the simple majority: more for than against (AG-23). Unanimity is the fraction 1, not strict.
     """
 
     fraction: Fraction | None = HALF
@@ -101,7 +101,7 @@ class MajorityRule:
 
     @property
     def is_simple(self) -> bool:
-        """More for than against, in whatever words the statutes say it."""
+        """Return whether the rule amounts to more votes for than against."""
         return self.fraction is None or (
             self.fraction == HALF and self.is_strict and self.base is MajorityBase.EXPRESSED
         )
@@ -112,7 +112,7 @@ class MajorityRule:
 
     def to_json(self) -> dict[str, Any]:
         return {
-            "fraction": fraction_text(self.fraction),
+            "fraction": serialize_fraction(self.fraction),
             "base": self.base.value,
             "is_strict": self.is_strict,
             "has_casting_vote": self.has_casting_vote,
@@ -120,36 +120,37 @@ class MajorityRule:
         }
 
     @classmethod
-    def from_json(cls, plain: Mapping[str, Any]) -> MajorityRule:
+    def from_json(cls, data: Mapping[str, Any]) -> MajorityRule:
         return cls(
-            fraction=fraction_of(plain["fraction"]),
-            base=MajorityBase(plain["base"]),
-            is_strict=plain["is_strict"],
-            has_casting_vote=plain["has_casting_vote"],
-            article=plain["article"],
+            fraction=deserialize_fraction(data["fraction"]),
+            base=MajorityBase(data["base"]),
+            is_strict=data["is_strict"],
+            has_casting_vote=data["has_casting_vote"],
+            article=data["article"],
         )
 
 
-def fraction_text(fraction: Fraction | None) -> str:
-    """« 2/3 » as it is stored; empty for the simple majority."""
+def serialize_fraction(fraction: Fraction | None) -> str:
+    """Format a fraction for storage, e.g. « 2/3 »; empty for None (the simple majority)."""
     return "" if fraction is None else f"{fraction.numerator}/{fraction.denominator}"
 
 
-def fraction_of(text: str) -> Fraction | None:
+def deserialize_fraction(text: str) -> Fraction | None:
+    """Parse a stored fraction such as « 2/3 »; None for an empty text."""
     return Fraction(text) if text else None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Bases:
-    """Votes that the tally does not show: those of the present, of the represented, of the whole roll."""
+class MajorityBaseTotals:
+    """Hold the vote totals of the present, the represented and the whole roll."""
 
     present: int = 0
     represented: int = 0
     roll: int = 0
 
 
-class Verdict(Labelled):
-    """Why a vote was decided as it was."""
+class Verdict(TextChoices):
+    """List the reasons for which a vote is adopted or rejected."""
 
     REACHED = "reached", N_("{votes} votes for, {needed} needed")
     NOT_REACHED = "not_reached", N_("{votes} votes for, {needed} needed")
@@ -161,10 +162,10 @@ class Verdict(Labelled):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Outcome:
-    """What a count decides: ``needed`` votes for out of ``base_count``.
+class MajorityOutcome:
+    """Hold the result of a for-or-against vote that required ``needed`` votes out of ``base_count``.
 
-    ``awaits_casting`` tells that the chair's vote would decide and is not known yet; until then it is a rejection.
+    ``awaits_casting`` means that the chair's still unknown vote would decide; until then it is a rejection.
     """
 
     is_adopted: bool
@@ -179,14 +180,14 @@ class Outcome:
     @property
     def reason(self) -> Reason:
         values = {"votes": self.for_count, "needed": self.needed}
-        return self.verdict.label, values if self.verdict in _COUNTED else {}
+        return self.verdict.label, values if self.verdict in _VERDICTS_WITH_COUNTS else {}
 
 
-_COUNTED = frozenset({Verdict.REACHED, Verdict.NOT_REACHED})
+_VERDICTS_WITH_COUNTS = frozenset({Verdict.REACHED, Verdict.NOT_REACHED})
 
 
-def base_count(tally: Tally, base: MajorityBase, bases: Bases) -> int:
-    """The number of votes that the fraction is taken of (AG-24)."""
+def compute_majority_base(tally: VoteTally, base: MajorityBase, bases: MajorityBaseTotals) -> int:
+    """Compute the number of votes that the majority's fraction applies to (AG-24)."""
     return {
         MajorityBase.EXPRESSED: tally.expressed,
         MajorityBase.BALLOTS: tally.expressed + tally.blank_count + tally.null_count,
@@ -198,23 +199,25 @@ def base_count(tally: Tally, base: MajorityBase, bases: Bases) -> int:
     }[base]
 
 
-def needed_of(base: int, fraction: Fraction, is_strict: bool) -> int:
-    """The least number of votes that reaches a fraction of a base, exactly; one at least."""
+def compute_votes_needed(base: int, fraction: Fraction, is_strict: bool) -> int:
+    """Compute the fewest votes that reach a fraction of a base, or exceed it if strict; at least 1."""
     whole, rest = divmod(base * fraction.numerator, fraction.denominator)
     return max(1, whole + 1 if is_strict or rest else whole)
 
 
-def decide(tally: Tally, rule: MajorityRule, bases: Bases, casting: Choice | None = None) -> Outcome:
-    """Whether a text is adopted, and why.
+def decide_by_majority(
+    tally: VoteTally, rule: MajorityRule, bases: MajorityBaseTotals, casting: BallotChoice | None = None
+) -> MajorityOutcome:
+    """Decide whether a for-or-against vote is adopted under a majority rule, and why.
 
-    There are always more votes for than against, whatever the fraction: a tie is a rejection (AG-25). Where the
-    statutes give a casting vote and as many are for as against, half of the base is enough when the chair is for.
+    Whatever the fraction, more votes for than against are needed: a tie is a rejection (AG-25). If the statutes give a
+    casting vote, half of the base is enough in a tie when the chair votes for.
     """
-    base = base_count(tally, rule.base, bases)
+    base = compute_majority_base(tally, rule.base, bases)
     if rule.fraction is None:
-        base, needed = tally.expressed, needed_of(tally.expressed, HALF, True)
+        base, needed = tally.expressed, compute_votes_needed(tally.expressed, HALF, True)
     else:
-        needed = needed_of(base, rule.fraction, rule.is_strict)
+        needed = compute_votes_needed(base, rule.fraction, rule.is_strict)
     is_reached = tally.for_count >= needed
     is_tie = 0 < tally.for_count == tally.against_count
     is_opposed = rule.base is MajorityBase.CONSENT and rule.fraction is not None and tally.against_count >= needed
@@ -222,18 +225,18 @@ def decide(tally: Tally, rule: MajorityRule, bases: Bases, casting: Choice | Non
         is_tie
         and not is_opposed
         and rule.has_casting_vote
-        and tally.for_count >= needed_of(base, rule.fraction or HALF, False)
+        and tally.for_count >= compute_votes_needed(base, rule.fraction or HALF, False)
     )
     verdict = Verdict.REACHED if is_reached and tally.for_count > tally.against_count else Verdict.NOT_REACHED
     if is_opposed and verdict is Verdict.REACHED:
         verdict = Verdict.OPPOSED
     elif not tally.expressed:
         verdict = Verdict.NOBODY
-    elif may_cast and casting in (Choice.FOR, Choice.AGAINST):
-        verdict = Verdict.CASTING_FOR if casting is Choice.FOR else Verdict.CASTING_AGAINST
+    elif may_cast and casting in (BallotChoice.FOR, BallotChoice.AGAINST):
+        verdict = Verdict.CASTING_FOR if casting is BallotChoice.FOR else Verdict.CASTING_AGAINST
     elif is_tie:
         verdict = Verdict.TIE
-    return Outcome(
+    return MajorityOutcome(
         is_adopted=verdict in (Verdict.REACHED, Verdict.CASTING_FOR),
         verdict=verdict,
         base_count=base,

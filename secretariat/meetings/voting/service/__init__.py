@@ -1,14 +1,14 @@
-"""Resolutions and elections: prepared, voted, proclaimed; one method per action."""
+"""Prepare, hold and proclaim resolutions and elections, with one method per user action."""
 
 from __future__ import annotations
 
-from secretariat.meetings.voting.service.counts import CountActions
-from secretariat.meetings.voting.service.doubts import DoubtActions
-from secretariat.meetings.voting.service.elections import ElectionActions
-from secretariat.meetings.voting.service.online import OnlineActions
+from secretariat.meetings.voting.service.advance_vote_rulings import AdvanceVoteActions
+from secretariat.meetings.voting.service.election_setup import ElectionActions
+from secretariat.meetings.voting.service.evoting_import import EvotingActions
 from secretariat.meetings.voting.service.resolutions import ResolutionActions
-from secretariat.meetings.voting.service.secrecy import SecrecyActions
-from secretariat.meetings.voting.service.ways import WayActions
+from secretariat.meetings.voting.service.secret_ballot_request import SecrecyActions
+from secretariat.meetings.voting.service.vote_counting import CountActions
+from secretariat.meetings.voting.service.voting_methods import VotingMethodActions
 
 
 class VotingService(
@@ -16,8 +16,8 @@ class VotingService(
     SecrecyActions,
     CountActions,
     ElectionActions,
-    OnlineActions,
-    WayActions,
-    DoubtActions,
+    EvotingActions,
+    VotingMethodActions,
+    AdvanceVoteActions,
 ):
-    """Everything about votes; the parts stand beside it."""
+    """Combine all actions on votes, which the sibling modules implement."""

@@ -1,0 +1,1 @@
+"""Derive the accounts from dues, payments and bank lines, export them for the accountant and lock periods."""

@@ -1,0 +1,56 @@
+"""Compute accounting years, quarters and related deadlines."""
+
+from __future__ import annotations
+
+from datetime import date, timedelta
+from typing import NamedTuple
+
+from secretariat.core.dates import add_months, next_working_day
+
+DAY = timedelta(days=1)
+
+
+class AccountingPeriod(NamedTuple):
+    """Hold a date range, both ends inclusive."""
+
+    first_on: date
+    last_on: date
+
+    @classmethod
+    def from_months(cls, first_on: date, count: int) -> AccountingPeriod:
+        """Build the period of ``count`` months starting on a date."""
+        return cls(first_on, add_months(first_on, count) - DAY)
+
+    @property
+    def day_before(self) -> date:
+        return self.first_on - DAY
+
+    def contains(self, day: date) -> bool:
+        return self.first_on <= day <= self.last_on
+
+
+def compute_tax_receipt_deadline(closed_on: date) -> date:
+    """Compute the deadline for declaring a financial year's tax receipts (CGI art. 222 bis, TV-COT-06)."""
+    if (closed_on.month, closed_on.day) == (12, 31):
+        return next_working_day(next_working_day(date(closed_on.year + 1, 5, 2)) + DAY)
+    return AccountingPeriod.from_months(closed_on + DAY, 3).last_on
+
+
+def list_years_since(first: date, this_year: AccountingPeriod) -> list[AccountingPeriod]:
+    """List the financial years from the current one back to the one containing ``first``."""
+    years = [this_year]
+    while years[-1].first_on > first:
+        years.append(AccountingPeriod.from_months(add_months(years[-1].first_on, -12), 12))
+    return years
+
+
+def list_recent_quarters(today: date, this_year: AccountingPeriod) -> list[AccountingPeriod]:
+    """List the current quarter of the financial year and the four before it."""
+    quarters = [AccountingPeriod.from_months(add_months(this_year.first_on, months), 3) for months in range(9, -13, -3)]
+    return [quarter for quarter in quarters if quarter.first_on <= today][:5]
+
+
+def choose_default_year(today: date, years: list[AccountingPeriod], locked_until: date | None) -> AccountingPeriod:
+    """Return last year if it ended under six months ago and is not locked, otherwise this year."""
+    is_awaited = len(years) > 1 and today < add_months(years[0].first_on, 6)
+    return years[1] if is_awaited and (locked_until is None or locked_until < years[1].last_on) else years[0]

@@ -1,0 +1,193 @@
+"""Back up the open file when idle and on closing, locally and to the backup mirror."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import sqlite3
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+from datetime import date, datetime, timedelta, tzinfo
+from pathlib import Path
+
+from secretariat.core import unsafe_locations
+from secretariat.core.errors import InfrastructureError
+from secretariat.core.i18n import N_
+from secretariat.db import backup_mirror
+from secretariat.db.backup import (
+    Backup,
+    export_database_copy,
+    find_backup_folder,
+    list_backups,
+    make_backup,
+    read_backup_folder_info,
+    update_backup_folder_info,
+)
+from secretariat.db.file_ancestry import read_last_entry_key
+from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.store import Store
+from secretariat.db.verified_copy import translate_copy_error
+
+_NO_FILE = N_("This association lives on a server: its administrator makes the copies there.")
+_MIN_BACKUP_INTERVAL = timedelta(minutes=5)
+_IDLE_DELAY_S = 20.0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BackupStatus:
+    """Hold the time of the last verified backup and the state of the backup mirror."""
+
+    created_at: datetime | None = None
+    is_damaged: bool = False  # a more recent backup is damaged
+    mirror: Path | None = None
+    is_mirror_available: bool = True  # false while a USB drive is unplugged
+    mirrored_at: datetime | None = None
+    is_on_same_disk: bool = False
+
+
+class BackupManager:
+    """Create and list the backups of the open file. Server databases are backed up by their administrator.
+
+    Times are given in the time zone of the association.
+    """
+
+    def __init__(
+        self, store: Store, *, count_members: Callable[[], int], exists: Callable[[], bool], zone: Callable[[], tzinfo]
+    ) -> None:
+        self._store = store
+        self._count_members, self._exists, self._zone = count_members, exists, zone
+        store.run_when_idle(_IDLE_DELAY_S, self._on_idle)
+        store.run_when_idle(
+            _MIN_BACKUP_INTERVAL.total_seconds(), self.back_up_if_due
+        )  # covers changes made just after a backup
+
+    def list_local(self) -> list[Backup]:
+        """List the backups on this computer, newest first."""
+        return self._to_local_time(list_backups(self._store.file)) if self._store.file is not None else []
+
+    def list_mirrored(self) -> list[Backup]:
+        """List the backups in the backup mirror, newest first; empty while the mirror is unavailable."""
+        file = self._store.file
+        return self._to_local_time(backup_mirror.list_mirrored_backups(file)) if file is not None else []
+
+    def backup_dates(self) -> list[date] | None:
+        """Return the date of each local and mirrored backup, or None for a server database."""
+        return (
+            None
+            if self._store.file is None
+            else [backup.created_at.date() for backup in (*self.list_local(), *self.list_mirrored())]
+        )
+
+    def status(self) -> BackupStatus | None:
+        """Return the backup status for the dashboard, or None for a server database."""
+        file = self._store.file
+        if file is None:
+            return None
+        local_backups = self.list_local()
+        last_verified = next((backup for backup in local_backups if backup.is_verified), None)
+        mirror, mirrored_at = backup_mirror.get_backup_mirror(file), backup_mirror.get_last_mirrored_time(file)
+        return BackupStatus(
+            created_at=last_verified.created_at if last_verified is not None else None,
+            is_damaged=any(
+                backup.is_damaged
+                for backup in local_backups[: local_backups.index(last_verified) if last_verified is not None else None]
+            ),
+            mirror=mirror,
+            is_on_same_disk=mirror is not None and unsafe_locations.is_on_same_disk(mirror / file.name, file),
+            is_mirror_available=mirror is None or os.path.isdir(mirror),
+            mirrored_at=mirrored_at.astimezone(self._zone()) if mirrored_at is not None else None,
+        )
+
+    def create_backup(self, *, is_manual: bool = False) -> Backup | None:
+        """Create a verified local backup and copy it to the backup mirror, if available.
+
+        Returns None for a server database. A failed backup is due again at the next closing.
+        """
+        file = self._store.file
+        if file is None:
+            return None
+        try:
+            self._store.check_file_exists()
+            now = self._store.clock.now().astimezone(self._zone())
+            backup = make_backup(file, now=now, member_count=self._count_members(), is_manual=is_manual)
+        except InfrastructureError:
+            self._update_folder_metadata(owed="yes")
+            raise
+        self._update_folder_metadata(owed="")
+        backup_mirror.sync_backup_mirror(file)
+        return backup
+
+    def back_up_if_due(self) -> None:
+        """Create a backup if one is due, otherwise only update the backup mirror.
+
+        Called on closing and after a long idle time. Does nothing for a read-only file or a server database.
+        """
+        file = self._store.file
+        if file is None or self._store.is_read_only:
+            return
+        self._store.check_file_exists()  # the drive holding the file may have been unplugged
+        try:
+            if self._exists() and self._is_due(file):
+                self.create_backup()
+            else:
+                backup_mirror.sync_backup_mirror(file)
+        except sqlite3.Error as error:  # the file was damaged while open
+            raise translate_copy_error(error, file, file) from error
+
+    def set_mirror(self, folder: Path | None) -> None:
+        """Set the backup mirror folder and copy a backup to it at once; None disables the mirror."""
+        file = self._require_file()
+        backup_mirror.set_backup_mirror(file, folder)
+        if folder is not None and backup_mirror.sync_backup_mirror(file) is None and not self.list_mirrored():
+            self.create_backup()
+
+    def copy_to(self, target: Path) -> None:
+        """Write a verified copy of the file to ``target``.
+
+        Overwrites only an earlier copy of the same association.
+        """
+        export_database_copy(self._require_file(), target)
+
+    def _is_due(self, file: Path) -> bool:
+        with raw_connection(file) as connection:
+            last = read_last_entry_key(connection)
+        local_backups = self.list_local()
+        verified = [backup for backup in local_backups if backup.is_verified]
+        if any(backup.last == last for backup in verified):
+            return False
+        is_owed = bool(read_backup_folder_info(find_backup_folder(file)).get("owed")) or any(
+            backup.is_damaged for backup in local_backups
+        )
+        return self._store.has_written or is_owed or self._are_old(verified)
+
+    def _are_old(self, backups: list[Backup]) -> bool:
+        """Return whether backups exist but none is within five minutes of now.
+
+        Backups dated in the future, after the clock was set back, count as old.
+        """
+        now = self._store.clock.now()
+        return bool(backups) and not any(abs(now - backup.created_at) < _MIN_BACKUP_INTERVAL for backup in backups)
+
+    def _on_idle(self) -> None:
+        """Create a backup unless a recent one exists, otherwise update the backup mirror.
+
+        This covers files that stay open for weeks and drives that are plugged in later.
+        """
+        verified = [backup for backup in self.list_local() if backup.is_verified]
+        if (not verified or self._are_old(verified)) and self._exists():
+            self.create_backup()
+        elif self._store.file is not None:
+            backup_mirror.sync_backup_mirror(self._store.file)
+
+    def _update_folder_metadata(self, **values: str) -> None:
+        with contextlib.suppress(InfrastructureError, OSError):
+            update_backup_folder_info(find_backup_folder(self._require_file()), **values)
+
+    def _require_file(self) -> Path:
+        if self._store.file is None:
+            raise InfrastructureError(_NO_FILE)
+        return self._store.file
+
+    def _to_local_time(self, backups: list[Backup]) -> list[Backup]:
+        zone = self._zone() if backups else None
+        return [replace(backup, created_at=backup.created_at.astimezone(zone)) for backup in backups]

@@ -1,0 +1,15 @@
+"""Keep in the catalogues the messages that are no longer written but remain in the journals of older files."""
+
+from __future__ import annotations
+
+from secretariat.core.i18n import N_
+
+RETIRED_MESSAGES = (
+    N_("Consent of {name} withdrawn"),
+    N_("Domain {name} removed"),
+    N_("Domain {name} renamed"),
+    N_("Resolution {number} withdrawn"),
+    N_("Resolution {number}: unanimous"),
+    N_("Resolution “{title}” moved"),
+    N_("Resolution “{title}” removed"),
+)

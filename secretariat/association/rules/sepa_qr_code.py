@@ -1,0 +1,28 @@
+"""Build the QR code payload that prefills a SEPA transfer in a banking app (EPC069-12, version 002)."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+
+from secretariat.core.text_normalization import collapse_spaces
+
+_MAX_AMOUNT = Decimal("999999999.99")
+_MAX_NAME, _MAX_TEXT, _MAX_PAYLOAD = 70, 140, 331  # characters, characters, bytes
+
+
+def build_sepa_qr_payload(*, holder: str, iban: str, amount: Decimal, text: str) -> str:
+    """Build the QR payload of a transfer in euros; empty if the values exceed the standard's limits.
+
+    ``holder`` must be the exact account name, because the payer's bank verifies it.
+    """
+    holder, text = collapse_spaces(holder), collapse_spaces(text)
+    lines = ("BCD", "002", "1", "SCT", "", holder, iban.replace(" ", ""), f"EUR{amount:.2f}", "", "", text)
+    code = "\n".join(lines).rstrip("\n")
+    is_allowed = (
+        0 < len(holder) <= _MAX_NAME
+        and bool(iban)
+        and Decimal("0.01") <= amount <= _MAX_AMOUNT
+        and len(text) <= _MAX_TEXT
+        and len(code.encode()) <= _MAX_PAYLOAD
+    )
+    return code if is_allowed else ""

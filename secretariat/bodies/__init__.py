@@ -1,1 +1,0 @@
-"""Bodies of the association and who sits in them."""

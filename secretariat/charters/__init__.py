@@ -1,0 +1,1 @@
+"""Manage charters and manifestos, their editions and their signatures."""

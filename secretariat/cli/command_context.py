@@ -1,0 +1,134 @@
+"""Provide the context passed to commands, and helpers to declare commands and parse arguments."""
+
+from __future__ import annotations
+
+import argparse
+import getpass
+import sys
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from secretariat.core.credentials import save_password
+from secretariat.core.errors import InfrastructureError, UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.safe_file_access import check_not_database
+from secretariat.core.settings import Settings
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+
+class CommandFailedError(Exception):
+    """Exit with code 1 after the command has printed its own error message."""
+
+
+class NoDatabaseGivenError(UserError):
+    """Raised when a command needs an association and no database was named."""
+
+
+@dataclass(slots=True, kw_only=True)
+class CommandContext:
+    """Give a command the settings and the association, which is opened on first use."""
+
+    settings: Settings
+    target: str
+    opener: Callable[..., Application]
+    creator: Callable[..., Application]
+    has_screen: Callable[[], bool]
+    open_target: str = ""
+    _opened: list[Application] = field(default_factory=list)
+
+    @property
+    def app(self) -> Application:
+        """Return the application for ``--db`` or ``SECRETARIAT_DB``, opening it on first use.
+
+        On a terminal, prompts once if the server rejects the password.
+        """
+        if not self._opened:
+            if not self.target:
+                raise NoDatabaseGivenError(N_("Name the association: secretariat --db FILE.secretariat …"))
+            from secretariat.db.errors import WrongPasswordError
+
+            try:
+                self._opened.append(self.opener(self.target, self.settings))
+            except WrongPasswordError:
+                if not sys.stdin.isatty():
+                    raise
+                save_password(self.target, getpass.getpass(_("Password of the database server: ")))
+                self._opened.append(self.opener(self.target, self.settings))
+        return self._opened[0]
+
+    def create(self, target: str) -> Application:
+        """Create an empty association database and make it the current one."""
+        application = self.creator(target, self.settings)
+        self._opened.insert(0, application)
+        return application
+
+    def close(self) -> None:
+        while self._opened:
+            self._opened.pop().close()
+
+
+def add_command_group(commands: Any, name: str, help_text: str) -> Any:
+    """Register a command that has subcommands, and return its subparsers."""
+    return commands.add_parser(name, help=help_text).add_subparsers(dest="action", required=True)
+
+
+def add_command(
+    commands: Any, name: str, run: Any, help_text: str, *, has_json: bool = False
+) -> argparse.ArgumentParser:
+    """Register a command and return its parser.
+
+    Args:
+        run: Handler called with the context and the parsed arguments.
+        has_json: Whether to add a ``--json`` option.
+    """
+    parser: argparse.ArgumentParser = commands.add_parser(name, help=help_text)
+    parser.set_defaults(run=run)
+    if has_json:
+        parser.add_argument("--json", action="store_true")
+    return parser
+
+
+def parse_year_argument(text: str) -> int:
+    """Parse a year from 1900 to 2999, or raise ``ArgumentTypeError``."""
+    if not (text.isascii() and text.isdigit() and 1900 <= int(text) <= 2999):
+        raise argparse.ArgumentTypeError(_("a year of four digits is expected"))
+    return int(text)
+
+
+def parse_positive_int(text: str) -> int:
+    """Parse a positive integer of at most nine digits, or raise ``ArgumentTypeError``."""
+    if text.isdigit() and len(text) > 9:  # nine digits always fit a database integer
+        raise argparse.ArgumentTypeError(_("a number of nine digits at most is expected"))
+    if not (text.isascii() and text.isdigit() and int(text) > 0):
+        raise argparse.ArgumentTypeError(_("a whole number above zero is expected"))
+    return int(text)
+
+
+def check_output_path(target: str, *, ending: str = "") -> Path:
+    """Validate the name of an output file and return its path.
+
+    Rejects a URL, a folder, a missing parent folder, and an extension other than ``ending`` if given.
+    """
+    if "://" in target:
+        raise InfrastructureError(
+            N_("“{name}” is an address. Give the name of a file."), name=target.rpartition("@")[2]
+        )
+    path = Path(target)
+    if path.is_dir():
+        raise InfrastructureError(N_("“{name}” is a folder. Give the name of a file."), name=path.name)
+    if not path.absolute().parent.is_dir():
+        raise InfrastructureError(N_("The folder “{folder}” does not exist. Create it first."), folder=path.parent)
+    if ending and path.suffix.lower() != ending:
+        raise UserError(N_("“{name}”: end the name with {ending}."), name=path.name, ending=ending)
+    return path
+
+
+def check_document_path(target: str, *, ending: str = "") -> Path:
+    """Validate a document's output file and return its path, refusing to overwrite a database."""
+    path = check_output_path(target, ending=ending)
+    check_not_database(path)
+    return path

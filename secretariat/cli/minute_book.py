@@ -1,0 +1,137 @@
+"""Define the ``register`` commands, which sign, seal and verify minutes in the minute book."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+from secretariat.cli.command_context import (
+    CommandContext,
+    CommandFailedError,
+    add_command,
+    add_command_group,
+    check_document_path,
+)
+from secretariat.cli.console import echo, echo_error, echo_json_rows, echo_table
+from secretariat.core.dates import DateTense, parse_date
+from secretariat.core.formatting import format_short_date
+from secretariat.core.i18n import _, ngettext
+
+
+def add_minute_book_commands(commands: Any) -> None:
+    """Register the minute book subcommands under ``subcommands``."""
+    subcommands = add_command_group(commands, "register", _("the register of sealed minutes"))
+    add_command(
+        subcommands, "list", list_minute_book, _("the lines of the register with their fingerprints"), has_json=True
+    )
+    print_parser = add_command(subcommands, "print", print_minute_book, _("print the register"))
+    print_parser.add_argument("target", metavar="TARGET.pdf")
+
+    sign_parser = add_command(
+        subcommands, "sign", sign_minutes, _("record that minutes are signed, and archive their PDF")
+    )
+    approve_parser = add_command(subcommands, "approve", approve_minutes, _("record that signed minutes were approved"))
+    seal_parser = add_command(subcommands, "seal", seal_minutes, _("enter minutes in the register, for good"))
+    erratum_parser = add_command(subcommands, "erratum", add_erratum, _("correct signed minutes"))
+    pack_parser = add_command(
+        subcommands, "pack", write_filing_pack, _("write the folder for the prefecture and the bank")
+    )
+    for parser in (sign_parser, approve_parser, seal_parser, erratum_parser, pack_parser):
+        parser.add_argument("reference", metavar="REF")
+    for parser in (sign_parser, approve_parser):
+        parser.add_argument("--on", default="", metavar=_("DATE"))
+    for parser in (sign_parser, seal_parser):
+        parser.add_argument("--held", action="store_true", help=_("record with it that the meeting took place"))
+    approve_parser.add_argument("--by", default="", metavar="REF", help=_("the meeting that approved them"))
+    erratum_parser.add_argument("text", metavar=_("TEXT"))
+    pack_parser.add_argument("folder", metavar=_("FOLDER"))
+
+    verify_parser = add_command(
+        subcommands, "verify", verify_minute_book, _("compare the register with itself and with papers that left")
+    )
+    verify_parser.add_argument("papers", nargs="*", metavar=_("FILE"), help=_("a PDF, a saved e-mail or a time stamp"))
+    verify_parser.add_argument("--fingerprint", action="append", default=[], help=_("as a paper prints it"))
+    add_command(
+        subcommands, "forget", forget_fingerprints, _("have this computer forget the fingerprints that it saw before")
+    )
+
+
+def list_minute_book(context: CommandContext, arguments: Any) -> None:
+    """Print the entries of the minute book with their fingerprints."""
+    rows = context.app.minute_book.entries()
+    if arguments.json:
+        echo_json_rows(rows, "number kind reference title held_on sealed_at previous fingerprint printed pdf_digest")
+        return
+    echo_table(
+        (_("Number"), _("Kind"), _("Reference"), _("Title"), _("Date"), _("Fingerprint on its pages")),
+        [
+            (row.number, _(row.kind.label), row.reference, row.title, format_short_date(row.held_on), row.printed[:16])
+            for row in rows
+        ],
+    )
+
+
+def print_minute_book(context: CommandContext, arguments: Any) -> None:
+    """Write the minute book as a PDF."""
+    target = check_document_path(arguments.target, ending=".pdf")
+    pages = context.app.minute_book.print_minute_book(target)
+    echo(ngettext("{count} page: {file}", "{count} pages: {file}", pages, file=target))
+
+
+def sign_minutes(context: CommandContext, arguments: Any) -> None:
+    """Record that a meeting's minutes were signed, and archive their PDF."""
+    app = context.app
+    signed_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
+    echo(app.minute_book.sign(app.meetings.find(arguments.reference), signed_on, is_held=arguments.held).citation)
+
+
+def approve_minutes(context: CommandContext, arguments: Any) -> None:
+    """Record that a meeting's signed minutes were approved."""
+    app = context.app
+    approved_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else None
+    approving_meeting_id = app.meetings.find(arguments.by) if arguments.by else None
+    app.minute_book.approve(app.meetings.find(arguments.reference), approving_meeting_id, approved_on)
+    echo(_("Minutes approved"))
+
+
+def seal_minutes(context: CommandContext, arguments: Any) -> None:
+    """Enter a meeting's minutes in the minute book permanently."""
+    row = context.app.minute_book.seal(context.app.meetings.find(arguments.reference), is_held=arguments.held)
+    echo(_("Minutes sealed as no. {number} of the register", number=row.number))
+
+
+def add_erratum(context: CommandContext, arguments: Any) -> None:
+    """Add a correction to a meeting's signed minutes."""
+    echo(context.app.minute_book.add_erratum(context.app.meetings.find(arguments.reference), arguments.text).citation)
+
+
+def write_filing_pack(context: CommandContext, arguments: Any) -> None:
+    """Write a meeting's documents for the prefecture and the bank to a folder, listing missing items."""
+    minute_book = context.app.minute_book
+    pack = minute_book.build_filing_pack(context.app.meetings.find(arguments.reference))
+    folder = minute_book.write_filing_pack(pack, Path(arguments.folder))
+    for name, _content in pack.files:
+        echo(str(folder / name))
+    for sentence in pack.missing:
+        echo(sentence)
+
+
+def verify_minute_book(context: CommandContext, arguments: Any) -> None:
+    """Check the minute book's hash chain, and compare it with the given files and fingerprints.
+
+    Exits with code 1 if the chain is broken or a comparison fails.
+    """
+    result = context.app.minute_book.verify_against([*map(Path, arguments.papers), *arguments.fingerprint])
+    for fault in result.faults:
+        echo_error(fault)
+    if result.faults:
+        echo_error(result.advice)
+        raise CommandFailedError
+    for sentence in (result.verdict, *(testimony.text for testimony in result.evidence_checks), result.advice):
+        echo(sentence)
+
+
+def forget_fingerprints(context: CommandContext, _arguments: Any) -> None:
+    """Discard the minute book fingerprints that this workstation has remembered."""
+    context.app.minute_book.reset_fingerprint_log()
+    echo(_("This computer starts again from what the file says today."))

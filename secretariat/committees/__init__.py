@@ -1,0 +1,1 @@
+"""Manage the association's committees (board, bureau, commissions, clubs), mandates and volunteer hours."""

@@ -1,0 +1,93 @@
+"""Value volunteer time at the hourly rate in force on its date (domain 10.2, NET-52)."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from datetime import date
+from decimal import ROUND_HALF_UP, Decimal
+from typing import Any, NamedTuple
+
+from secretariat.core.money import Currency, round_half_up
+
+FULL_TIME_HOURS, DAY_HOURS, STEP_MINUTES = 1607, 7, 15
+
+
+class VolunteerRate(NamedTuple):
+    """Hold the value of an hour from a date on: the association's own, or else the gross minimum wage."""
+
+    since: date
+    amount: Decimal
+    is_own: bool = False
+
+
+MINIMUM_WAGE = (
+    VolunteerRate(date(2024, 1, 1), Decimal("11.65")),
+    VolunteerRate(date(2024, 11, 1), Decimal("11.88")),
+    VolunteerRate(date(2026, 1, 1), Decimal("12.02")),
+    VolunteerRate(date(2026, 6, 1), Decimal("12.31")),
+    VolunteerRate(date(2026, 12, 1), Decimal("12.51")),
+)
+"""Gross hourly minimum wage in euros, known up to :data:`WAGE_KNOWN_UNTIL` (domain 12)."""
+WAGE_KNOWN_UNTIL = date(2026, 12, 31)
+
+
+class VolunteerTotal(NamedTuple):
+    """Hold total volunteer time and value; ``unvalued_minutes`` is the time without a rate."""
+
+    minutes: int
+    worth: Decimal
+    unvalued_minutes: int
+
+    @property
+    def fte(self) -> Decimal:
+        """Return the full-time equivalent, in years of 1,607 hours, to two decimals."""
+        return (Decimal(self.minutes) / 60 / FULL_TIME_HOURS).quantize(Decimal("0.01"), ROUND_HALF_UP)
+
+
+def build_rate_history(own: Iterable[VolunteerRate], currency: Currency) -> tuple[VolunteerRate, ...]:
+    """Return the association's rates by date, preceded by the earlier minimum wages if in euros."""
+    chosen = sorted(own)
+    wage = MINIMUM_WAGE if currency.code == "EUR" else ()
+    return (*(rate for rate in wage if not chosen or rate.since < chosen[0].since), *chosen)
+
+
+def find_rate_on(rates: Sequence[VolunteerRate], on: date) -> VolunteerRate | None:
+    """Return the rate in force on a date, or None before the first one. ``rates`` must be sorted."""
+    return next((rate for rate in reversed(rates) if rate.since <= on), None)
+
+
+def compute_time_value(
+    minutes: int, rate: VolunteerRate | None, currency: Currency, previous_minutes: int = 0
+) -> Decimal | None:
+    """Return the value of volunteer minutes, or None without a rate.
+
+    ``previous_minutes`` is the time already valued at this rate. Running totals are rounded, so that the entries add up
+    to the total time multiplied by the rate.
+    """
+    if rate is None:
+        return None
+    before, running_total = (
+        round_half_up(rate.amount * total_minutes / 60, currency)
+        for total_minutes in (previous_minutes, previous_minutes + minutes)
+    )
+    return running_total - before
+
+
+def sum_volunteer_hours(lines: Iterable[Any]) -> VolunteerTotal:
+    """Sum the ``minutes`` and ``worth`` of entries; those without a value count as unvalued time."""
+    minutes, worth, unvalued = 0, Decimal("0.00"), 0
+    for entry in lines:
+        minutes += entry.minutes
+        worth += entry.worth or 0
+        unvalued += entry.minutes if entry.worth is None else 0
+    return VolunteerTotal(minutes, worth, unvalued)
+
+
+def minutes_to_workdays(minutes: int, people_count: int = 1) -> Decimal:
+    """Convert minutes to seven-hour days per person, to one decimal."""
+    return (Decimal(minutes) / 60 / DAY_HOURS / people_count).quantize(Decimal("0.1"), ROUND_HALF_UP)
+
+
+def round_to_quarter_hour(minutes: int) -> int:
+    """Round minutes to the nearest quarter of an hour (NET-53)."""
+    return (minutes + STEP_MINUTES // 2) // STEP_MINUTES * STEP_MINUTES

@@ -1,0 +1,59 @@
+"""Spell out amounts in words, as on cheques and deposit slips."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+
+from secretariat.core.i18n import get_language
+from secretariat.core.money import Currency
+
+_FRENCH = "zéro un deux trois quatre cinq six sept huit neuf dix onze douze treize quatorze quinze seize"
+_FRENCH_TENS = "dix vingt trente quarante cinquante soixante"
+_ENGLISH = (
+    "zero one two three four five six seven eight nine ten eleven twelve thirteen fourteen fifteen sixteen seventeen"
+    " eighteen nineteen"
+)
+_ENGLISH_TENS = "twenty thirty forty fifty sixty seventy eighty ninety"
+_MILLION = 10**6
+
+
+def spell_amount(amount: Decimal, currency: Currency) -> str:
+    """Spell out a non-negative amount, e.g. « trente-cinq euros et cinquante centimes » (TV-COT-05)."""
+    whole, cents = divmod(int(amount * 100), 100)
+    is_euro = currency.code == "EUR"
+    if get_language() == "fr":
+        unit = ("euro{s}" if is_euro else "franc{s} CFP").format(s="s" * (whole > 1))
+        of = ("d’" if is_euro else "de ") if whole and not whole % _MILLION else ""
+        text = f"{_spell_french(whole)} {of}{unit}"
+        return f"{text} et {_spell_french(cents)} centime{'s' * (cents > 1)}" if cents else text
+    text = f"{_spell_english(whole)} {'euro' if is_euro else 'CFP franc'}{'s' * (whole != 1)}"
+    return f"{text} and {_spell_english(cents)} cent{'s' * (cents > 1)}" if cents else text
+
+
+def _spell_french(number: int, *, is_final: bool = True) -> str:
+    """Spell a number in traditional French; « cents » and « vingts » keep their s only if ``is_final``."""
+    for size, word in ((1_000 * _MILLION, "milliard"), (_MILLION, "million"), (1_000, "mille"), (100, "cent")):
+        count, rest = divmod(number, size)
+        if count:
+            is_noun = size >= _MILLION
+            head = f"{_spell_french(count, is_final=is_noun)} " if count > 1 or is_noun else ""
+            is_plural = count > 1 and (is_noun or (size == 100 and is_final and not rest))
+            return head + word + "s" * is_plural + (f" {_spell_french(rest, is_final=is_final)}" if rest else "")
+    if number <= 16:
+        return _FRENCH.split()[number]
+    if number >= 80:
+        return f"quatre-vingt-{_spell_french(number - 80)}" if number > 80 else "quatre-vingt" + "s" * is_final
+    tens = min(number // 10, 6)
+    word, rest = _FRENCH_TENS.split()[tens - 1], number - tens * 10
+    return f"{word}{' et ' if rest in (1, 11) else '-'}{_spell_french(rest)}" if rest else word
+
+
+def _spell_english(number: int) -> str:
+    for size, word in ((1_000 * _MILLION, "billion"), (_MILLION, "million"), (1_000, "thousand"), (100, "hundred")):
+        count, rest = divmod(number, size)
+        if count:
+            return f"{_spell_english(count)} {word}" + (f" {_spell_english(rest)}" if rest else "")
+    if number < 20:
+        return _ENGLISH.split()[number]
+    tens, rest = divmod(number, 10)
+    return _ENGLISH_TENS.split()[tens - 2] + (f"-{_spell_english(rest)}" if rest else "")

@@ -1,0 +1,112 @@
+"""Write files atomically, and turn disk errors into messages for the user."""
+
+from __future__ import annotations
+
+import errno
+import os
+import sys
+import tempfile
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+
+from secretariat.core.errors import InfrastructureError
+from secretariat.core.i18n import N_
+from secretariat.core.safe_file_access import check_not_database
+from secretariat.core.tempfiles import register_temp_path
+
+_FULL = N_("The disk is full: “{name}” was not written. Free some space, then try again.")
+_NO_FOLDER = N_("The folder “{folder}” does not exist: “{name}” was not written. Choose another folder.")
+_OPEN_ELSEWHERE = N_(
+    "“{name}” cannot be replaced: it is open in another program or protected."
+    " Close it or choose another name, then try again."
+)
+_NO_RIGHT = N_("Nothing can be written in the folder “{folder}”: “{name}” was not written. Choose another folder.")
+_TOO_LONG = N_("The name “{name}” is too long in the folder “{folder}”. Choose a shorter name or another folder.")
+_OTHERWISE = N_("“{name}” could not be written ({reason}). Choose another folder, then try again.")
+
+_ACCESS_ERRNOS = frozenset(
+    (errno.EACCES, errno.EPERM, errno.EROFS, errno.EBUSY, errno.ETXTBSY, errno.EISDIR, errno.EEXIST)
+)
+_LONGEST_PLAIN_PATH = 248  # legacy Windows limit, leaving space for an 8.3 file name
+_TRIES = 5
+
+
+@contextmanager
+def write_atomically(target: Path, *, kind: type[InfrastructureError] = InfrastructureError) -> Iterator[Path]:
+    """Yield a temporary path that replaces ``target`` if the block succeeds and is deleted otherwise.
+
+    Raises ``kind`` on a disk error, leaving the target untouched, and ``UserError`` if the target is a database.
+    """
+    check_not_database(target)
+    partial: Path | None = None
+    try:
+        handle, name = tempfile.mkstemp(prefix=f".{target.stem[:40]}-", suffix=target.suffix[:20], dir=target.parent)
+        os.close(handle)
+        partial = register_temp_path(Path(name))
+        yield partial
+        if target.exists() and not os.access(target, os.W_OK):
+            raise PermissionError(errno.EACCES, os.strerror(errno.EACCES), str(target))
+        _apply_default_permissions(partial)
+        replace_file(partial, target)
+    except OSError as error:
+        raise build_write_error(error, target, kind=kind) from error
+    finally:
+        if partial is not None:
+            with suppress(OSError):
+                partial.unlink(missing_ok=True)
+
+
+def replace_file(file: Path, target: Path) -> None:
+    """Move a finished file over its target. Raises ``OSError``.
+
+    Retries on Windows, where a virus scanner may briefly lock a new file.
+    """
+    for attempt in range(1, _TRIES + 1):
+        try:
+            os.replace(file, target)
+        except PermissionError:
+            if sys.platform != "win32" or attempt == _TRIES:
+                raise
+            time.sleep(0.05 * 2**attempt)
+        else:
+            return
+
+
+def build_write_error(
+    error: OSError, target: Path, *, kind: type[InfrastructureError] = InfrastructureError
+) -> InfrastructureError:
+    """Convert an ``OSError`` from writing ``target`` into an error with advice for the user."""
+    message = _choose_message(error, target)
+    reason = error.strerror or type(error).__name__
+    return kind(message, name=target.name, folder=str(target.parent), reason=reason)
+
+
+def _choose_message(error: OSError, target: Path) -> str:
+    if error.errno in (errno.ENOSPC, getattr(errno, "EDQUOT", errno.ENOSPC)):
+        return _FULL
+    if error.errno == errno.ENAMETOOLONG:
+        return _TOO_LONG
+    if error.errno in (errno.ENOENT, errno.ENOTDIR):
+        # Windows reports a path that is too long as not found.
+        is_long = len(str(target.absolute())) > _LONGEST_PLAIN_PATH and target.parent.is_dir()
+        return _TOO_LONG if is_long else _NO_FOLDER
+    if error.errno in _ACCESS_ERRNOS:
+        return _OPEN_ELSEWHERE if _exists(target) and os.access(target.parent, os.W_OK) else _NO_RIGHT
+    return _OTHERWISE
+
+
+def _exists(target: Path) -> bool:
+    try:
+        return target.exists()
+    except OSError:
+        return False
+
+
+def _apply_default_permissions(path: Path) -> None:
+    """Give a temporary file the permissions of an ordinary new file (``mkstemp`` makes it private)."""
+    if os.name == "posix":
+        mask = os.umask(0)
+        os.umask(mask)
+        path.chmod(0o666 & ~mask)

@@ -1,0 +1,52 @@
+"""Provide a clock that tests and the demonstration can replace with a fixed one."""
+
+from __future__ import annotations
+
+from datetime import UTC, date, datetime, timedelta
+from typing import Protocol
+from zoneinfo import ZoneInfo
+
+_MAX_CORRECTION = timedelta(hours=1)
+
+
+class Clock(Protocol):
+    """Supply the current time to services."""
+
+    def now(self) -> datetime:
+        """Return the current time as an aware UTC datetime."""
+        ...
+
+    def today(self, zone: str) -> date:
+        """Return today's date in a time zone, given by its IANA name."""
+        ...
+
+
+class SystemClock:
+    """Read the system time; after a correction of under an hour, time pauses instead of going backwards."""
+
+    def __init__(self) -> None:
+        self._last = datetime.min.replace(tzinfo=UTC)
+
+    def now(self) -> datetime:
+        now = datetime.now(UTC)
+        if not now < self._last < now + _MAX_CORRECTION:
+            self._last = now
+        return self._last
+
+    def today(self, zone: str) -> date:
+        return self.now().astimezone(ZoneInfo(zone)).date()
+
+
+class FixedClock:
+    """Return the same aware ``instant`` until it is changed."""
+
+    def __init__(self, instant: datetime) -> None:
+        if instant.tzinfo is None:
+            raise ValueError("a fixed clock needs an aware instant")
+        self.instant = instant.astimezone(UTC)
+
+    def now(self) -> datetime:
+        return self.instant
+
+    def today(self, zone: str = "Europe/Paris") -> date:
+        return self.instant.astimezone(ZoneInfo(zone)).date()

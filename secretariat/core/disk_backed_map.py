@@ -1,0 +1,59 @@
+"""Keep large amounts of data in a private anonymous temporary file instead of memory."""
+
+from __future__ import annotations
+
+import os
+import pickle
+import weakref
+from collections.abc import Iterator, Mapping
+from tempfile import TemporaryFile
+from threading import Lock
+from typing import TypeVar
+
+from secretariat.core.errors import InfrastructureError
+from secretariat.core.i18n import N_
+
+T = TypeVar("T")
+
+
+class Spool(Mapping[int, T]):
+    """Map integers to values pickled on disk. Reads return copies, so changed values must be stored again.
+
+    Raises ``InfrastructureError`` if the disk is full.
+    """
+
+    def __init__(self) -> None:
+        self._file = TemporaryFile(buffering=0)  # noqa: SIM115  # it lives as long as the values
+        weakref.finalize(self, self._file.close)
+        self._lock = Lock()
+        self._extents: dict[int, tuple[int, int]] = {}
+
+    def __setitem__(self, key: int, value: T) -> None:
+        data = pickle.dumps(value, pickle.HIGHEST_PROTOCOL)
+        with self._lock:
+            offset, written = self._file.seek(0, os.SEEK_END), 0
+            try:
+                while written < len(data):
+                    written += self._file.write(data[written:])
+            except OSError as error:
+                raise InfrastructureError(
+                    N_("The disk of this computer is too full for so long a list: make room, then try again.")
+                ) from error
+        self._extents[key] = offset, written
+
+    def __getitem__(self, key: int) -> T:
+        offset, size = self._extents[key]
+        with self._lock:
+            self._file.seek(offset)
+            data = self._file.read(size)
+        value: T = pickle.loads(data)  # safe: only this object writes to the file
+        return value
+
+    def __contains__(self, key: object) -> bool:
+        return key in self._extents
+
+    def __iter__(self) -> Iterator[int]:
+        return iter(self._extents)
+
+    def __len__(self) -> int:
+        return len(self._extents)

@@ -1,0 +1,345 @@
+"""Validate and normalise company numbers, bank details, e-mail addresses and phone numbers."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Sequence
+from functools import lru_cache
+
+from secretariat.core.errors import UserError
+from secretariat.core.geography import Territory
+from secretariat.core.i18n import N_, _
+from secretariat.core.text_normalization import collapse_spaces, normalize
+
+
+class InvalidIdentifierError(UserError):
+    """Raised for an invalid identifier, e-mail address or phone number."""
+
+
+_SEPARATORS = dict.fromkeys(map(ord, " \t\n.-/\u00a0\u202f\u2009\u2011\u2013()"))
+_WRONG_KEY = N_("The check digit is wrong: check the last digit.")
+
+
+_LA_POSTE = "356000000"
+_DIGITS = bytes.maketrans(b"0123456789", bytes(range(10)))
+_DOUBLED = bytes.maketrans(b"0123456789", bytes((0, 2, 4, 6, 8, 1, 3, 5, 7, 9)))
+_TENS = bytes(range(0, 256, 10))
+
+
+def are_sirets(texts: Sequence[str]) -> bool:
+    """Return whether all texts are valid, normalised SIRETs, using a fast bulk check.
+
+    Returns false for La Poste's own numbers, which need ``check_siret``.
+    """
+    data = "".join(texts)
+    if set(map(len, texts)) != {14} or not (data.isascii() and data.isdecimal()):
+        return False
+    if _LA_POSTE in data or "0" * 14 in texts:
+        return False
+    digits, doubled = data.encode().translate(_DIGITS), data.encode().translate(_DOUBLED)
+    company = ((doubled if index % 2 else digits)[index::14] for index in range(9))
+    whole = ((digits if index % 2 else doubled)[index::14] for index in range(14))
+    return _are_luhn_sums_valid(company, len(texts)) and _are_luhn_sums_valid(whole, len(texts))
+
+
+def _are_luhn_sums_valid(columns: Iterable[bytes], count: int) -> bool:
+    """Return whether every number's Luhn sum is a multiple of ten; each column holds one digit position.
+
+    Columns are added as big integers with one byte per number, which fourteen digits cannot overflow.
+    """
+    sums = sum(int.from_bytes(column, "little") for column in columns).to_bytes(count, "little")
+    return not sums.translate(None, delete=_TENS)
+
+
+def check_siret(text: str) -> str:
+    """Validate a SIRET, including La Poste's exception, and return its fourteen digits (ID-1).
+
+    Raises ``InvalidIdentifierError``.
+    """
+    digits = text.replace(" ", "")
+    if len(digits) != 14 or not (digits.isascii() and digits.isdecimal()) or digits == "0" * 14:
+        digits = _parse_digits(text, 14, N_("A SIRET has fourteen digits: this one has {count}."))
+    if are_sirets((digits,)):
+        return digits
+    return check_siret_fully(digits)
+
+
+def check_siret_fully(digits: str) -> str:
+    """Validate a SIRET without separators; this is the slow path of ``check_siret``."""
+    from stdnum.exceptions import ValidationError
+    from stdnum.fr import siret
+
+    try:
+        return str(siret.validate(digits))
+    except ValidationError:
+        raise InvalidIdentifierError(_WRONG_KEY) from None
+
+
+def check_vat(text: str) -> str:
+    """Validate an EU VAT number and return it without separators (ID-2).
+
+    Raises ``InvalidIdentifierError``.
+    """
+    from stdnum.eu import vat
+    from stdnum.exceptions import ValidationError
+
+    number = text.translate(_SEPARATORS).upper()
+    if not re.match(r"[A-Z]{2}", number):
+        raise InvalidIdentifierError(N_("A VAT number begins with the country, for example FR11123456782."))
+    if number.startswith("FR") and len(number) != 13:
+        raise InvalidIdentifierError(
+            N_("A French VAT number has thirteen characters: this one has {count}."), count=len(number)
+        )
+    try:
+        vat.validate(number)
+    except ValidationError:
+        raise InvalidIdentifierError(N_("This VAT number is not valid: check its key and its digits.")) from None
+    return number
+
+
+def check_ape(text: str) -> str:
+    """Validate an APE (NAF) code and return it in the form ``6201Z`` (ID-3).
+
+    Raises ``InvalidIdentifierError``.
+    """
+    code = text.translate(_SEPARATORS).upper()
+    if not re.fullmatch(r"\d{4}[A-Z]", code, re.ASCII):
+        raise InvalidIdentifierError(N_("An APE code has four digits and a letter, for example 62.01Z."))
+    return code
+
+
+def check_rna(text: str) -> tuple[str, str | None]:
+    """Validate an RNA association number and return ``(number, warning or None)`` (ID-4).
+
+    Numbers with letters, used in Corsica and overseas, get a warning. Raises ``InvalidIdentifierError``.
+    """
+    number = text.translate(_SEPARATORS).upper()
+    if re.fullmatch(r"W\d{9}", number, re.ASCII):
+        return number, None
+    if re.fullmatch(r"W\d[0-9A-Z]{2}\d{6}", number, re.ASCII):
+        return number, _("This RNA number holds letters, as in Corsica and overseas: check it.")
+    raise InvalidIdentifierError(N_("An RNA number is W and nine digits, for example W791234567."))
+
+
+def check_ridet(text: str) -> str:
+    """Validate a New Caledonian RIDET and return its seven RID and three establishment digits (ID-5).
+
+    Raises ``InvalidIdentifierError``.
+    """
+    match = re.fullmatch(r"(\d{6,7})(\d{3})", text.translate(_SEPARATORS), re.ASCII)
+    if not match:
+        raise InvalidIdentifierError(N_("A RIDET has six or seven digits, then three, for example 0 123 456.001."))
+    return match[1].zfill(7) + match[2]
+
+
+# French and Monegasque accounts written in digits. Their national key (RIB) makes the account a multiple of 97,
+# so the two check digits after the country code are constant.
+_PLAIN_IBAN = re.compile(r"(?:FR76|MC58)\d{23}", re.ASCII)
+
+
+def _is_plain_iban(number: str) -> bool:
+    return _PLAIN_IBAN.fullmatch(number) is not None and int(number[4:]) % 97 == 0 and "01" <= number[-2:] <= "97"
+
+
+def are_ibans(texts: Iterable[str]) -> bool:
+    """Return whether all non-empty texts are valid, normalised, all-digit French or Monaco IBANs."""
+    return all(map(_is_plain_iban, filter(None, texts)))
+
+
+def check_iban(text: str) -> str:
+    """Validate an IBAN, including its national key, and return it without spaces (PAY-1).
+
+    Raises ``InvalidIdentifierError``.
+    """
+    if _is_plain_iban(number := text.replace(" ", "")):
+        return number
+    number = text.translate(_SEPARATORS).upper().removeprefix("IBAN").lstrip(":")
+    return number if _is_plain_iban(number) else check_iban_fully(number)
+
+
+def check_iban_fully(number: str) -> str:
+    """Validate an IBAN without separators; this is the slow path of ``check_iban``."""
+    from schwifty import IBAN
+    from schwifty.exceptions import InvalidCountryCode, InvalidLength, SchwiftyException
+
+    if not re.match(r"[A-Z]{2}\d{2}", number, re.ASCII):
+        raise InvalidIdentifierError(N_("An IBAN begins with the country and two digits, for example FR76."))
+    try:
+        return str(IBAN(number, validate_bban=True))
+    except InvalidCountryCode:
+        raise InvalidIdentifierError(
+            N_("No country of the IBAN system has the code {code}: check the first two letters."), code=number[:2]
+        ) from None
+    except InvalidLength:
+        raise InvalidIdentifierError(
+            N_(
+                "This IBAN has {count} characters, which is not the length of its country (27 in France): "
+                "complete or correct it."
+            ),
+            count=len(number),
+        ) from None
+    except SchwiftyException:
+        raise InvalidIdentifierError(N_("The check key of this IBAN is wrong: check each group of digits.")) from None
+
+
+def check_bic(text: str) -> str:
+    """Validate and normalise a BIC of 8 or 11 characters (4.1). Raises ``InvalidIdentifierError``."""
+    code = text.translate(_SEPARATORS).upper()
+    if not re.fullmatch(r"[A-Z]{6}[A-Z0-9]{2}(?:[A-Z0-9]{3})?", code, re.ASCII):
+        raise InvalidIdentifierError(N_("A BIC has eight or eleven characters, for example PSSTFRPPXXX."))
+    return code
+
+
+_PLAIN_LOCAL_PART = re.compile(r"[a-z0-9]+(?:[._+-][a-z0-9]+)*", re.ASCII | re.IGNORECASE)
+
+
+def check_email(text: str) -> str:
+    """Validate an e-mail address offline and return it with a lower-case domain.
+
+    Raises ``InvalidIdentifierError``.
+    """
+    address = text.strip()
+    if not has_ascii_local_part(address):
+        local, _at, domain = address.partition("@")
+        raise InvalidIdentifierError(
+            N_("Mail programs refuse an accent before the @: is it “{offer}”?"), offer=f"{normalize(local)}@{domain}"
+        )
+    local, at, domain = address.partition("@")
+    if (
+        at
+        and len(address) <= 64
+        and _PLAIN_LOCAL_PART.fullmatch(local)
+        and (normalized_domain := _normalize_domain(domain))
+    ):
+        return f"{local}@{normalized_domain}"
+    return check_email_fully(address)
+
+
+def has_ascii_local_part(address: str) -> bool:
+    """Return whether the part before the @ is ASCII, as mail programs require; domains can be encoded."""
+    return address.partition("@")[0].isascii()
+
+
+@lru_cache(maxsize=4_096)
+def _normalize_domain(domain: str) -> str:
+    """Return the normalised form of an e-mail domain, or an empty string if it is invalid."""
+    try:
+        return check_email_fully(f"a@{domain}").removeprefix("a@")
+    except InvalidIdentifierError:
+        return ""
+
+
+def check_email_fully(address: str) -> str:
+    """Validate and normalise an e-mail address; this is the slow path of ``check_email``."""
+    from email_validator import EmailNotValidError, validate_email
+
+    if "@" not in address:
+        raise InvalidIdentifierError(N_("An e-mail address holds an @, for example name@example.fr."))
+    try:
+        return validate_email(address, check_deliverability=False).normalized
+    except EmailNotValidError:
+        raise InvalidIdentifierError(
+            N_("“{text}” is not an e-mail address: check what stands before and after the @."), text=address
+        ) from None
+
+
+# Ten-digit numbers of metropolitan France; similar overseas numbers take the slow path.
+_PLAIN_PHONE = re.compile(r"0(?:[13]\d\d|2[1-57-9]\d|4[1-9]\d|5[1-8]\d|6[0-24-8][0-8]|7[4-8]\d)\d{6}", re.ASCII)
+_OVERSEAS = {
+    "0262": "RE",
+    "0263": "RE",
+    "0692": "RE",
+    "0693": "RE",
+    "0590": "GP",
+    "0690": "GP",
+    "0691": "GP",
+    "0594": "GF",
+    "0694": "GF",
+    "0596": "MQ",
+    "0696": "MQ",
+    "0697": "MQ",
+    "0269": "YT",
+    "0639": "YT",
+    "0508": "PM",
+}
+_OVERSEAS_OF_POSTCODE = {"975": "PM", "986": "WF", "987": "PF", "988": "NC"}
+# Numbers that the regulator keeps for works of fiction; examples and demonstrations use them.
+_FICTION = re.compile(r"0(?:19900|26191|35301|46571|53649|63998)\d{4}", re.ASCII)
+
+
+def parse_mainland_phone(text: str) -> str:
+    """Convert a ten-digit mainland French number to E.164; return an empty string for any other text."""
+    digits = text.replace(" ", "")
+    return f"+33{digits[1:]}" if _PLAIN_PHONE.fullmatch(digits) else ""
+
+
+def check_phone(text: str, territory: Territory = "metropole", postcode: str = "") -> str:
+    """Validate a phone number and return it in E.164 form, e.g. ``+33549000000`` (domain 7.5).
+
+    Six digits are read as New Caledonian if the territory or postcode (988…) indicates it. Foreign numbers start with +
+    or 00. Raises ``InvalidIdentifierError``.
+    """
+    if plain := parse_mainland_phone(text):
+        return plain
+    digits = text.translate(_SEPARATORS)
+    if _PLAIN_PHONE.fullmatch(digits) and "(" not in text:
+        return "+33" + digits[1:]
+    # Keep the trunk prefix in « (0)5 49… », but drop it in « +33 (0)5 49… ».
+    spelled = digits if text.lstrip().startswith("(0)") else text.replace("(0)", "").translate(_SEPARATORS)
+    number = re.sub(r"^(\+33|0033)0", r"\1", spelled)
+    if number.startswith("00"):
+        number = "+" + number[2:]
+    national = "0" + number[3:] if number.startswith("+33") else number
+    if _PLAIN_PHONE.fullmatch(national) or _FICTION.fullmatch(national):
+        return "+33" + national[1:]
+    return check_phone_fully(national, territory, postcode)
+
+
+def check_phone_fully(number: str, territory: Territory = "metropole", postcode: str = "") -> str:
+    """Validate a phone number without separators; this is the slow path of ``check_phone``."""
+    import phonenumbers
+
+    region = "FR"
+    if len(number) == 10 and number.startswith("0"):
+        region = _OVERSEAS.get(number[:4], "FR")
+    elif not number.startswith("+"):
+        home = "NC" if territory == "caledonie" else "FR"
+        region = _OVERSEAS_OF_POSTCODE.get(postcode[:3], home)
+    if region == "PM" and number.startswith("0508"):
+        number = number[4:]
+    try:
+        parsed = phonenumbers.parse(number, region)
+    except phonenumbers.NumberParseException:
+        parsed = None
+    # Reject extensions, which E.164 would drop silently.
+    if parsed is None or parsed.extension or not phonenumbers.is_valid_number(parsed):
+        digits = sum(character.isdigit() for character in number)
+        if region == "NC":
+            raise InvalidIdentifierError(
+                N_(
+                    "This telephone number does not exist: type six digits, for example 26.12.34 "
+                    "({count} digits typed)."
+                ),
+                count=digits,
+            )
+        if digits > 9 and any(map(str.isalpha, number)):
+            raise InvalidIdentifierError(N_("Type the ten digits alone: the words beside them belong in the notes."))
+        raise InvalidIdentifierError(
+            N_("This telephone number does not exist: type ten digits, or + and the country ({count} digits typed)."),
+            count=digits,
+        )
+    return str(phonenumbers.format_number(parsed, phonenumbers.PhoneNumberFormat.E164))
+
+
+def _parse_digits(text: str, length: int, wrong_length: str) -> str:
+    digits = text.translate(_SEPARATORS)
+    if re.fullmatch(r"\d([.,]\d+)?E\+?\d+", text.strip(), re.IGNORECASE):
+        cut = N_("A spreadsheet has cut this number to “{text}”: give its column the type “text”, then type it again.")
+        raise InvalidIdentifierError(cut, text=collapse_spaces(text))
+    if digits and not (digits.isascii() and digits.isdecimal()):
+        raise InvalidIdentifierError(N_("“{text}” may hold digits only: remove the rest."), text=collapse_spaces(text))
+    if len(digits) != length:
+        raise InvalidIdentifierError(wrong_length, count=len(digits))
+    if not int(digits):
+        raise InvalidIdentifierError(_WRONG_KEY)
+    return digits

@@ -1,0 +1,94 @@
+"""Read and check user-chosen files without harming the open database.
+
+On Linux and macOS, closing any descriptor of a file releases all the process's locks on it. Files are therefore probed
+through SQLite, which keeps its locks, and opened directly only if they are not databases.
+"""
+
+from __future__ import annotations
+
+import stat
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.core.progress import Progress
+
+_EMPTY = N_("“{file}” is empty: check that it is the right file.")
+_SIDECAR_SUFFIXES = ("-wal", "-shm", "-journal")
+_NOT_WRITTEN = N_("“{name}” holds an association or another database: nothing is written over it. Choose another name.")
+_NOT_READ = N_("“{name}” holds an association or another database: open it with File ▸ Open, or choose another file.")
+_NOT_REGULAR_FILE = N_(
+    "“{name}” is a device or a pipe, not a file that can be read to its end: choose an ordinary file."
+)
+_CHUNK_SIZE = 1 << 20
+
+
+def check_not_device(file: Path) -> None:
+    """Raise ``UserError`` for a device or pipe, which could block or never end.
+
+    Folders and missing files pass.
+    """
+    try:
+        mode = file.stat().st_mode
+    except OSError:
+        return
+    if not (stat.S_ISREG(mode) or stat.S_ISDIR(mode)):
+        raise UserError(_NOT_REGULAR_FILE, name=file.name)
+
+
+def is_database(file: Path) -> bool:
+    """Return whether a file is a SQLite database or journal; false if it cannot be read."""
+    import sqlite3
+
+    try:
+        if not stat.S_ISREG(file.stat().st_mode):
+            return False
+    except FileNotFoundError:
+        pass
+    except OSError:
+        return False
+    if file.name.endswith(_SIDECAR_SUFFIXES):
+        return True
+    try:
+        # Immutable mode takes no lock and creates no journal.
+        connection = sqlite3.connect(f"{file.resolve().as_uri()}?mode=ro&immutable=1", uri=True)
+    except (sqlite3.Error, OSError):
+        return False
+    try:
+        return bool(connection.execute("PRAGMA page_count").fetchone()[0])
+    except sqlite3.Error as error:
+        return error.sqlite_errorname == "SQLITE_CORRUPT"
+    finally:
+        connection.close()
+
+
+def check_not_database(target: Path) -> None:
+    """Raise ``UserError`` if writing to ``target`` would overwrite a database, whatever its name."""
+    if is_database(target):
+        raise UserError(_NOT_WRITTEN, name=target.name)
+
+
+def read_user_file(file: Path, max_size: int, progress: Progress | None = None) -> bytes:
+    """Read a user-chosen file, up to ``max_size + 1`` bytes so that the caller can detect an excess.
+
+    Raises ``OSError``, ``UserError`` for a database, device or empty file, and ``OperationCancelledError``.
+    """
+    content = b"".join(iter_file_chunks(file, progress, max_size + 1))
+    if not content:  # e.g. an unfinished scan, or a cloud file not downloaded yet
+        raise UserError(_EMPTY, file=file.name)
+    return content
+
+
+def iter_file_chunks(file: Path, progress: Progress | None = None, max_bytes: int = sys.maxsize) -> Iterator[bytes]:
+    """Yield up to ``max_bytes`` of a file in chunks. Raises ``UserError`` for a database or a device."""
+    check_not_device(file)
+    if is_database(file):
+        raise UserError(_NOT_READ, name=file.name)
+    with file.open("rb") as source:
+        while chunk := source.read(min(_CHUNK_SIZE, max_bytes)):
+            yield chunk
+            max_bytes -= len(chunk)
+            if progress is not None:
+                progress.update(0, 0)

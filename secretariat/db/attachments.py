@@ -1,0 +1,112 @@
+"""Store files in the database, addressed by the digest of their content."""
+
+import hashlib
+from contextlib import suppress
+from importlib import import_module
+from pathlib import Path
+
+from sqlalchemy import BigInteger, Column, ForeignKey, LargeBinary, String, Table, insert, literal, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.errors import InfrastructureError, NotFoundError, UserError
+from secretariat.core.formatting import format_file_size
+from secretariat.core.i18n import N_
+from secretariat.core.progress import Progress
+from secretariat.core.safe_file_access import read_user_file
+from secretariat.db.column_types import Json
+from secretariat.db.model_base import Base
+
+MAX_ATTACHMENT_SIZE = 25 * 1024 * 1024
+
+attachment = Table(
+    "attachment",
+    Base.metadata,
+    Column("digest", String(64), primary_key=True),
+    Column("file_name", String, nullable=False),
+    Column("media_type", String, nullable=False),
+    Column("size", BigInteger, nullable=False),
+    Column("content", LargeBinary, nullable=False),
+)
+# A document's text by page. It is derived data, so it is not journaled and is deleted with the attachment.
+attachment_text = Table(
+    "attachment_text",
+    Base.metadata,
+    Column("digest", String(64), ForeignKey("attachment.digest", ondelete="CASCADE"), primary_key=True),
+    Column("pages", Json, nullable=False),
+)
+
+
+class AttachmentTooLargeError(UserError):
+    """Raised when a file exceeds 25 MB."""
+
+
+class EmptyAttachmentError(UserError):
+    """Raised when a file is empty."""
+
+
+def check_attachment_size(content: bytes, file_name: str) -> None:
+    """Raise ``EmptyAttachmentError`` or ``AttachmentTooLargeError`` if the content cannot be attached."""
+    if not content:
+        raise EmptyAttachmentError(
+            N_("“{name}” is empty: choose another file, or save it again first."), name=file_name
+        )
+    if len(content) > MAX_ATTACHMENT_SIZE:
+        raise AttachmentTooLargeError(
+            N_("“{name}” is larger than 25 MB. Reduce it, or keep it in a folder and quote its name."), name=file_name
+        )
+
+
+def check_attachment_file_size(path: Path) -> None:
+    """Raise ``AttachmentTooLargeError`` if a file on disk exceeds the limit, without reading it."""
+    with suppress(OSError):
+        if (size := path.stat().st_size) > MAX_ATTACHMENT_SIZE:
+            message = N_("“{name}” weighs {size}: 25 MB at most are kept. Reduce it, or note in which folder it is.")
+            raise AttachmentTooLargeError(message, name=path.name, size=format_file_size(size))
+
+
+def read_attachment_file(path: Path, progress: Progress | None = None) -> bytes:
+    """Read a file to be stored as an attachment.
+
+    Raises ``UserError`` for a folder or an empty or oversized file, ``InfrastructureError`` if it is unreadable, or
+    ``OperationCancelledError``.
+    """
+    if path.is_dir():
+        raise UserError(N_("“{name}” is a folder: open it, and take the files in it."), name=path.name)
+    check_attachment_file_size(path)
+    try:
+        content = read_user_file(path, MAX_ATTACHMENT_SIZE, progress)
+    except OSError as error:
+        raise InfrastructureError(
+            N_("“{name}” cannot be read. Check that it is still there and not open elsewhere."), name=path.name
+        ) from error
+    check_attachment_size(content, path.name)
+    return content
+
+
+def store_attachment(session: Session, content: bytes, *, file_name: str, media_type: str) -> str:
+    """Store content unless it is already stored, and return its SHA-256 digest in hexadecimal."""
+    check_attachment_size(content, file_name)
+    digest = hashlib.sha256(content).hexdigest()
+    if session.scalar(select(attachment.c.digest).where(attachment.c.digest == digest)) is None:
+        session.execute(
+            insert(attachment).values(
+                digest=digest, file_name=file_name, media_type=media_type, size=len(content), content=content
+            )
+        )
+    return digest
+
+
+def store_attachment_text(session: Session, digest: str, pages: list[str]) -> None:
+    """Store an attachment's page texts, unless it was deleted or another workstation already did so."""
+    dialect = import_module(f"sqlalchemy.dialects.{session.get_bind().dialect.name}")
+    if_exists = select(attachment.c.digest, literal(pages, Json)).where(attachment.c.digest == digest)
+    statement = dialect.insert(attachment_text).from_select(attachment_text.c, if_exists)
+    session.execute(statement.on_conflict_do_nothing())
+
+
+def load_attachment_content(session: Session, digest: str) -> bytes:
+    """Load the bytes of the attachment with this digest. Raises ``NotFoundError``."""
+    content = session.scalar(select(attachment.c.content).where(attachment.c.digest == digest))
+    if content is None:
+        raise NotFoundError(N_("This document is no longer in the file. Add it again."))
+    return bytes(content)

@@ -1,0 +1,386 @@
+"""Create, list and prune backups, stored per association wherever its database file is."""
+
+from __future__ import annotations
+
+import contextlib
+import json
+import os
+import re
+import shutil
+import sqlite3
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import dataclass, replace
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+
+from secretariat.core.atomic_write import write_atomically
+from secretariat.core.errors import InfrastructureError
+from secretariat.core.file_names import ensure_folder
+from secretariat.core.i18n import N_
+from secretariat.core.user_dirs import backups_root
+from secretariat.db.engine import SUFFIX
+from secretariat.db.errors import DamagedFileError, WrongFileError, translate_access_error
+from secretariat.db.file_ancestry import (
+    JournalEntryKey,
+    has_journal_entry,
+    read_association_identity,
+    read_entry_key,
+    read_last_entry_key,
+    scan_file_fingerprints,
+)
+from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.verified_copy import DamagedSourceError, check_different_files, copy_database, is_intact
+
+DAILY_BACKUPS, WEEKLY_BACKUPS, MONTHLY_BACKUPS = 7, 4, 12
+BACKUP_TIME_FORMAT = "%Y-%m-%d_%H-%M-%S"
+BEFORE_RESTORING, BEFORE_REPAIR = "avant-restauration", "abîmé"
+_REPLACED_FILE_NAME = re.compile(rf"(.+)-(?:{BEFORE_RESTORING}|{BEFORE_REPAIR})-\d.*")
+_LEGACY_FOLDER_NAME = re.compile(r"(.+)-[0-9a-f]{8}")  # named after the path of the file
+_FOLDER_INFO_FILE = "about.json"  # cannot collide with a backup's name
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Backup:
+    """Describe one backup file.
+
+    Attributes:
+        size: Size in bytes.
+        is_manual: Requested by the user, and so never pruned.
+        is_verified: Read back and compared with the original, which early versions did not do.
+        is_damaged: Found to have changed since it was written.
+        last: Its last journal entry.
+        original: Path of the file that was backed up, if known.
+        generation: Incremented when a backup does not continue the journal of the folder's newest one, as after a
+            restore. Journal ids are comparable only within a generation.
+    """
+
+    path: Path
+    created_at: datetime
+    size: int
+    member_count: int
+    is_manual: bool = False
+    is_verified: bool = True
+    is_damaged: bool = False
+    last: JournalEntryKey | None = None
+    original: str = ""
+    generation: int = 0
+
+
+def export_database_copy(source: Path, target: Path) -> None:
+    """Write a verified copy of the database to a path chosen by the user.
+
+    Raises ``WrongFileError`` if the target exists and is not an earlier copy of the source.
+    """
+    check_different_files(source, target)
+    if target.exists() and not is_earlier_copy(source, target):
+        raise WrongFileError(
+            N_("“{name}” is not an earlier copy of this association. Choose another name."), name=target.name
+        )
+    copy_database(source, target)
+
+
+def is_earlier_copy(source: Path, target: Path) -> bool:
+    """Return whether ``source`` contains the whole history of ``target``, and ``target`` is not open."""
+    if Path(f"{target}-wal").exists():
+        return False
+    try:
+        with raw_connection(target, mode="ro&immutable=1") as connection:  # creates no sidecar files
+            entry = read_last_entry_key(connection)
+    except sqlite3.Error:
+        return False
+    with raw_connection(source) as connection:
+        return entry is not None and has_journal_entry(connection, entry)
+
+
+def is_backup(file: Path) -> bool:
+    """Return whether a file is in a backup folder, where it may be pruned and must not be worked in."""
+    folder = file.absolute().parent
+    return re.fullmatch(r".+-[0-9a-f]{16}", folder.name) is not None and file.absolute() in _iter_backup_files(folder)
+
+
+def find_original_database(file: Path, known_paths: Collection[str]) -> Path | None:
+    """Return the known database of which a file is an earlier copy, or None.
+
+    A file set aside by a restore or repair also counts as a copy.
+    """
+    if str(file) in known_paths:  # a normal start must not wait for USB drives or network shares
+        return None
+    existing = [Path(path) for path in known_paths if os.path.exists(path)]
+    if not os.path.exists(file) or any(path.samefile(file) for path in existing):
+        return None
+    replaced_match = _REPLACED_FILE_NAME.fullmatch(file.stem)
+    for candidate in existing:
+        if replaced_match and candidate.stem == replaced_match[1]:
+            return candidate
+        with contextlib.suppress(sqlite3.Error):
+            if is_earlier_copy(candidate, file):
+                return candidate
+    return None
+
+
+def find_backup_folder(file: Path) -> Path:
+    """Return the backup folder of a database, after moving legacy backups into their folders.
+
+    A file too damaged to identify is matched by its remaining bytes, or else by its path.
+    """
+    home = backups_root()
+    _migrate_legacy_folders(home)
+    try:
+        return find_association_folder(home, read_association_identity(file), file.stem)
+    except sqlite3.Error:
+        return _guess_folder_of_damaged(home, file)
+
+
+def _guess_folder_of_damaged(home: Path, file: Path) -> Path:
+    fingerprints = scan_file_fingerprints(file)
+    by_folder = {
+        folder: scan_file_fingerprints(newest[0].path) if (newest := list_folder_backups(folder)) else set()
+        for folder in home.glob("*")
+    }
+    for folder in sorted(by_folder, key=lambda candidate: len(by_folder[candidate] & fingerprints), reverse=True):
+        is_comparable = fingerprints and by_folder[folder]
+        if by_folder[folder] & fingerprints or (not is_comparable and str(file) in _list_source_paths(folder)):
+            return folder
+    return home / file.stem
+
+
+def find_association_folder(parent: Path, identity: str, stem: str) -> Path:
+    """Return the subfolder for an association's identity, or the path for a new one named after ``stem``."""
+    matches = (folder for folder in parent.glob("*") if folder.name.endswith(f"-{identity}"))
+    return next(matches, parent / f"{stem}-{identity}")
+
+
+def read_backup_folder_info(folder: Path) -> dict[str, Any]:
+    """Read a backup folder's metadata: the database ``file`` and the backup mirror; empty if unreadable."""
+    with contextlib.suppress(OSError, ValueError):
+        return dict(json.loads((folder / _FOLDER_INFO_FILE).read_text(encoding="utf-8")))
+    return {}
+
+
+def _list_source_paths(folder: Path) -> set[str]:
+    """Return the paths of the files that were backed up into a folder."""
+    return {read_backup_folder_info(folder).get("file", ""), *(backup.original for backup in _iter_backups(folder))} - {
+        ""
+    }
+
+
+def find_other_database_files(file: Path) -> list[Path] | None:
+    """Return the association's other files backed up on this workstation, or None if this file was."""
+    source_paths = _list_source_paths(find_backup_folder(file))
+    if str(file) in source_paths:
+        return None
+    existing = [Path(path) for path in source_paths if os.path.exists(path)]
+    return None if any(map(file.samefile, existing)) else existing
+
+
+def update_backup_folder_info(folder: Path, **values: str) -> None:
+    """Merge values into the metadata file of a backup folder."""
+    info = read_backup_folder_info(folder)
+    if info != info | values:
+        _write_json(ensure_folder(folder) / _FOLDER_INFO_FILE, info | values)
+
+
+def _write_json(file: Path, content: dict[str, Any]) -> None:
+    with write_atomically(file) as partial:
+        partial.write_text(json.dumps(content, ensure_ascii=False), encoding="utf-8")
+
+
+def _migrate_legacy_folders(home: Path) -> None:
+    """Move backups from the per-path folders of early versions into per-association folders."""
+    for folder in home.glob("*"):
+        if (match := _LEGACY_FOLDER_NAME.fullmatch(folder.name)) is None:
+            continue
+        for path in list(_iter_backup_files(folder)):
+            with contextlib.suppress(OSError, sqlite3.Error):  # damaged backups are not moved
+                target = find_association_folder(home, read_association_identity(path), match[1])
+                target.mkdir(exist_ok=True)
+                if not (target / path.name).exists():
+                    for source in (path.with_suffix(".json"), path):
+                        if source.exists():
+                            source.replace(target / source.name)
+        with contextlib.suppress(OSError):
+            folder.rmdir()
+
+
+def make_backup(file: Path, *, now: datetime, member_count: int, is_manual: bool = False) -> Backup:
+    """Back up a database and prune old backups; a damaged file raises an error and replaces none.
+
+    The backup is named after ``now``, which must be in the association's time zone.
+    """
+    folder = ensure_folder(find_backup_folder(file))
+    update_backup_folder_info(folder, file=str(file))
+    target = folder / f"{now.strftime(BACKUP_TIME_FORMAT)}{SUFFIX}"
+    new_backup = Backup(path=target, created_at=now, size=0, member_count=member_count, is_manual=is_manual)
+    return write_backup(file, replace(new_backup, original=str(file)))
+
+
+def write_backup(source: Path, new_backup: Backup) -> Backup:
+    """Copy a database to a backup's path, write its metadata file and prune the folder."""
+    target = new_backup.path
+    previous = next(iter(list_folder_backups(target.parent)), None)
+    copy_database(source, target)
+    # Another window closing at the same time may already have pruned this backup.
+    with contextlib.suppress(FileNotFoundError, sqlite3.OperationalError), raw_connection(target) as connection:
+        notes = {
+            "at": new_backup.created_at.isoformat(),
+            "members": new_backup.member_count,
+            "is_by_hand": new_backup.is_manual,
+        }
+        if previous is not None:
+            notes["generation"] = previous.generation + (0 if has_journal_entry(connection, previous.last) else 1)
+        _write_json(
+            target.with_suffix(".json"), notes | {"last": read_last_entry_key(connection), "file": new_backup.original}
+        )
+        new_backup = read_backup(target)
+        _prune(target.parent, new_backup, connection)
+    return new_backup
+
+
+def list_backups(file: Path) -> list[Backup]:
+    """List the backups of a database file, newest first."""
+    return list_folder_backups(find_backup_folder(file))
+
+
+def find_intact_backup(file: Path) -> Backup | None:
+    """Return the newest backup that passes a full check, or None; those that fail are marked damaged."""
+    for backup in _filter_same_history(file, [listed for listed in list_backups(file) if listed.is_verified]):
+        try:
+            if is_intact(backup.path):
+                return backup
+        except sqlite3.Error as error:
+            if translate_access_error(error, backup.path.name):
+                continue  # unavailable for now, which does not mean damaged
+        _mark_damaged(backup.path)
+    return None
+
+
+def _filter_same_history(file: Path, backups: list[Backup]) -> list[Backup]:
+    """Drop the backups of diverged copies; if the file is unreadable, put those of other files last."""
+    matching, unsure = list[Backup](), list[Backup]()
+    for backup in backups:
+        is_same_path = backup.original in ("", str(file))
+        try:
+            with raw_connection(file) as connection:
+                entry = read_entry_key(connection, backup.last[0]) if backup.last else None
+        except sqlite3.Error:
+            (matching if is_same_path else unsure).append(backup)
+        else:
+            if entry == backup.last or (entry is None and is_same_path):
+                matching.append(backup)
+    return matching + unsure
+
+
+@contextlib.contextmanager
+def mark_backup_on_damage(backup: Path) -> Iterator[None]:
+    """Mark a backup as damaged if the block raises a damage error, so that a new one is made on closing."""
+    try:
+        yield
+    except (DamagedSourceError, DamagedFileError):
+        _mark_damaged(backup)
+        raise
+
+
+def _mark_damaged(backup: Path) -> None:
+    notes = backup.with_suffix(".json")
+    with contextlib.suppress(OSError, ValueError, InfrastructureError):
+        datetime.strptime(backup.stem, BACKUP_TIME_FORMAT)  # leave files alone that are not named like our backups
+        metadata = json.loads(notes.read_text(encoding="utf-8"))
+        if "members" in metadata:
+            _write_json(notes, metadata | {"is_damaged": True})
+
+
+def list_folder_backups(folder: Path) -> list[Backup]:
+    """Return the backups of a folder, latest journal entry first; the clock may be wrong, and only breaks ties."""
+    return sorted(
+        _iter_backups(folder),
+        key=lambda backup: (backup.generation, backup.last[0] if backup.last else 0, backup.created_at),
+        reverse=True,
+    )
+
+
+def _iter_backups(folder: Path) -> Iterable[Backup]:
+    for path in _iter_backup_files(folder):
+        with contextlib.suppress(FileNotFoundError):  # pruned meanwhile
+            yield read_backup(path)
+
+
+def _iter_backup_files(folder: Path) -> Iterable[Path]:
+    for path in folder.glob(f"*{SUFFIX}"):
+        with contextlib.suppress(ValueError):
+            datetime.strptime(path.stem, BACKUP_TIME_FORMAT)
+            yield path
+
+
+def read_backup(path: Path) -> Backup:
+    """Read a backup's description from its metadata file. Raises ``FileNotFoundError``."""
+    notes: dict[str, Any] = {}
+    with contextlib.suppress(OSError, ValueError):
+        notes = json.loads(path.with_suffix(".json").read_text(encoding="utf-8"))
+    last = notes.get("last")
+    created_at = (
+        datetime.fromisoformat(notes["at"]) if "at" in notes else datetime.strptime(path.stem, BACKUP_TIME_FORMAT)
+    )
+    return Backup(
+        path=path,
+        # old backups used local time
+        created_at=created_at if created_at.tzinfo is not None else created_at.astimezone(),
+        size=path.stat().st_size,
+        member_count=int(notes.get("members", 0)),
+        is_manual=bool(notes.get("is_by_hand")),
+        is_verified="last" in notes and not notes.get("is_damaged"),
+        is_damaged=bool(notes.get("is_damaged")),
+        last=(int(last[0]), str(last[1]), str(last[2])) if last else None,
+        original=str(notes.get("file", "")),
+        generation=int(notes.get("generation", 0)),
+    )
+
+
+def select_retained_backups(stamps: Iterable[datetime]) -> set[datetime]:
+    """Return the backup times to keep: the newest in each of the last 7 days, 4 weeks and 12 months.
+
+    Only periods that have a backup count.
+    """
+    newest_first = sorted(stamps, reverse=True)
+    retained: set[datetime] = set()
+    for key, count in (
+        (lambda moment: (moment.date(),), DAILY_BACKUPS),
+        (lambda moment: moment.isocalendar()[:2], WEEKLY_BACKUPS),
+        (lambda moment: (moment.year, moment.month), MONTHLY_BACKUPS),
+    ):
+        seen: set[object] = set()
+        for stamp in newest_first:
+            period = key(stamp)
+            if period not in seen:
+                if len(seen) == count:
+                    break
+                seen.add(period)
+                retained.add(stamp)
+    return retained
+
+
+def _prune(folder: Path, new_backup: Backup, content: sqlite3.Connection) -> None:
+    """Delete the backups outside the retention of 7 days, 4 weeks and 12 months.
+
+    The new backup is always kept, whatever the clock says, and so are backups with history that it lacks (from a
+    diverged copy, or from before a restore). Manual and damaged backups are kept and use no retention slot.
+    """
+    automatic = (backup for backup in _iter_backups(folder) if not (backup.is_manual or backup.is_damaged))
+    earlier = [backup for backup in automatic if has_journal_entry(content, backup.last)]
+    retained = select_retained_backups(backup.created_at for backup in earlier) | {new_backup.created_at}
+    # Keep today's first backup of each hour, so that a recent mistake can be reverted.
+    of_today = sorted(
+        backup.created_at for backup in earlier if backup.created_at.date() == new_backup.created_at.date()
+    )
+    retained |= set({moment.hour: moment for moment in reversed(of_today)}.values())
+    for backup in earlier:
+        if backup.created_at not in retained:
+            # open in another window on Windows; pruned next time
+            with contextlib.suppress(PermissionError):
+                backup.path.unlink(missing_ok=True)
+                backup.path.with_suffix(".json").unlink(missing_ok=True)
+
+
+def delete_backups(file: Path) -> None:
+    """Delete all backups of an association that is being discarded."""
+    shutil.rmtree(find_backup_folder(file), ignore_errors=True)

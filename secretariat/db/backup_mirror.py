@@ -1,0 +1,81 @@
+"""Mirror backups to a USB stick, another disk or a network folder whenever it is available."""
+
+from __future__ import annotations
+
+import os
+from dataclasses import replace
+from datetime import datetime
+from pathlib import Path
+
+from secretariat.core.errors import InfrastructureError
+from secretariat.core.file_names import ensure_folder
+from secretariat.core.i18n import N_
+from secretariat.db.backup import (
+    Backup,
+    find_association_folder,
+    find_backup_folder,
+    list_backups,
+    list_folder_backups,
+    mark_backup_on_damage,
+    read_backup,
+    read_backup_folder_info,
+    update_backup_folder_info,
+    write_backup,
+)
+from secretariat.db.file_ancestry import read_association_identity
+
+_MIRROR_FAILED = N_("The backup is made on this computer, but not in “{place}”. {reason}")
+
+
+def get_backup_mirror(file: Path) -> Path | None:
+    """Return the mirror folder configured for a database file, even if it is unavailable; None if unset."""
+    path = read_backup_folder_info(find_backup_folder(file)).get("elsewhere")
+    return Path(path) if path else None
+
+
+def set_backup_mirror(file: Path, folder: Path | None) -> None:
+    """Set the folder that backups are mirrored to; None turns mirroring off."""
+    update_backup_folder_info(find_backup_folder(file), elsewhere=str(folder or ""), served="")
+
+
+def list_mirrored_backups(file: Path) -> list[Backup]:
+    """List the backups in the mirror, newest first; empty while the mirror is unavailable."""
+    folder = _find_mirror_folder(file)
+    return list_folder_backups(folder) if folder is not None else []
+
+
+def sync_backup_mirror(file: Path) -> Backup | None:
+    """Copy the newest intact backup to the mirror and return the copy.
+
+    Returns None if the mirror is up to date or unavailable.
+    """
+    folder = _find_mirror_folder(file)
+    newest = next((backup for backup in list_backups(file) if backup.is_verified), None)
+    if folder is None or newest is None:
+        return None
+    target = folder / newest.path.name
+    if target.exists() and (existing := read_backup(target)).last == newest.last and not existing.is_damaged:
+        return None
+    try:
+        with mark_backup_on_damage(newest.path):
+            mirrored = write_backup(newest.path, replace(newest, path=ensure_folder(folder) / target.name))
+    except InfrastructureError as error:
+        raise InfrastructureError(_MIRROR_FAILED, place=folder.parent.name or folder.parent, reason=error) from error
+    update_backup_folder_info(find_backup_folder(file), served=mirrored.created_at.isoformat())
+    return mirrored
+
+
+def get_last_mirrored_time(file: Path) -> datetime | None:
+    """Return the creation time of the last mirrored backup, even while the mirror is unavailable."""
+    timestamp = read_backup_folder_info(find_backup_folder(file)).get("served")
+    return datetime.fromisoformat(timestamp).astimezone() if timestamp else None
+
+
+def _find_mirror_folder(file: Path) -> Path | None:
+    mirror = get_backup_mirror(file)
+    # The folder of an unplugged USB stick is missing, and must not be created.
+    return (
+        find_association_folder(mirror, read_association_identity(file), file.stem)
+        if mirror is not None and os.path.isdir(mirror)
+        else None
+    )

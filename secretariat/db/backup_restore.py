@@ -1,0 +1,86 @@
+"""Restore a backup by preparing a verified copy, then swapping it with the database file."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import shutil
+import sqlite3
+from datetime import datetime
+from pathlib import Path
+
+from secretariat.core.atomic_write import build_write_error, replace_file
+from secretariat.core.file_names import find_unused_path
+from secretariat.core.i18n import N_
+from secretariat.core.tempfiles import register_temp_path
+from secretariat.db.backup import BACKUP_TIME_FORMAT, BEFORE_RESTORING, mark_backup_on_damage
+from secretariat.db.engine import check_database_file, check_file_not_open
+from secretariat.db.errors import WrongFileError
+from secretariat.db.file_ancestry import are_different_associations
+from secretariat.db.verified_copy import (
+    DamagedSourceError,
+    check_different_files,
+    copy_database,
+    move_database_into_place,
+)
+
+
+def restore_backup(source: Path, target: Path, *, now: datetime) -> Path | None:
+    """Replace a database with a backup; return the path where the old file is kept, or None.
+
+    An interruption leaves either the old file or the restored one.
+    """
+    check_different_files(source, target)
+    with contextlib.suppress(sqlite3.Error):  # a file too damaged to identify may be replaced
+        if target.exists() and are_different_associations(source, target):
+            raise WrongFileError(N_("“{name}” holds another association. Choose another name."), name=target.name)
+    staged = register_temp_path(target.with_name(f"{target.stem}.restored.partial"))
+    try:
+        stage_backup(source, staged)
+        return swap_database_file(staged, target, BEFORE_RESTORING, now)
+    finally:
+        with contextlib.suppress(OSError):
+            staged.unlink(missing_ok=True)
+
+
+def stage_backup(backup: Path, staged: Path) -> None:
+    """Make a verified copy of a backup; a damaged one is marked and raises ``WrongFileError``."""
+    try:
+        with mark_backup_on_damage(backup):
+            check_database_file(backup)
+            copy_database(backup, staged)
+    except DamagedSourceError as error:
+        raise WrongFileError(N_("The backup “{name}” is damaged. Choose an older one."), name=backup.name) from error
+
+
+def swap_database_file(staged: Path, target: Path, label: str, now: datetime) -> Path | None:
+    """Replace a closed database file with a prepared one.
+
+    The old file is kept beside it, named with ``label`` and the time. Returns that path, or None if there was no file.
+    """
+    old_path: Path | None = None
+    try:
+        if target.exists():
+            check_file_not_open(target)
+            shutil.copymode(target, staged)  # preserve colleagues' access rights
+            old_path = find_unused_path(
+                target.with_name(f"{target.stem}-{label}-{now.strftime(BACKUP_TIME_FORMAT)}{target.suffix}")
+            )
+            _link_or_copy(target, old_path)
+            if Path(f"{target}-wal").exists():  # left by a file too damaged to checkpoint
+                os.replace(f"{target}-wal", f"{old_path}-wal")
+            Path(f"{target}-shm").unlink(missing_ok=True)
+        move_database_into_place(staged, target)
+    except OSError as error:
+        raise build_write_error(error, target) from error
+    return old_path
+
+
+def _link_or_copy(file: Path, old_path: Path) -> None:
+    """Hard-link a file so that its path never disappears, or copy it if links are unsupported."""
+    try:
+        os.link(file, old_path)
+    except OSError:
+        partial = register_temp_path(old_path.with_name(f"{old_path.name}.partial"))
+        shutil.copyfile(file, partial)  # the file is closed, so no lock is lost
+        replace_file(partial, old_path)

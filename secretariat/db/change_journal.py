@@ -1,0 +1,253 @@
+"""Record who did what and when, with the values of each row before and after."""
+
+import base64
+import json
+import zlib
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, field
+from datetime import date, datetime, time
+from decimal import Decimal
+from typing import Any
+
+from sqlalchemy import Boolean, Column, ForeignKey, Index, Integer, LargeBinary, String, Table, Text, func, select
+from sqlalchemy.orm import Session
+
+from secretariat.core.i18n import _
+from secretariat.db.column_types import Identifier, UtcDateTime
+from secretariat.db.model_base import Base
+
+journal_entry = Table(
+    "journal_entry",
+    Base.metadata,
+    Column("id", Identifier, primary_key=True),
+    Column("at", UtcDateTime, nullable=False),
+    Column("actor", String, nullable=False),
+    Column("seat", String, nullable=False, index=True),
+    Column("kind", String(8), nullable=False),
+    Column("message", Text, nullable=False),
+    Column("message_values", Text, nullable=False),
+    Column("is_undoable", Boolean(name="is_undoable"), nullable=False),
+    Column("counter", Text, nullable=True),
+    Column("undoes", Identifier, nullable=True),
+    Column("undone_by", Identifier, nullable=True),
+    Column("operation", String(48), nullable=True),
+    Index("ix_journal_entry_operation", "operation", unique=True),
+    sqlite_autoincrement=True,
+)
+journal_change = Table(
+    "journal_change",
+    Base.metadata,
+    Column("id", Identifier, primary_key=True),
+    Column("entry_id", Identifier, ForeignKey("journal_entry.id"), nullable=False, index=True),
+    Column("table_name", String(64), nullable=False),
+    Column("first_id", Identifier, nullable=False),
+    Column("last_id", Identifier, nullable=False),
+    Column("operation", String(8), nullable=False),
+    Column("before", LargeBinary, nullable=True),
+    Column("after", LargeBinary, nullable=True),
+    Index("ix_journal_change_row", "table_name", "first_id", "last_id"),
+    sqlite_autoincrement=True,
+)
+counter = Table(
+    "counter",
+    Base.metadata,
+    Column("series", String(64), primary_key=True),
+    Column("next", Integer, nullable=False),
+)
+
+_COMPRESSION_THRESHOLD = 512
+
+
+@dataclass(slots=True)
+class RowChange:
+    """Hold one row's values before and after an action, or a block of new rows with consecutive ids.
+
+    A block's rows are stored only when it is undone, in ``before`` of the undo entry.
+    """
+
+    table: str
+    first_id: int
+    last_id: int
+    operation: str  # insert, update, delete, block
+    before: Any = None
+    after: Any = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HistoryRow:
+    """Hold one history entry; in a row's history, ``changed`` maps columns to (old, new) values."""
+
+    id: int
+    at: datetime
+    actor: str
+    workstation: str
+    kind: str
+    message: str
+    values: Mapping[str, Any]
+    is_undone: bool
+    is_undoable: bool
+    changed: Mapping[str, tuple[Any, Any]] = field(default_factory=dict)
+
+    @property
+    def label(self) -> str:
+        return _(self.message, **self.values)
+
+    @property
+    def sentence(self) -> str:
+        """Return the action's label, with a prefix if the entry is an undo or a redo."""
+        if self.kind == "undo":
+            return _("Undone: {label}", label=self.label)
+        return _("Done again: {label}", label=self.label) if self.kind == "redo" else self.label
+
+
+def to_journal_value(value: Any) -> Any:
+    """Convert a column value to a JSON-compatible value."""
+    if value is None or isinstance(value, (bool, int, float, str)):
+        return str(value) if isinstance(value, str) else value
+    if isinstance(value, Decimal):
+        return str(value)
+    if isinstance(value, (datetime, date, time)):
+        return value.isoformat()
+    if isinstance(value, bytes):
+        return base64.b64encode(value).decode()
+    if isinstance(value, (list, tuple)):
+        return [to_journal_value(item) for item in value]
+    if isinstance(value, dict):
+        return {str(key): to_journal_value(item) for key, item in value.items()}
+    return str(value)
+
+
+def from_journal_value(column: Column[Any], value: Any) -> Any:
+    """Convert a JSON value from the journal back to the column's Python type."""
+    if value is None or isinstance(value, (list, dict)):
+        return value
+    try:
+        kind = column.type.python_type
+    except NotImplementedError:
+        return value
+    if kind is Decimal:
+        return Decimal(value)
+    if kind is datetime:
+        return datetime.fromisoformat(value)
+    if kind is date:
+        return date.fromisoformat(value)
+    if kind is time:
+        return time.fromisoformat(value)
+    if kind is bytes:
+        return base64.b64decode(value)
+    return value
+
+
+def pack_row_values(values: Any) -> bytes | None:
+    """Serialise row values as JSON bytes, compressed if large; None stays None."""
+    if values is None:
+        return None
+    raw = json.dumps(values, ensure_ascii=False, separators=(",", ":")).encode()
+    return b"z" + zlib.compress(raw, 1) if len(raw) > _COMPRESSION_THRESHOLD else b"j" + raw
+
+
+def unpack_row_values(packed: bytes | None) -> Any:
+    """Decode the bytes written by ``pack_row_values``; None stays None."""
+    if packed is None:
+        return None
+    packed = bytes(packed)
+    return json.loads(zlib.decompress(packed[1:]) if packed[:1] == b"z" else packed[1:])
+
+
+def collect_changed_ids(row_changes: Sequence[RowChange]) -> dict[str, frozenset[int]]:
+    """Return the changed ids by table; a bulk insert gives an empty set, meaning the whole table."""
+    ids: dict[str, set[int] | None] = {}
+    for change in row_changes:
+        if change.operation == "block":
+            ids[change.table] = None
+        elif (table_ids := ids.setdefault(change.table, set())) is not None:
+            table_ids.add(change.first_id)
+    return {table: frozenset(row_ids or ()) for table, row_ids in ids.items()}
+
+
+def load_row_changes(session: Session, entry_id: int) -> list[RowChange]:
+    """Load the row changes of a journal entry in their original order."""
+    rows = session.execute(
+        select(journal_change).where(journal_change.c.entry_id == entry_id).order_by(journal_change.c.id)
+    )
+    return [
+        RowChange(
+            row.table_name,
+            row.first_id,
+            row.last_id,
+            row.operation,
+            unpack_row_values(row.before),
+            unpack_row_values(row.after),
+        )
+        for row in rows
+    ]
+
+
+def load_insertion_times(session: Session, table: str, ids: Collection[int]) -> dict[int, datetime]:
+    """Load the time at which each row was inserted, or last restored, by id."""
+    return _load_latest_times(session, table, ids, "insert", "block")
+
+
+def load_last_write_time(session: Session, table: str, ids: Collection[int]) -> datetime | None:
+    """Load the latest time at which any of the rows was inserted or updated, or None if not journaled."""
+    return max(_load_latest_times(session, table, ids, "insert", "block", "update").values(), default=None)
+
+
+def _load_latest_times(session: Session, table: str, ids: Collection[int], *operations: str) -> dict[int, datetime]:
+    entry, change = journal_entry, journal_change
+    times: dict[int, datetime] = {}
+    for row_id in ids:
+        latest = session.scalar(
+            select(func.max(entry.c.at))
+            .join(change, change.c.entry_id == entry.c.id)
+            .where(
+                change.c.table_name == table,
+                change.c.first_id <= row_id,
+                change.c.last_id >= row_id,
+                change.c.operation.in_(operations),
+            )
+        )
+        if latest is not None:
+            times[row_id] = latest
+    return times
+
+
+def load_journal_history(
+    session: Session, *, table: str = "", row_id: int = 0, limit: int = 50, before_id: int = 0
+) -> list[HistoryRow]:
+    """Load the latest journal entries, newest first, except unlabelled automatic ones.
+
+    With ``table`` and ``row_id``, load only that row's entries, with the changed fields.
+    """
+    entry, change = journal_entry, journal_change
+    query = select(entry).where(entry.c.message != "").order_by(entry.c.id.desc()).limit(limit)
+    if before_id:
+        query = query.where(entry.c.id < before_id)
+    if table:
+        of_row = (change.c.table_name == table) & (change.c.first_id <= row_id) & (change.c.last_id >= row_id)
+        query = (
+            query.add_columns(change.c.operation.label("done"), change.c.before, change.c.after)
+            .join(change, change.c.entry_id == entry.c.id)
+            .where(of_row)
+        )
+    rows = []
+    for row in session.execute(query):
+        changed: dict[str, tuple[Any, Any]] = {}
+        if table and row.done == "update":
+            old, new = unpack_row_values(row.before) or {}, unpack_row_values(row.after) or {}
+            changed = {name: (old.get(name), new.get(name)) for name in new}
+        rows.append(
+            HistoryRow(
+                id=row.id,
+                at=row.at,
+                actor=row.actor,
+                workstation=row.seat,
+                kind=row.kind,
+                message=row.message,
+                values=json.loads(row.message_values),
+                is_undone=row.undone_by is not None,
+                is_undoable=row.is_undoable,
+                changed=changed,
+            )
+        )
+    return rows

@@ -1,0 +1,216 @@
+"""Detect damage or outside changes to a database file with a checksum of its pages.
+
+The checksum is stored in the ``user_version`` field of the header. A positive value is the checksum of the whole file.
+The first write negates it, so that until the next idle period it identifies the file that the write-ahead log (WAL)
+belongs to. Zero means that no checksum was ever written. Because the file may be open, only SQLite or another process
+reads the pages. See decision 022.
+"""
+
+from __future__ import annotations
+
+import sqlite3
+import sys
+import zlib
+from collections.abc import Callable, Iterator
+from contextlib import nullcontext, suppress
+from enum import Enum
+from io import BytesIO
+from pathlib import Path
+from typing import Any, BinaryIO
+
+from secretariat.core.sandbox import WorkerDiedError, run_in_sandbox
+from secretariat.db.raw_sqlite import BUSY_MS, raw_connection
+
+# Header bytes left out of the checksum: write and read versions, change counter, schema cookie,
+# user_version (the checksum itself), version-valid-for number and library version.
+_EXCLUDED_RANGES = ((18, 20), (24, 28), (40, 44), (60, 64), (92, 100))
+HEADER_SIZE = 100
+_ALTERED = -1
+_MAX_FILE_SIZE = 1 << 30
+_MAX_IN_MEMORY_SIZE = 1 << 26  # serialize() holds all pages in memory twice: larger files are read in chunks
+_CHUNK_SIZE = 1 << 18
+
+
+class ChecksumStatus(Enum):
+    """Result of comparing a file with its stored checksum."""
+
+    UNCHANGED = "unchanged"  # every byte is as it was left
+    ALTERED = "altered"  # damaged, changed by another program, or next to the WAL of another file
+    UNKNOWN = "unknown"  # being written to, now or when the computer stopped
+
+
+def compute_database_checksum(connection: sqlite3.Connection, copy_to: Path | None = None) -> int:
+    """Compute the checksum of all pages visible to the connection.
+
+    Returns a value from 2 to 2³¹ − 1, or 0 if the file is too large. The pages are also written to ``copy_to``, if
+    given. Raises ``sqlite3.Error`` and ``OSError``.
+    """
+    size = _read_size(connection)
+    if size > _MAX_FILE_SIZE:
+        return 0
+    file = connection.execute("PRAGMA database_list").fetchone()[2]
+    if size > _MAX_IN_MEMORY_SIZE and _is_wal_empty(file):  # the file cannot change during this read
+        with suppress(WorkerDiedError, OSError):
+            (checksum,) = run_in_sandbox(
+                f"{__name__}:compute_checksum_in_worker", b"", file=file, size=size, into=copy_to and str(copy_to)
+            )
+            return int(checksum)
+    return compute_stream_checksum(BytesIO(connection.serialize()), size, copy_to)
+
+
+def compute_checksum_in_worker(_data: bytes, file: str, size: int, into: str | None) -> Iterator[int]:
+    """Yield the checksum of an open database file.
+
+    Runs in a worker process, which holds no lock on the file and so cannot lose one by closing it.
+    """
+    with open(file, "rb") as pages:
+        yield compute_stream_checksum(pages, size, Path(into) if into else None)
+
+
+def compute_stream_checksum(file: BinaryIO, size: int = sys.maxsize, copy_to: Path | None = None) -> int:
+    """Compute the checksum of the first ``size`` bytes of a database file, optionally copying them."""
+    with copy_to.open("wb") if copy_to else nullcontext() as copy:
+        header = bytearray(chunk := file.read(HEADER_SIZE))
+        for start, end in _EXCLUDED_RANGES:
+            header[start:end] = bytes(end - start)
+        crc = zlib.crc32(header)
+        while chunk:
+            if copy:
+                copy.write(chunk)
+            size -= len(chunk)
+            crc = zlib.crc32(chunk := file.read(min(_CHUNK_SIZE, size)), crc)
+    return max(crc & 0x7FFFFFFF, 2)
+
+
+def _read_size(connection: sqlite3.Connection) -> int:
+    pages, size = (connection.execute(f"PRAGMA {name}").fetchone()[0] for name in ("page_count", "page_size"))
+    return int(pages * size)
+
+
+def _is_wal_empty(file: str) -> bool:
+    try:
+        return Path(f"{file}-wal").stat().st_size == 0
+    except FileNotFoundError:
+        return True
+
+
+def mark_copy_standalone(copy: Path, checksum: int) -> None:
+    """Turn off WAL mode in the header of a database copy, and store its checksum unless that is 0."""
+    with copy.open("rb+") as file:
+        file.seek(18)
+        file.write(b"\x01\x01")
+        if checksum:
+            file.seek(60)
+            file.write(checksum.to_bytes(4, "big"))
+
+
+def write_checksum(file: Path, copy_to: Path | None = None) -> int:
+    """Store a new checksum in a changed database file, without blocking writers.
+
+    Returns the checksum, or 0 if none was stored; a concurrent writer stores it later. The pages are also written to
+    ``copy_to``, if given.
+    """
+    checksum = 0
+    with raw_connection(file, mode="rw") as connection:
+        connection.isolation_level = None
+        connection.execute("PRAGMA wal_autocheckpoint=0")
+        try:
+            if _read_size(connection) > _MAX_IN_MEMORY_SIZE:
+                # waiting would block writers, here and again below
+                connection.execute("PRAGMA busy_timeout=0")
+                _checkpoint_wal(connection)
+                connection.execute(f"PRAGMA busy_timeout={BUSY_MS}")
+            connection.execute("BEGIN")
+            if (mark := _read_user_version(connection)) <= 0 and mark != _ALTERED:
+                checksum = compute_database_checksum(connection, copy_to)
+                # SQLite rejects this if another connection wrote since the transaction began.
+                connection.execute(f"PRAGMA user_version={checksum}")
+            connection.execute("COMMIT")
+        except sqlite3.OperationalError:
+            checksum = 0
+            if connection.in_transaction:
+                connection.execute("ROLLBACK")
+        _checkpoint_wal(connection)
+    return checksum
+
+
+def _checkpoint_wal(connection: sqlite3.Connection) -> None:
+    # on a full disk the data stays in the WAL and can still be copied
+    with suppress(sqlite3.OperationalError):
+        connection.execute(
+            f"PRAGMA wal_checkpoint({'TRUNCATE' if _read_size(connection) > _MAX_IN_MEMORY_SIZE else 'FULL'})"
+        )
+
+
+def invalidate_checksum(execute: Callable[[str], Any], file: Path) -> None:
+    """Mark the stored checksum as out of date, from within a write transaction."""
+    if (mark := execute("PRAGMA user_version").fetchone()[0]) > 0:
+        execute(f"PRAGMA user_version={-abs(_read_user_version_without_wal(file, mark))}")
+
+
+def mark_altered(file: Path) -> None:
+    """Flag a file as damaged or changed by another program, so that it never gets a checksum again."""
+    with raw_connection(file, mode="rw") as connection:
+        connection.execute(f"PRAGMA user_version={_ALTERED}")
+
+
+def is_unaltered(connection: sqlite3.Connection, checksum: int) -> bool:
+    """Return whether the file is not flagged as altered and its stored checksum, if any, matches."""
+    mark = _read_user_version(connection)
+    return mark != _ALTERED and (mark <= 0 or mark == checksum)
+
+
+def has_checksum(connection: sqlite3.Connection, checksum: int) -> bool:
+    """Return whether the file's header holds this valid checksum."""
+    return checksum > 0 and _read_user_version(connection) == checksum
+
+
+def needs_checksum(file: Path) -> bool:
+    """Return whether this program changed a file since its checksum was written.
+
+    False if the WAL next to it belongs to another file, because writing would merge that WAL into the file.
+    """
+    with suppress(sqlite3.Error), raw_connection(file) as connection:
+        return _read_user_version(connection) <= 0 and verify_checksum(file) is ChecksumStatus.UNKNOWN
+    return False
+
+
+def verify_checksum(file: Path) -> ChecksumStatus:
+    """Read the whole file and compare it with its stored checksum.
+
+    Raises ``sqlite3.Error`` if the file cannot be read.
+    """
+    with raw_connection(file) as connection:
+        connection.isolation_level = None
+        while True:
+            connection.execute("BEGIN")
+            mark = _read_user_version(connection)
+            if mark > 0:
+                checksum = compute_database_checksum(connection)
+                return ChecksumStatus.UNCHANGED if checksum == mark else ChecksumStatus.ALTERED
+            if mark == _ALTERED:
+                return ChecksumStatus.ALTERED
+            main_file_mark = abs(_read_user_version_without_wal(file, mark))
+            connection.execute("COMMIT")
+            if main_file_mark == -mark:
+                return ChecksumStatus.UNKNOWN
+            if mark == _read_user_version(connection):  # otherwise a checksum was written between the two reads
+                return ChecksumStatus.ALTERED
+
+
+def _read_user_version(connection: sqlite3.Connection) -> int:
+    return int(connection.execute("PRAGMA user_version").fetchone()[0])
+
+
+def _read_user_version_without_wal(file: Path, mark: int) -> int:
+    """Read ``user_version`` from the main file, ignoring the WAL.
+
+    Returns ``mark`` if a checkpoint was interrupted, because the pages are then only readable with the WAL.
+    """
+    try:
+        with raw_connection(file, mode="ro&immutable=1") as connection:
+            return _read_user_version(connection)
+    except sqlite3.OperationalError:
+        raise
+    except sqlite3.DatabaseError:
+        return mark

@@ -1,0 +1,248 @@
+"""Create engines and check database files: SQLite for one workstation, PostgreSQL for several."""
+
+from __future__ import annotations
+
+import os
+import re
+import sqlite3
+from contextlib import suppress
+from pathlib import Path
+from typing import Any
+
+from sqlalchemy import Engine, create_engine, event
+from sqlalchemy.engine import make_url
+
+from secretariat.core.credentials import get_password
+from secretariat.core.errors import InfrastructureError
+from secretariat.core.i18n import N_
+from secretariat.db.checksum import invalidate_checksum
+from secretariat.db.errors import DamagedFileError, WrongFileError, translate_access_error
+from secretariat.db.raw_sqlite import BUSY_MS, has_trigger_or_view, raw_connection
+
+APPLICATION_ID = 0x53435254  # "SCRT"
+SUFFIX = ".secretariat"
+# 16 MiB, so that an import of ten thousand members commits to the WAL without waiting for a checkpoint.
+_WAL_CHECKPOINT_PAGES = 4_096
+
+
+_URL = re.compile(r"[a-z]{2,}(\+\w+)?:[/\\]")  # Windows turns slashes into backslashes
+
+
+def normalize_database_target(target: str | Path) -> str:
+    """Return a server URL unchanged, or the absolute path of a database file."""
+    return str(target) if _URL.match(str(target)) else os.path.abspath(target)
+
+
+def is_server(target: str | Path) -> bool:
+    """Return whether a target is a PostgreSQL URL rather than a file."""
+    return bool(re.match(r"postgres(ql)?(\+\w+)?://", str(target)))
+
+
+def create_sqlite_engine(file: Path, *, read_only: bool = False) -> Engine:
+    """Create a SQLite engine that begins transactions explicitly (``BEGIN IMMEDIATE`` for writes)."""
+    uri = f"{file.resolve().as_uri()}?mode={'ro' if read_only else 'rw'}"
+    engine = create_engine(
+        "sqlite://",
+        creator=lambda: sqlite3.connect(uri, uri=True, check_same_thread=False, timeout=BUSY_MS / 1000),
+        pool_size=5,
+        query_cache_size=2_000,  # the program has more statements than the default of 500
+        poolclass=_queue_pool(),
+        hide_parameters=True,  # keep personal data out of logged errors
+    )
+
+    @event.listens_for(engine, "connect")
+    def _on_connect(connection: Any, _record: object) -> None:
+        connection.isolation_level = None
+        cursor = connection.cursor()
+        cursor.execute("PRAGMA foreign_keys=ON")
+        cursor.execute(f"PRAGMA busy_timeout={BUSY_MS}")
+        # reads the file, so that errors surface here and not in _on_begin
+        cursor.execute("PRAGMA cache_size")
+        if not read_only:
+            cursor.execute("PRAGMA journal_mode=WAL")
+            cursor.execute("PRAGMA synchronous=FULL")
+            cursor.execute("PRAGMA secure_delete=ON")  # otherwise deleted data stays readable on Windows
+            cursor.execute(f"PRAGMA wal_autocheckpoint={_WAL_CHECKPOINT_PAGES}")
+        cursor.close()
+
+    @event.listens_for(engine, "begin")
+    def _on_begin(connection: Any) -> None:
+        is_writing = connection.get_execution_options().get("secretariat_write")
+        # In KiB. Large imports need their indexes in memory, while reads scan the file only once.
+        connection.connection.driver_connection.execute(f"PRAGMA cache_size=-{32_768 if is_writing else 4_096}")
+        if is_writing:
+            connection.exec_driver_sql("BEGIN IMMEDIATE")
+            invalidate_checksum(connection.exec_driver_sql, file)
+        else:
+            connection.exec_driver_sql("BEGIN")
+
+    @event.listens_for(engine, "checkin")
+    def _on_checkin(connection: Any, _record: object) -> None:
+        if connection is not None and connection.in_transaction:
+            connection.rollback()  # a failed commit leaves its transaction open
+
+    return engine
+
+
+def _queue_pool() -> Any:
+    from sqlalchemy.pool import QueuePool
+
+    return QueuePool
+
+
+def create_server_engine(target: str) -> Engine:
+    """Create a PostgreSQL engine from a URL without a password, which is looked up separately."""
+    import ssl  # noqa: F401  # in the Windows program libpq finds its libraries, and has none of its own
+
+    url = make_url(re.sub(r"^postgres(ql)?(\+\w+)?://", "postgresql+psycopg://", target))
+    url = url.set(password=get_password(target))
+    try:
+        import psycopg  # noqa: F401
+    except ImportError as error:
+        raise InfrastructureError(
+            N_("PostgreSQL support is not installed. Run: python -m pip install “secretariat[postgresql]”.")
+        ) from error
+    return create_engine(
+        url, pool_pre_ping=True, pool_size=5, hide_parameters=True, connect_args={"connect_timeout": 8}
+    )
+
+
+def check_database_file(file: Path) -> None:
+    """Raise ``WrongFileError`` if a file is missing, is not our database, or has a trigger or view.
+
+    Files of other programs are never modified.
+    """
+    exists = os.path.exists(file)  # does not raise for an unreachable share or a forbidden folder
+    if _URL.match(str(file)) and not exists:
+        raise WrongFileError(
+            N_("“{name}” is an address this program does not know. Use postgresql://… or the name of a file."),
+            name=str(file).split(":", 1)[0],
+        )
+    if not exists:
+        raise WrongFileError(N_("The file “{name}” does not exist. Choose another one."), name=file.name)
+    if file.is_dir():
+        raise WrongFileError(N_("“{name}” is a folder. Choose a file inside it."), name=file.name)
+    application_id = _read_application_id(file)
+    if application_id is None:
+        if file.suffix.casefold() == ".secretariat":
+            raise DamagedFileError(
+                N_("“{name}” is damaged, or was not written by Secrétariat. Choose another file, or a backup."),
+                name=file.name,
+            )
+        raise WrongFileError(
+            N_("“{name}” is not a Secrétariat file. Choose a file ending in .secretariat."), name=file.name
+        )
+    if application_id != APPLICATION_ID:
+        raise WrongFileError(
+            N_("“{name}” belongs to another program. Choose the file of an association."), name=file.name
+        )
+    _roll_back_hot_journal(file)
+    _check_no_triggers_or_views(file)
+
+
+def _check_no_triggers_or_views(file: Path) -> None:
+    try:
+        with raw_connection(file) as connection:  # not immutable: they may be in the write-ahead log only
+            connection.execute("PRAGMA writable_schema=ON")  # reads the schema of a damaged file too
+            is_unsafe = has_trigger_or_view(connection)
+    except sqlite3.Error as error:
+        if obstacle := translate_access_error(error, file.name):
+            raise obstacle from error
+        return  # the caller reports the damage when it reads the file
+    if is_unsafe:
+        raise WrongFileError(
+            N_(
+                "“{name}” is refused: another program added instructions to it (a trigger or a view) that could"
+                " falsify your data. Choose another file, or a backup."
+            ),
+            name=file.name,
+        )
+
+
+def _roll_back_hot_journal(file: Path) -> None:
+    """Roll back an interrupted change of journal mode, which needs a writable connection."""
+    if Path(f"{file}-journal").exists():
+        with suppress(sqlite3.Error), raw_connection(file, mode="rw") as connection:
+            _read_pragma(connection, "user_version")
+
+
+def _read_application_id(file: Path) -> int | None:
+    """Return the SQLite application id of a file, or None if it is not a database."""
+    try:
+        # Immutable, so that no lock is taken and no journal is created beside another program's file.
+        with raw_connection(file, mode="ro&immutable=1") as connection:
+            application_id, pages = (_read_pragma(connection, name) for name in ("application_id", "page_count"))
+    except sqlite3.OperationalError as error:
+        raise InfrastructureError(
+            N_("The file “{name}” cannot be read. Check its rights, or close the program that uses it."), name=file.name
+        ) from error
+    except sqlite3.DatabaseError as error:
+        # Damage is reported later, when the whole file is read.
+        return None if error.sqlite_errorname == "SQLITE_NOTADB" else APPLICATION_ID
+    return application_id if pages else None
+
+
+def _read_pragma(connection: sqlite3.Connection, name: str) -> int:
+    return int(connection.execute(f"PRAGMA {name}").fetchone()[0])
+
+
+def is_unused_copy(file: Path) -> bool:
+    """Return whether a file comes from a backup, restore or repair and is unused since, having no WAL."""
+    with suppress(sqlite3.Error), raw_connection(file) as connection:
+        connection.execute("PRAGMA user_version")  # reading the file opens its WAL, if it uses one
+        return not Path(f"{file.resolve()}-wal").exists()
+    return False
+
+
+def passes_integrity_check(file: Path) -> bool:
+    """Run SQLite's integrity check read-only. Raises ``InfrastructureError`` if the file is unavailable."""
+    try:
+        with raw_connection(file) as connection:
+            return bool(connection.execute("PRAGMA integrity_check(1)").fetchone()[0] == "ok")
+    except sqlite3.DatabaseError as error:
+        if obstacle := translate_access_error(error, file.name):
+            raise obstacle from error
+        return False
+
+
+def check_file_not_open(file: Path) -> None:
+    """Raise ``InfrastructureError`` if any process, including this one, has the database open.
+
+    Call this before replacing or removing the file.
+    """
+    try:
+        with raw_connection(file, mode="rw") as connection:
+            # Only a sole connection can leave WAL mode, which also checkpoints the log.
+            connection.execute("PRAGMA journal_mode=DELETE")
+    except sqlite3.OperationalError as error:
+        raise InfrastructureError(
+            N_("“{name}” is open in another window. Close it there, then try again."), name=file.name
+        ) from error
+    except sqlite3.DatabaseError:
+        pass  # a damaged file may be replaced too
+
+
+def create_database_file(file: Path) -> None:
+    """Create an empty database with our application id. Raises ``WrongFileError`` if the file exists."""
+    if file.exists():
+        raise WrongFileError(N_("“{name}” already exists. Choose another name, or open it."), name=file.name)
+    fault = InfrastructureError(
+        N_("The file “{name}” cannot be created here. Check the rights of the folder and the space left."),
+        name=file.name,
+    )
+    try:
+        create_private_file(file)
+    except OSError as error:
+        raise fault from error
+    try:
+        with raw_connection(file, mode="rw") as connection:
+            connection.execute(f"PRAGMA application_id={APPLICATION_ID}")
+            connection.execute("PRAGMA journal_mode=WAL")
+    except sqlite3.Error as error:
+        file.unlink(missing_ok=True)
+        raise fault from error
+
+
+def create_private_file(file: Path) -> None:
+    """Create an empty file readable only by its owner, since it will hold personal data."""
+    os.close(os.open(file, os.O_CREAT | os.O_EXCL | os.O_WRONLY, 0o600))

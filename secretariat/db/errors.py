@@ -1,0 +1,137 @@
+"""Define the database errors, and translate driver errors into messages for the user."""
+
+from __future__ import annotations
+
+import sqlite3
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from sqlalchemy.exc import DBAPIError, OperationalError, ProgrammingError
+from sqlalchemy.orm.exc import StaleDataError
+
+from secretariat.core.errors import InfrastructureError, ReopenRequiredError, StaleRecordError, UserError
+from secretariat.core.i18n import N_
+
+
+class WrongFileError(UserError):
+    """Raised when a file is not an association's database, is damaged, or comes from a newer version."""
+
+
+class WrongPasswordError(InfrastructureError):
+    """Raised when the database server rejects the user name or password."""
+
+
+class DamagedFileError(WrongFileError):
+    """Raised when a database file is corrupt and needs to be repaired."""
+
+
+class UndoConflictError(UserError):
+    """Raised when the rows of an action to undo were changed afterwards."""
+
+
+class UndoDependencyError(UndoConflictError):
+    """Raised when later records depend on the rows created by an action to undo."""
+
+    def __init__(self, message: str = "", **values: object) -> None:
+        super().__init__(
+            message
+            or N_(
+                "This action can no longer be undone: what it created is used elsewhere by now."
+                " First remove what was added since."
+            ),
+            **values,
+        )
+
+
+DAMAGED_FILE_MESSAGE = N_(
+    "“{name}” is damaged and is left as it is. Have it repaired: in the window, or by “secretariat repair FILE”."
+)
+_DAMAGE_MARKERS = ("malformed", "not a database", "corrupt", "could not decode", "ioerr_read", "ioerr_short_read")
+_ACCESS_MESSAGES = (
+    (("locked", "busy"), N_("“{name}” is being written by another window. Wait a moment, then try again.")),
+    (
+        ("disk is full", "no space left", "ioerr_shmsize"),  # the last: no space even to start reading
+        N_("The disk is full. Free some space, then try again: nothing was lost."),
+    ),
+    (
+        ("readonly", "read-only", "unable to open database file", "permission denied"),
+        N_("“{name}” cannot be written here. Check the rights of its folder, or copy it to your documents."),
+    ),
+    (
+        ("disk i/o error",),
+        N_("The disk of “{name}” does not answer. Check that it is plugged in, or the network, then try again."),
+    ),
+)
+_AUTH_FAILURE_MARKERS = ("password", "authentication failed", "no pg_hba.conf entry")
+_SERVER_MESSAGES = (
+    *_ACCESS_MESSAGES,
+    (
+        ("does not exist",),
+        N_("The server has no database or user of this name. Check the address, or have the database created."),
+    ),
+    (
+        ("connection", "server closed", "could not connect", "terminating", "timeout", "refused"),
+        N_("The database server no longer answers. Check the network, then try again: nothing was lost."),
+    ),
+)
+
+
+def is_corruption_error(error: sqlite3.Error) -> bool:
+    """Return whether a SQLite error means that the file itself is damaged."""
+    return any(mark in _format_error(error) for mark in _DAMAGE_MARKERS)
+
+
+def translate_access_error(error: sqlite3.Error, name: str) -> InfrastructureError | None:
+    """Return a readable error for a locked, full, read-only or unreachable database, else None."""
+    return None if is_corruption_error(error) else _match_error(_format_error(error), _ACCESS_MESSAGES, name)
+
+
+def _format_error(error: sqlite3.Error) -> str:
+    return f"{error} {getattr(error, 'sqlite_errorname', '')}".casefold()
+
+
+def _match_error(
+    text: str, sentences: tuple[tuple[tuple[str, ...], str], ...], name: str
+) -> InfrastructureError | None:
+    folded = text.casefold()
+    for marks, sentence in sentences:
+        if any(mark in folded for mark in marks):
+            return InfrastructureError(sentence, name=name)
+    return None
+
+
+def translate_database_error(error: DBAPIError, name: str) -> InfrastructureError | None:
+    """Return a readable error for a failure of the disk, network or server, or None for a program bug."""
+    if isinstance(error, ProgrammingError) and not error.connection_invalidated:
+        return None  # a missing table or column is a bug, not a server failure
+    if isinstance(error.orig, sqlite3.Error):
+        return (
+            ReopenRequiredError(DAMAGED_FILE_MESSAGE, name=name)
+            if is_corruption_error(error.orig)
+            else translate_access_error(error.orig, name)
+        )
+    text = str(error.orig or error)
+    if any(mark in text.casefold() for mark in _AUTH_FAILURE_MARKERS):
+        return WrongPasswordError(
+            N_("The database server refuses this user or password. Check them with its administrator.")
+        )
+    if translated := _match_error(text, _SERVER_MESSAGES, name):
+        return translated
+    if error.connection_invalidated or isinstance(error, OperationalError):
+        return InfrastructureError(_SERVER_MESSAGES[-1][1])
+    return None
+
+
+@contextmanager
+def translating_database_errors(target: str) -> Iterator[None]:
+    """Convert database errors raised in the block to application errors that name the database."""
+    try:
+        yield
+    except StaleDataError as error:
+        raise StaleRecordError() from error
+    except DBAPIError as error:
+        fault = translate_database_error(error, Path(target.partition("?")[0]).name)
+        if fault is None:
+            raise
+        raise fault from error

@@ -1,0 +1,84 @@
+"""Use the journal to identify a file's association, and whether one file descends from another."""
+
+from __future__ import annotations
+
+import hashlib
+import os
+import re
+import sqlite3
+from contextlib import suppress
+from functools import lru_cache
+from pathlib import Path
+
+from secretariat.core.errors import UserError
+from secretariat.core.safe_file_access import read_user_file
+from secretariat.db.raw_sqlite import raw_connection
+
+JournalEntryKey = tuple[int, str, str]  # (id, time, workstation)
+
+_FIRST_ENTRY = "SELECT id, at, seat, message, message_values FROM journal_entry ORDER BY id LIMIT 1"
+_FIRST_KEY = "SELECT id, at, seat FROM journal_entry ORDER BY id LIMIT 1"
+_LAST_KEY = "SELECT id, at, seat FROM journal_entry ORDER BY id DESC LIMIT 1"
+_FINGERPRINT = re.compile(rb"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{6}|[0-9a-f]{64}")
+_MAX_SCAN_SIZE = 1 << 30  # the file is read into memory
+_KEY_BY_ID = "SELECT id, at, seat FROM journal_entry WHERE id = ?"
+
+
+def read_association_identity(file: Path) -> str:
+    """Return a 16-character hash of the first journal entry, the same for all copies of a database.
+
+    Raises ``sqlite3.Error`` if the file is unreadable.
+    """
+    return _read_identity_cached(file, _get_file_signature(file), _get_file_signature(f"{file}-wal"))
+
+
+def _get_file_signature(file: Path | str) -> tuple[int, ...]:
+    """Return (inode, size, modification time), or an empty tuple for a missing or empty file."""
+    try:
+        stat = os.stat(file)
+    except OSError:
+        return ()
+    return (stat.st_ino, stat.st_size, stat.st_mtime_ns) if stat.st_size else ()
+
+
+@lru_cache(1)  # called six times per backup, and each new connection parses the whole schema
+def _read_identity_cached(file: Path, *_states: tuple[int, ...]) -> str:
+    with raw_connection(file) as connection:
+        return hashlib.sha256(repr(connection.execute(_FIRST_ENTRY).fetchone()).encode()).hexdigest()[:16]
+
+
+def are_different_associations(file: Path, other: Path) -> bool:
+    """Return whether two files hold different associations. Raises ``sqlite3.Error`` if one is unreadable."""
+    with raw_connection(file) as first, raw_connection(other) as second:
+        first_keys = first.execute(_FIRST_KEY).fetchone(), second.execute(_FIRST_KEY).fetchone()
+        return None not in first_keys and first_keys[0] != first_keys[1]
+
+
+def scan_file_fingerprints(file: Path) -> set[bytes]:
+    """Return the timestamps, keys and digests found in a file's bytes, to identify even a damaged database."""
+    content = b""
+    with suppress(OSError, UserError):
+        if file.stat().st_size <= _MAX_SCAN_SIZE:
+            try:
+                with raw_connection(file, mode="ro&immutable=1") as connection:
+                    content = connection.serialize()
+            except sqlite3.Error:
+                content = read_user_file(file, _MAX_SCAN_SIZE)
+    return set(_FINGERPRINT.findall(content))
+
+
+def read_last_entry_key(connection: sqlite3.Connection) -> JournalEntryKey | None:
+    """Return the (id, time, workstation) of the last journal entry, or None."""
+    row = connection.execute(_LAST_KEY).fetchone()
+    return tuple(row) if row is not None else None
+
+
+def has_journal_entry(connection: sqlite3.Connection, entry: JournalEntryKey | None) -> bool:
+    """Return whether the database contains exactly this journal entry; always true for None."""
+    return entry is None or read_entry_key(connection, entry[0]) == entry
+
+
+def read_entry_key(connection: sqlite3.Connection, entry_id: int) -> JournalEntryKey | None:
+    """Return the (id, time, workstation) of a journal entry, or None; it differs in diverged copies."""
+    row = connection.execute(_KEY_BY_ID, (entry_id,)).fetchone()
+    return tuple(row) if row is not None else None

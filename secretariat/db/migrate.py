@@ -1,0 +1,159 @@
+"""Upgrade a database to the current schema after copying it; Alembic is imported only when needed."""
+
+from __future__ import annotations
+
+import re
+import sys
+from collections.abc import Callable
+from pathlib import Path
+
+from sqlalchemy import Connection, Engine, inspect, text
+
+from secretariat.core.errors import InfrastructureError
+from secretariat.core.i18n import N_
+from secretariat.db.engine import is_server
+from secretariat.db.errors import WrongFileError
+
+_LOCK = 0x53435254  # advisory lock, so that two workstations never upgrade at once
+_TRIAL_VERSION_MESSAGE = N_(
+    "“{name}” was made by a trial version of Secrétariat, whose tables were others. Export its members with that"
+    " version, then import them here."
+)
+
+
+def get_migrations_folder() -> Path:
+    """Return the folder of the migration scripts, also in a frozen build."""
+    frozen = getattr(sys, "_MEIPASS", None)
+    if frozen:
+        return Path(frozen) / "secretariat" / "db" / "migrations"
+    return Path(__file__).resolve().parent / "migrations"
+
+
+def list_revisions() -> list[str]:
+    """List the schema revisions, oldest first, from the numbers in the scripts' names."""
+    matches = (re.match(r"(\d{4})_\w+\.py$", path.name) for path in (get_migrations_folder() / "versions").iterdir())
+    return sorted(match.group(1) for match in matches if match)
+
+
+def get_head_revision() -> str:
+    """Return the newest schema revision that this program knows."""
+    return list_revisions()[-1]
+
+
+def read_current_revision(engine: Engine) -> str | None:
+    """Return a database's schema revision, or None if it has no schema."""
+    with engine.connect() as connection:
+        return _read_revision(connection)
+
+
+def _read_revision(connection: Connection) -> str | None:
+    if not inspect(connection).has_table("alembic_version"):
+        return None
+    return connection.execute(text("SELECT version_num FROM alembic_version")).scalar()
+
+
+def needs_migration(engine: Engine, name: str) -> bool:
+    """Return whether the schema is older than the program's. Raises ``WrongFileError`` if newer or foreign."""
+    revision = read_current_revision(engine)
+    display_name = engine.url.database if is_server(name) else Path(name).name
+    if revision is None:
+        raise WrongFileError(N_("“{name}” holds no association. Create one with “New association”."), name=display_name)
+    if revision not in list_revisions():
+        raise WrongFileError(
+            N_("“{name}” was written by a newer version of Secrétariat. Install the latest version to open it."),
+            name=display_name,
+        )
+    if revision == get_head_revision() and not is_server(name):
+        with engine.connect() as connection:
+            _check_expected_columns(connection, display_name)
+    return revision != get_head_revision()
+
+
+def _check_expected_columns(connection: Connection, name: str | None) -> None:
+    """Raise ``WrongFileError`` if the file lacks an expected column, whatever its revision."""
+    from secretariat.db.model_base import Base
+
+    columns = "SELECT m.name, c.name FROM sqlite_master m JOIN pragma_table_info(m.name) c WHERE m.type = 'table'"
+    actual = {(row[0], row[1]) for row in connection.exec_driver_sql(columns)}
+    expected = {(table.name, column.name) for table in Base.metadata.tables.values() for column in table.columns}
+    if not expected <= actual:
+        raise WrongFileError(_TRIAL_VERSION_MESSAGE, name=name)
+
+
+def migrate(engine: Engine, before: Callable[[], None] | None = None, *, name: str = "") -> None:
+    """Run the pending migrations in one exclusive transaction.
+
+    For SQLite, ``before`` is called in it if any are pending. If ``name`` is given (not for a new file), raises
+    ``WrongFileError`` when the result lacks expected columns.
+    """
+    from alembic import command
+    from alembic.config import Config
+
+    config = Config()
+    config.set_main_option("script_location", str(get_migrations_folder()).replace("%", "%%"))
+    if engine.dialect.name == "sqlite":
+        with engine.connect() as connection:
+            # Batch migrations rebuild tables: with foreign keys on, children would be deleted silently.
+            raw = connection.connection.driver_connection
+            assert raw is not None
+            raw.execute("PRAGMA foreign_keys=OFF")
+            try:
+                with connection.execution_options(secretariat_write=True).begin():
+                    if _read_revision(connection) == get_head_revision():
+                        return  # another window has already migrated it
+                    if before is not None:
+                        before()
+                    config.attributes["connection"] = connection
+                    sequences = _read_sequences(connection)
+                    command.upgrade(config, "head")
+                    _restore_sequences(connection, sequences)
+                    if connection.exec_driver_sql("PRAGMA foreign_key_check").first() is not None:
+                        raise InfrastructureError(N_("The upgrade was stopped: the file was left as it was."))
+                    if name:
+                        _check_expected_columns(connection, name)
+            finally:
+                raw.execute("PRAGMA foreign_keys=ON")
+    else:
+        with engine.begin() as connection:
+            connection.execute(text("SELECT pg_advisory_xact_lock(:key)"), {"key": _LOCK})
+            config.attributes["connection"] = connection
+            command.upgrade(config, "head")
+
+
+def _read_sequences(connection: Connection) -> dict[str, int]:
+    """Return the highest id ever assigned in each table; empty for a new database."""
+    if not inspect(connection).has_table("sqlite_sequence"):
+        return {}
+    rows = connection.exec_driver_sql("SELECT name, seq FROM sqlite_sequence")
+    return {row[0]: row[1] for row in rows}
+
+
+def _restore_sequences(connection: Connection, sequences: dict[str, int]) -> None:
+    """Restore the id counters that rebuilding tables reset, so that deleted ids are never reused."""
+    after = _read_sequences(connection)
+    for name, last in sequences.items():
+        if after.get(name, 0) < last and inspect(connection).has_table(name):
+            connection.exec_driver_sql("DELETE FROM sqlite_sequence WHERE name = ?", (name,))
+            connection.exec_driver_sql("INSERT INTO sqlite_sequence (name, seq) VALUES (?, ?)", (name, last))
+
+
+def upgrade(engine: Engine, file: Path | None) -> None:
+    """Upgrade a database to the current schema, first copying a file beside itself under the write lock.
+
+    On failure the file is rolled back and the copy remains.
+    """
+    if file is None:
+        migrate(engine)
+        return
+    from secretariat.db.verified_copy import copy_database
+
+    backup = file.with_name(f"{file.stem}-avant-{get_head_revision()}{file.suffix}")
+    number = 2
+    while backup.exists():
+        backup = file.with_name(f"{file.stem}-avant-{get_head_revision()}-{number}{file.suffix}")
+        number += 1
+    try:
+        migrate(engine, lambda: copy_database(file, backup, is_checked=False), name=file.name)
+    except WrongFileError:  # otherwise every attempt would leave a copy of the unchanged file
+        backup.unlink(missing_ok=True)
+        raise

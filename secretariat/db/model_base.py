@@ -1,0 +1,81 @@
+"""Define the base class of ORM models, with ids that are never reused and a version column."""
+
+from typing import Any, ClassVar
+
+from sqlalchemy import MetaData
+from sqlalchemy.orm import DeclarativeBase, Mapped, declared_attr, mapped_column
+from sqlalchemy.types import TypeEngine
+
+from secretariat.core.text_normalization import collapse_spaces, to_single_line
+from secretariat.db.column_types import Identifier, is_single_line_type
+
+NAMING_CONVENTION = {
+    "ix": "ix_%(table_name)s_%(column_0_N_name)s",
+    "uq": "uq_%(table_name)s_%(column_0_N_name)s",
+    "ck": "ck_%(table_name)s_%(constraint_name)s",
+    "fk": "fk_%(table_name)s_%(column_0_N_name)s",
+    "pk": "pk_%(table_name)s",
+}
+
+
+ANNOUNCED = {"is_announced": True}
+"""Column ``info`` for values that were announced to people, who must be notified of changes."""
+
+
+class Base(DeclarativeBase):
+    """Share one metadata among all tables, with the same constraint names on every database."""
+
+    metadata = MetaData(naming_convention=NAMING_CONVENTION)
+
+
+class Record(Base):
+    """Base class of journaled rows, with an ``id`` that is never reused and a ``version`` counter.
+
+    Use a singular ``__tablename__`` and put indexes and constraints in the tuple ``__extra__``. Rows of a
+    ``__repeated__`` table are copied together with their event.
+    """
+
+    __abstract__ = True
+    __extra__: ClassVar[tuple[Any, ...]] = ()
+    __repeated__: ClassVar[bool] = False
+
+    id: Mapped[int] = mapped_column(Identifier, primary_key=True, sort_order=-2)
+    version: Mapped[int] = mapped_column(default=1, sort_order=-1)
+
+    def __setattr__(self, name: str, value: Any) -> None:
+        """Remove line breaks from any value assigned to a single-line column."""
+        column = self.__table__.columns.get(name)
+        super().__setattr__(
+            name, to_single_line(value) if column is not None and is_single_line_type(column.type) else value
+        )
+
+    @classmethod
+    def column_values(cls, source: object) -> dict[str, Any]:
+        """Return the attributes of ``source`` named like this table's columns, except ``id`` and ``version``.
+
+        Strings are trimmed.
+        """
+        return {
+            column.name: _trim(getattr(source, column.name), column.type)
+            for column in cls.__table__.columns
+            if column.name not in Record.__annotations__ and hasattr(source, column.name)
+        }
+
+    @classmethod
+    def list_announced_columns(cls) -> tuple[str, ...]:
+        """Return the names of the columns marked ``ANNOUNCED``, whose changes people must be notified of."""
+        return tuple(column.name for column in cls.__table__.columns if column.info == ANNOUNCED)
+
+    @declared_attr.directive
+    def __mapper_args__(cls) -> dict[str, Any]:
+        return {"version_id_col": cls.__table__.c.version} if "__tablename__" in cls.__dict__ else {}
+
+    @declared_attr.directive
+    def __table_args__(cls) -> tuple[Any, ...]:
+        return (*cls.__extra__, {"sqlite_autoincrement": True})
+
+
+def _trim(value: Any, kind: TypeEngine[Any]) -> Any:
+    if type(value) is not str:
+        return value
+    return collapse_spaces(value) if is_single_line_type(kind) else value.strip()

@@ -1,0 +1,334 @@
+"""Repair a damaged database from its readable rows and, for the rest, the last good backup."""
+
+from __future__ import annotations
+
+import contextlib
+import re
+import sqlite3
+from collections import Counter
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field
+from datetime import datetime
+from pathlib import Path
+
+from secretariat.core.errors import SecretariatError
+from secretariat.core.i18n import N_
+from secretariat.core.tempfiles import register_temp_path
+from secretariat.db.backup import BEFORE_REPAIR, find_intact_backup
+from secretariat.db.backup_restore import swap_database_file
+from secretariat.db.change_journal import counter, journal_change, journal_entry
+from secretariat.db.checksum import compute_database_checksum, has_checksum
+from secretariat.db.engine import APPLICATION_ID, check_database_file, create_private_file
+from secretariat.db.errors import DamagedFileError, WrongFileError
+from secretariat.db.file_ancestry import has_journal_entry, read_last_entry_key
+from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.store import Store
+from secretariat.db.verified_copy import copy_database
+
+UNRECOVERABLE_MESSAGE = N_(
+    "Nothing can be read in “{name}” any more, and no copy of it was found. Choose another file."
+)
+_UNVERSIONED_TABLES = frozenset(
+    {journal_entry.name, counter.name, "alembic_version"}
+)  # their rows change and have no version
+_TABLE_OR_INDEX = re.compile(r'CREATE (TABLE "?\w+"? ?\(|(UNIQUE )?INDEX )')
+_LAST_ID = 1 << 62
+_MAX_REFERENCE_DEPTH = 50
+
+Row = tuple[object, ...]  # starts with the rowid
+Gap = tuple[int, int]  # first and last id of an unreadable range
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class RepairResult:
+    """Count the rows ``read`` from the file or ``copied`` from a backup; ``kept`` is the damaged file's path.
+
+    ``unsure`` counts rows confirmed by neither the checksum nor a backup, which may be silently altered.
+    """
+
+    read: int
+    copied: int
+    unsure: int
+    copied_at: datetime | None
+    kept: Path | None
+    lost: Mapping[str, int] = field(default_factory=dict)
+    """Number of rows that each table may lack; 0 where the loss cannot be counted."""
+
+    @property
+    def missing(self) -> int:
+        """Return the total of possibly missing rows, as far as they can be counted."""
+        return sum(self.lost.values())
+
+
+def can_be_repaired(file: Path) -> bool:
+    """Return whether a damaged file has readable tables or an intact backup."""
+    if find_intact_backup(file) is not None:
+        return True
+    with contextlib.suppress(sqlite3.Error), _open_damaged(file) as old:
+        return bool(_list_tables(old))
+    return False
+
+
+def repair_file(file: Path, *, now: datetime) -> RepairResult:
+    """Replace a damaged database with all that can be recovered, keeping the damaged file beside it.
+
+    Raises ``WrongFileError`` if nothing is readable and there is no backup.
+    """
+    with contextlib.suppress(DamagedFileError):
+        check_database_file(file)
+    backup = find_intact_backup(file)
+    repaired_path = register_temp_path(file.with_name(f"{file.stem}.repaired.partial"))
+    repaired_path.unlink(missing_ok=True)
+    try:
+        salvager = _Salvager(backup.path if backup is not None else None)
+        try:
+            salvager.salvage(file, repaired_path)
+            Store.open(repaired_path, read_only=True).close()  # the repair counts only if the file opens
+        except (sqlite3.DatabaseError, SecretariatError) as error:
+            if backup is None:
+                raise WrongFileError(UNRECOVERABLE_MESSAGE, name=file.name) from error
+            repaired_path.unlink()
+            copy_database(backup.path, repaired_path)
+            salvager.count_as_restored(repaired_path)
+        damaged_path = swap_database_file(repaired_path, file, BEFORE_REPAIR, now)
+    finally:
+        with contextlib.suppress(OSError):
+            repaired_path.unlink(missing_ok=True)
+    return RepairResult(
+        read=salvager.read,
+        copied=salvager.copied,
+        lost=dict(salvager.lost),
+        unsure=salvager.unsure,
+        copied_at=backup.created_at if backup is not None and salvager.copied else None,
+        kept=damaged_path,
+    )
+
+
+@contextlib.contextmanager
+def _open_damaged(file: Path) -> Iterator[sqlite3.Connection]:
+    """Open the damaged file; if its checksum is valid, ignore the WAL, which belongs to another file."""
+    with raw_connection(file, mode="ro&immutable=1" if _has_valid_checksum(file) else "ro") as connection:
+        connection.text_factory = lambda raw: raw.decode("utf-8", "replace")
+        connection.execute("PRAGMA writable_schema=ON")  # needed to read a truncated file
+        yield connection
+
+
+def _has_valid_checksum(file: Path) -> bool:
+    """Return whether the file matches its checksum, ignoring any WAL."""
+    with contextlib.suppress(sqlite3.Error), raw_connection(file, mode="ro&immutable=1") as connection:
+        return has_checksum(connection, compute_database_checksum(connection))
+    return False
+
+
+def _list_tables(connection: sqlite3.Connection) -> list[str]:
+    rows = connection.execute("SELECT name FROM sqlite_master WHERE type = 'table' AND sql IS NOT NULL ORDER BY rowid")
+    return [row[0] for row in rows if not row[0].startswith("sqlite_")]
+
+
+class _Salvager:
+    """Fill a new database from a damaged one and a backup, counting recovered and lost rows."""
+
+    _new: sqlite3.Connection
+
+    def __init__(self, backup: Path | None) -> None:
+        self._backup = backup
+        self._last_ids: dict[str, int] = {}
+        self.read = self.copied = self.unsure = 0
+        self.lost: Counter[str] = Counter()
+        self._from_backup: set[tuple[str, object]] = set()  # (table, id)
+        self._confirmed = 0  # rows that are identical in the backup
+        self._conflicting: list[tuple[str, list[str], Row]] = []  # rows that collide with a corrupted row
+
+    def salvage(self, file: Path, repaired_path: Path) -> None:
+        """Write all recoverable rows to a new file. Raises ``sqlite3.DatabaseError`` if the schema is lost."""
+        create_private_file(repaired_path)
+        with contextlib.closing(sqlite3.connect(repaired_path, isolation_level=None)) as self._new:
+            self._new.execute(f"PRAGMA application_id={APPLICATION_ID}")
+            self._new.execute("PRAGMA foreign_keys=OFF")
+            self._new.execute("BEGIN")
+            with _open_damaged(file) as old:
+                self._salvage_all(old)
+            self._new.execute("COMMIT")
+            self.unsure = 0 if _has_valid_checksum(file) else self.read + self.copied - self._confirmed
+            self._new.execute(f"PRAGMA user_version={compute_database_checksum(self._new)}")
+
+    def count_as_restored(self, repaired_path: Path) -> None:
+        """Count every row as taken from the backup, and the loss of every table as unknown."""
+        with raw_connection(repaired_path) as connection:
+            counts = (
+                connection.execute(f'SELECT count(*) FROM "{name}"').fetchone()[0] for name in _list_tables(connection)
+            )
+            self.read, self.copied, self.unsure = 0, sum(counts), 0
+            self.lost = Counter(dict.fromkeys(_list_tables(connection), 0))
+
+    def _salvage_all(self, old: sqlite3.Connection) -> None:
+        with contextlib.suppress(sqlite3.DatabaseError):
+            self._last_ids = dict(old.execute("SELECT name, seq FROM sqlite_sequence").fetchall())
+        schema = old.execute(
+            "SELECT type, name, sql FROM sqlite_master WHERE sql IS NOT NULL ORDER BY rowid"
+        ).fetchall()
+        # These statements will be executed, and their declared type cannot be trusted.
+        if not all(_TABLE_OR_INDEX.match(str(sql)) for _kind, _name, sql in schema):
+            raise sqlite3.DatabaseError("the schema holds more than tables and indexes")
+        for _kind, _name, sql in (item for item in schema if item[0] == "table" and not item[1].startswith("sqlite_")):
+            self._new.execute(sql)
+        with contextlib.ExitStack() as stack:
+            backup = stack.enter_context(raw_connection(self._backup)) if self._backup is not None else None
+            for name in _list_tables(self._new):
+                self._salvage_table(old, backup, name)
+            if backup is not None:
+                is_earlier = _is_ancestor(backup, self._new)
+                for name in _list_tables(self._new):
+                    self._compare_with_backup(backup, name, may_correct=is_earlier and name not in _UNVERSIONED_TABLES)
+            for name, columns, row in self._conflicting:
+                inserted = self._insert_row(name, columns, row)
+                self.read += inserted
+                self._count_lost(name, 1 - inserted)
+            self._repair_references(backup)
+            if backup is not None:
+                self._count_changed_since(backup)
+        for _kind, _name, sql in (item for item in schema if item[0] != "table"):
+            self._new.execute(sql)
+        for name, last in self._last_ids.items():  # never reuse an id, even that of a lost row
+            self._new.execute("UPDATE sqlite_sequence SET seq = max(seq, ?) WHERE name = ?", (last, name))
+
+    def _salvage_table(self, old: sqlite3.Connection, backup: sqlite3.Connection | None, table: str) -> None:
+        gaps: list[Gap] = []
+        columns = [row[1] for row in self._new.execute(f'PRAGMA table_info("{table}")')]
+        for row in _iter_readable_rows(old, table, columns, gaps):
+            if self._insert_row(table, columns, row):
+                self.read += 1
+            else:
+                self._conflicting.append((table, columns, row))
+        for first, last in gaps:
+            backup_rows = _read_id_range(backup, table, columns, first, last) if backup is not None else []
+            restored = sum(self._insert_row(table, columns, row) for row in backup_rows)
+            self.copied += restored
+            self._from_backup.update((table, row[0]) for row in backup_rows)
+            end = min(last, self._last_ids.get(table, first - 1))  # the highest id ever assigned
+            self._count_lost(table, end - first + 1 - restored)
+            # the loss cannot be counted
+            if table not in self._last_ids and not (self._last_ids and self._has_sequence(table)):
+                self.lost[table] += 0
+
+    def _has_sequence(self, table: str) -> bool:
+        """Return whether SQLite records the last id of a table once it has had a row."""
+        (sql,) = self._new.execute("SELECT sql FROM sqlite_master WHERE name = ?", (table,)).fetchone()
+        return "AUTOINCREMENT" in sql
+
+    def _count_changed_since(self, backup: sqlite3.Connection) -> None:
+        """Count as lost the rows from the backup that the journal changed later, such as a cancelled payment."""
+        (last,) = backup.execute(f"SELECT coalesce(max(id), 0) FROM {journal_entry.name}").fetchone()
+        since = f"SELECT DISTINCT table_name, first_id FROM {journal_change.name} WHERE entry_id > ?"
+        for table, _id in self._from_backup.intersection(self._new.execute(since, (last,))):
+            self._count_lost(table, 1)
+
+    def _count_lost(self, table: str, count: int) -> None:
+        if count > 0:
+            self.lost[table] += count
+
+    def _compare_with_backup(self, backup: sqlite3.Connection, table: str, *, may_correct: bool) -> None:
+        """Restore from the backup the rows that differ from it although their version is unchanged."""
+        columns = [row[1] for row in self._new.execute(f'PRAGMA table_info("{table}")')]
+        version = columns.index("version") + 1 if "version" in columns else None
+        names = ", ".join(f'"{column}"' for column in ("rowid", *columns))
+        for row in _read_id_range(backup, table, columns, 0, _LAST_ID):
+            current = self._new.execute(f'SELECT {names} FROM "{table}" WHERE rowid = ?', row[:1]).fetchone()
+            if current == row:
+                self._confirmed += 1
+            elif may_correct and current is not None and (version is None or current[version] == row[version]):
+                self._new.execute(f'DELETE FROM "{table}" WHERE rowid = ?', row[:1])
+                inserted = self._insert_row(table, columns, row)
+                self.read, self.copied = self.read - 1, self.copied + inserted
+                self._count_lost(table, 1 - inserted)
+                self._confirmed += inserted
+
+    def _insert_row(self, table: str, columns: list[str], row: Row) -> int:
+        names = ", ".join(f'"{column}"' for column in ("rowid", *columns))
+        placeholders = ", ".join("?" * len(row))
+        return self._new.execute(f'INSERT OR IGNORE INTO "{table}" ({names}) VALUES ({placeholders})', row).rowcount
+
+    def _repair_references(self, backup: sqlite3.Connection | None) -> None:
+        """Restore missing parent rows from the backup, or delete the orphans, which would cause later errors."""
+        for _depth in range(_MAX_REFERENCE_DEPTH):
+            broken = self._new.execute("PRAGMA foreign_key_check").fetchall()
+            if not broken:
+                return
+            for table, row_id, parent, key in broken:
+                reference = next(
+                    foreign_key
+                    for foreign_key in self._new.execute(f'PRAGMA foreign_key_list("{table}")')
+                    if foreign_key[0] == key
+                )
+                parent_key = self._new.execute(
+                    f'SELECT "{reference[3]}" FROM "{table}" WHERE rowid = ?', (row_id,)
+                ).fetchone()
+                columns = [row[1] for row in self._new.execute(f'PRAGMA table_info("{parent}")')]
+                parent_rows = (
+                    _read_id_range(backup, parent, columns, parent_key[0], parent_key[0])
+                    if backup is not None and parent_key
+                    else []
+                )
+                if parent_rows and self._insert_row(parent, columns, parent_rows[0]):
+                    self.copied, self._confirmed = self.copied + 1, self._confirmed + 1
+                else:
+                    self._count_lost(
+                        table, self._new.execute(f'DELETE FROM "{table}" WHERE rowid = ?', (row_id,)).rowcount
+                    )
+
+
+def _is_ancestor(backup: sqlite3.Connection, new: sqlite3.Connection) -> bool:
+    """Return whether the new database has the backup's schema and contains its whole history."""
+    revision = "SELECT version_num FROM alembic_version"
+    same = backup.execute(revision).fetchone() == new.execute(revision).fetchone()
+    return same and has_journal_entry(new, read_last_entry_key(backup))
+
+
+def _iter_readable_rows(old: sqlite3.Connection, table: str, columns: list[str], gaps: list[Gap]) -> Iterator[Row]:
+    """Yield every readable row, rowid first, and append the unreadable id ranges to ``gaps``."""
+    names = ", ".join(f'"{column}"' for column in ("rowid", *columns))
+    query = f'SELECT {names} FROM "{table}" NOT INDEXED WHERE rowid >= ? ORDER BY rowid'
+    first = 0
+    while first < _LAST_ID:
+        try:
+            for row in old.execute(query, (first,)):
+                if row[0] >= first:  # cyclic page links repeat rows
+                    first = row[0] + 1
+                    yield row
+            return
+        except sqlite3.DatabaseError:
+            after = _find_next_readable(old, table, first)
+            gaps.append((first, after - 1))
+            first = after
+
+
+def _find_next_readable(old: sqlite3.Connection, table: str, first: int) -> int:
+    """Return the first id after the unreadable ``first`` from which the table can be read again."""
+    step = 1
+    while not _can_read(old, table, first + step):
+        step *= 2
+        if step >= _LAST_ID:
+            return _LAST_ID
+    low, high = first + step // 2, first + step  # low is unreadable, high is readable
+    while high - low > 1:
+        middle = (low + high) // 2
+        low, high = (low, middle) if _can_read(old, table, middle) else (middle, high)
+    return high
+
+
+def _can_read(old: sqlite3.Connection, table: str, first: int) -> bool:
+    try:
+        old.execute(f'SELECT * FROM "{table}" NOT INDEXED WHERE rowid >= ? ORDER BY rowid LIMIT 1', (first,)).fetchone()
+    except sqlite3.DatabaseError:
+        return False
+    return True
+
+
+def _read_id_range(backup: sqlite3.Connection, table: str, columns: list[str], first: int, last: int) -> list[Row]:
+    names = ", ".join(f'"{column}"' for column in columns)
+    try:
+        return backup.execute(
+            f'SELECT rowid, {names} FROM "{table}" WHERE rowid BETWEEN ? AND ?', (first, last)
+        ).fetchall()
+    except sqlite3.DatabaseError:  # the backup has an older schema
+        return []

@@ -1,0 +1,374 @@
+"""Open an association's database, and provide its units of work and its change feed."""
+
+from __future__ import annotations
+
+import os
+import sqlite3
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from sqlalchemy import select, update
+from sqlalchemy.exc import DBAPIError, IntegrityError
+from sqlalchemy.orm import Session
+
+from secretariat.core.clock import Clock, SystemClock
+from secretariat.core.credentials import extract_passwords
+from secretariat.core.errors import InfrastructureError, OperationCancelledError, SecretariatError
+from secretariat.db.change_feed import ChangeFeed, Changes
+from secretariat.db.change_journal import journal_entry
+from secretariat.db.checkpoint import IdleTaskRunner
+from secretariat.db.checksum import ChecksumStatus, mark_altered, verify_checksum, write_checksum
+from secretariat.db.engine import (
+    check_database_file,
+    create_database_file,
+    create_server_engine,
+    create_sqlite_engine,
+    is_server,
+    is_unused_copy,
+    normalize_database_target,
+    passes_integrity_check,
+)
+from secretariat.db.errors import (
+    DAMAGED_FILE_MESSAGE,
+    DamagedFileError,
+    UndoDependencyError,
+    translate_access_error,
+    translate_database_error,
+    translating_database_errors,
+)
+from secretariat.db.idempotency import Operation, get_current_operation
+from secretariat.db.open_file_guard import OpenFileGuard
+from secretariat.db.raw_sqlite import raw_connection
+from secretariat.db.read_tracking import TableReadTracker
+from secretariat.db.unit_of_work import ReadUnit, WriteUnit
+
+if TYPE_CHECKING:
+    from sqlalchemy import Engine
+
+_CHECKPOINT_DELAY_S, _CHECKSUM_DELAY_S = 0.3, 3.0
+_CHECK_WHOLE_FILE_BELOW = 64 * 1024 * 1024
+
+
+class Store:
+    """Represent an open database. Keep units of work short, and never let their session escape."""
+
+    def __init__(
+        self, engine: Engine, target: str, *, clock: Clock, actor: str, workstation: str, read_only: bool
+    ) -> None:
+        self.engine = engine
+        self._write_engine = engine.execution_options(secretariat_write=True)
+        # On a server, each read sees one snapshot, as it always does with SQLite.
+        self._read_engine = (
+            engine.execution_options(isolation_level="REPEATABLE READ", postgresql_readonly=True)
+            if is_server(target)
+            else engine
+        )
+        self.target = target
+        self.clock = clock
+        self.actor = actor
+        self.person = actor  # name printed on documents; empty if only the OS account is known
+        self.workstation = workstation
+        self.is_read_only = read_only
+        self.changes = ChangeFeed()
+        # Each inspects an action about to be committed and returns notices about its side effects.
+        self.notice_hooks: tuple[Callable[[WriteUnit], Iterable[str]], ...] = ()
+        # Each applies an action's effects to the rows of a higher-level feature, before the validators run.
+        self.before_commit_hooks: tuple[Callable[[WriteUnit], None], ...] = ()
+        # Each inspects every commit, including an undo, and raises to reject it.
+        self.commit_validators: tuple[Callable[[WriteUnit], None], ...] = ()
+        self.has_written = False
+        self.is_altered = False  # damaged, or written to by another program
+        self.was_copy = False  # an unused backup until now, so it lacks all changes made after it
+        self._last_seen = 0
+        self._seen_entry_ids: set[int] = set()
+        self._own_entry_ids: set[int] = set()  # journal entries written by this window
+        self.readings = TableReadTracker(engine)
+        self._live_file: OpenFileGuard | None = None
+        if self.file is not None and not read_only:
+            self._live_file = OpenFileGuard(self.file)
+            self._live_file.watch(engine)
+        self._idle_tasks = IdleTaskRunner()
+        self._idle_tasks.add(_CHECKPOINT_DELAY_S, self._checkpoint_wal)
+        self._idle_tasks.add(_CHECKSUM_DELAY_S, self._write_checksum)
+
+    @classmethod
+    def create(cls, target: str | Path, *, clock: Clock | None = None, actor: str = "", workstation: str = "") -> Store:
+        """Create an empty association database. Fails if it already exists."""
+        from secretariat.db.migrate import migrate
+
+        target = normalize_database_target(target)
+        if is_server(target):
+            target = extract_passwords(str(target))
+            engine = create_server_engine(target)
+        else:
+            create_database_file(Path(target))
+            engine = create_sqlite_engine(Path(target))
+        with translating_database_errors(str(target)):
+            migrate(engine)
+        return cls(
+            engine, str(target), clock=clock or SystemClock(), actor=actor, workstation=workstation, read_only=False
+        )
+
+    @classmethod
+    def open(
+        cls,
+        target: str | Path,
+        *,
+        clock: Clock | None = None,
+        actor: str = "",
+        workstation: str = "",
+        read_only: bool = False,
+    ) -> Store:
+        """Open an existing association database, and migrate it if needed.
+
+        A database that is damaged, newer or from another program is rejected and left untouched.
+        """
+        from secretariat.db.migrate import needs_migration, upgrade
+
+        target, is_altered, was_copy = normalize_database_target(target), False, False
+        if is_server(target):
+            target = extract_passwords(str(target))
+            engine = create_server_engine(target)
+        else:
+            file = Path(target)
+            check_database_file(file)
+            is_altered, was_copy = _detect_alteration(file), is_unused_copy(file)
+            engine = create_sqlite_engine(file, read_only=read_only)
+        with translating_database_errors(str(target)):
+            is_older = needs_migration(engine, str(target))
+            if is_altered and not read_only:
+                mark_altered(Path(target))
+            if is_older and not read_only:
+                upgrade(engine, None if is_server(target) else Path(target))
+        store = cls(
+            engine, str(target), clock=clock or SystemClock(), actor=actor, workstation=workstation, read_only=read_only
+        )
+        store.is_altered, store.was_copy = is_altered, was_copy
+        from secretariat.db.change_polling import load_recent_entry_ids
+
+        with store.read() as unit:
+            store._seen_entry_ids = load_recent_entry_ids(unit.session)
+            store._last_seen = max(store._seen_entry_ids, default=0)
+        return store
+
+    @property
+    def file(self) -> Path | None:
+        """Return the path of the SQLite file, or None for a server database."""
+        return None if is_server(self.target) else Path(self.target)
+
+    @property
+    def is_server(self) -> bool:
+        return is_server(self.target)
+
+    @contextmanager
+    def read(self) -> Iterator[ReadUnit]:
+        """Open a read-only unit of work, whose transaction is rolled back on exit."""
+        self.readings.check_cancelled()
+        if self._live_file is not None:
+            self._live_file.recover_deleted_wal(self.engine)
+        with self._translate_errors(), Session(self._read_engine, autoflush=False, expire_on_commit=False) as session:
+            yield ReadUnit(session)
+            session.rollback()
+
+    @contextmanager
+    def write(self, message: str, **values: object) -> Iterator[WriteUnit]:
+        """Open a write unit of work, labelled with ``message`` in the journal.
+
+        On exit, runs the hooks, commits and publishes the changes. Rolls back on any error.
+        """
+        live = self._live_file
+        if live is not None:
+            live.check_same_file()
+            live.recover_deleted_wal(self.engine)
+        operation = get_current_operation()
+        number = operation.next_step(self._is_journaled)
+        device = operation.device
+        actor, workstation, own_entry_ids = (
+            (device, f"{self.workstation} {device}", set())
+            if device
+            else (self.actor, self.workstation, self._own_entry_ids)
+        )
+        with self._translate_errors(), Session(self._write_engine, autoflush=True, expire_on_commit=False) as session:
+            unit = WriteUnit(
+                session, now=self.clock.now(), actor=actor, workstation=workstation, own_entry_ids=own_entry_ids
+            )
+            unit.operation = number
+            unit.label(message, **values)
+            yield unit
+            session.flush()
+            if not unit.row_changes and unit.kind == "do" and unit.counter is None:
+                session.commit()
+                return
+            for hook in (*self.before_commit_hooks, *self.commit_validators):
+                hook(unit)
+            notices = (
+                tuple(text for notice_hook in self.notice_hooks for text in notice_hook(unit))
+                if unit.kind != "undo"
+                else ()
+            )
+            entry_id = unit.journal_entry_id or unit.write_journal()
+            if not self._commit(session, operation, number):
+                return
+        if live is not None:
+            live.recover_deleted_wal(self.engine)
+            self._idle_tasks.notify_write()
+        self.has_written = True
+        self._seen_entry_ids.add(entry_id)
+        if unit.merges_with_open_editors:
+            own_entry_ids.add(entry_id)
+        self.changes.publish(
+            Changes(
+                entry_id=entry_id,
+                message=unit.message,
+                values=unit.values,
+                tables=unit.touched,
+                workstation=unit.workstation,
+                kind=unit.kind,
+                is_undoable=unit.is_undoable,
+                operation=operation.number,
+                is_typing=unit.is_typing,
+                notices=notices,
+            )
+        )
+
+    @contextmanager
+    def _translate_errors(self) -> Iterator[None]:
+        """Translate database errors. In an altered file no value is reliable, so report any error as damage."""
+        try:
+            with translating_database_errors(self.target):
+                yield
+        except (SecretariatError, OperationCancelledError):
+            raise
+        except Exception as error:
+            if not self.is_altered:
+                raise
+            raise DamagedFileError(DAMAGED_FILE_MESSAGE, name=Path(self.target).name) from error
+
+    def _commit(self, session: Session, operation: Operation, number: str) -> bool:
+        """Commit, and look for the action in the journal if the connection drops.
+
+        Returns False if the outcome is unknown.
+        """
+        try:
+            session.commit()
+        except IntegrityError as error:
+            raise UndoDependencyError from error  # after a replay, SQLite checks foreign keys only at commit
+        except DBAPIError as error:
+            fault = translate_database_error(error, self.target) if self.is_server else None
+            if fault is None:
+                raise
+            session.invalidate()
+            try:
+                if not self._is_journaled(number):
+                    raise fault from error
+            except InfrastructureError as unreachable:
+                if unreachable is fault or not operation.mark_step_uncertain(fault):
+                    raise
+                return False
+        return True
+
+    def _is_journaled(self, number: str) -> bool:
+        """Return whether a step of an operation is in the journal."""
+        with self.read() as unit:
+            entry_id = unit.session.scalar(select(journal_entry.c.id).where(journal_entry.c.operation == number))
+            return entry_id is not None
+
+    def has_recorded(self, operation: Operation) -> bool:
+        """Return whether the operation has committed its first step, in any run of the program."""
+        return self._is_journaled(operation.first_step)
+
+    def make_history_permanent(self) -> None:
+        """Mark all existing journal entries as not undoable."""
+        with translating_database_errors(self.target), Session(self._write_engine) as session:
+            session.execute(update(journal_entry).values(is_undoable=False))
+            session.commit()
+
+    def poll(self) -> list[Changes]:
+        """Publish and return the changes committed by other workstations and programs since the last poll."""
+        from secretariat.db.change_polling import POLL_OVERLAP, load_changes_since
+
+        with self.read() as unit:
+            new_changes, self._last_seen = load_changes_since(unit.session, self._last_seen, self._seen_entry_ids)
+        for changes in new_changes:
+            self._seen_entry_ids.add(changes.entry_id)
+            self.changes.publish(changes)
+        # Update in place, because the mail thread adds to this set concurrently.
+        self._seen_entry_ids -= {
+            entry_id for entry_id in tuple(self._seen_entry_ids) if entry_id <= self._last_seen - 2 * POLL_OVERLAP
+        }
+        return new_changes
+
+    def run_when_idle(self, seconds: float, task: Callable[[], object]) -> None:
+        """Run a task in a background thread whenever nothing has been written for ``seconds``."""
+        self._idle_tasks.add(seconds, task)
+
+    def check_integrity(self) -> str:
+        """Check the database and return ``ok``, ``altered`` (checksum mismatch) or the problem found.
+
+        Always returns ``ok`` on a server.
+        """
+        with self.read() as unit:
+            if self.is_server:
+                return "ok"
+            connection = unit.session.connection()
+            result = connection.exec_driver_sql("PRAGMA integrity_check(1)").scalar_one()
+            if result == "ok" and connection.exec_driver_sql("PRAGMA foreign_key_check").first() is not None:
+                result = "foreign keys"
+            if result == "ok" and self.is_altered:
+                result = "altered"
+            return str(result)
+
+    def check_file_exists(self) -> None:
+        """Raise an error if the database file was moved or deleted."""
+        if self._live_file is not None and not os.path.exists(self._live_file.file):
+            self._live_file.check_same_file()
+
+    def _checkpoint_wal(self) -> None:
+        """Move the write-ahead log into the main file, so that a copy of the file is complete."""
+        if self._live_file is not None:
+            self._live_file.check_same_file()
+            self._live_file.recover_deleted_wal(self.engine)
+            with raw_connection(self._live_file.file, mode="rw") as connection:
+                connection.execute("PRAGMA wal_checkpoint(FULL)")
+
+    def _write_checksum(self) -> None:
+        if self._live_file is not None:
+            self._live_file.check_same_file()
+            self._live_file.recover_deleted_wal(self.engine)
+            write_checksum(self._live_file.file)
+
+    def stop_background_checkpoints(self) -> None:
+        """Stop the idle-time checkpoint thread. ``close()`` performs the last checkpoint itself."""
+        self._idle_tasks.stop()
+
+    def close(self) -> None:
+        """Close the database, write its checksum and empty the WAL, so that a copied file is complete."""
+        self.stop_background_checkpoints()
+        self.engine.dispose()
+        if self._live_file is not None and os.path.exists(self._live_file.file) and not self._live_file.is_replaced():
+            try:
+                write_checksum(self._live_file.file)
+                connection = sqlite3.connect(self._live_file.file, timeout=1)
+                try:
+                    connection.execute("PRAGMA wal_checkpoint(TRUNCATE)")
+                finally:
+                    connection.close()
+            except sqlite3.Error:
+                return  # another window still writes: it will empty the log when it closes
+
+
+def _detect_alteration(file: Path) -> bool:
+    """Return whether the file was altered outside this program. Raises an error if it is damaged."""
+    try:
+        condition = verify_checksum(file)
+    except sqlite3.Error as error:
+        raise translate_access_error(error, file.name) or DamagedFileError(
+            DAMAGED_FILE_MESSAGE, name=file.name
+        ) from error
+    if condition is ChecksumStatus.UNCHANGED:
+        return False
+    if file.stat().st_size < _CHECK_WHOLE_FILE_BELOW and not passes_integrity_check(file):
+        raise DamagedFileError(DAMAGED_FILE_MESSAGE, name=file.name)
+    return condition is ChecksumStatus.ALTERED

@@ -1,0 +1,303 @@
+"""Undo and redo a journal entry by replaying its row changes, unless a later action depends on them."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any
+
+from sqlalchemy import Table, delete, insert, select, text, update
+from sqlalchemy.exc import IntegrityError
+from sqlalchemy.orm import Session, aliased
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.db.bulk_insert import columns_to_json_rows
+from secretariat.db.change_journal import (
+    RowChange,
+    counter,
+    from_journal_value,
+    journal_change,
+    journal_entry,
+    load_row_changes,
+)
+from secretariat.db.errors import UndoConflictError, UndoDependencyError
+from secretariat.db.model_base import Base
+from secretariat.db.store import Store
+from secretariat.db.unit_of_work import WriteUnit
+
+UndoHandler = Callable[[WriteUnit, Mapping[str, Any]], None]
+ReplayGuard = Callable[[WriteUnit, Sequence[RowChange]], None]
+# The rows of deleted blocks, by table and first id.
+DeletedBlocks = dict[tuple[str, int], Any]
+
+_CHANGED_SINCE = N_("This action can no longer be undone: what it touched was changed since. First undo “{later}”.")
+_KEPT_BY_UNDONE_ACTION = N_(
+    "This action can no longer be undone: “{later}” was undone, but keeps its number and what this action created."
+)
+
+
+class NothingToUndoError(UserError):
+    """Raised when there is no action that can be undone or redone."""
+
+
+class UndoLog:
+    """Undo this workstation's actions in reverse order, or any action whose rows are unchanged since."""
+
+    def __init__(self, store: Store) -> None:
+        self._store = store
+        self._handlers: dict[str, UndoHandler] = {}
+        self._guards: list[ReplayGuard] = []
+
+    def register(self, name: str, handler: UndoHandler) -> None:
+        """Register the handler that undoes actions marked with ``set_undo_handler(name)`` by a counter-entry."""
+        self._handlers[name] = handler
+
+    def add_guard(self, guard: ReplayGuard) -> None:
+        """Register a function that inspects row changes before a replay and may raise ``UserError``."""
+        self._guards.append(guard)
+
+    def _replay(
+        self,
+        unit: WriteUnit,
+        changes: Sequence[RowChange],
+        *,
+        backwards: bool,
+        deleted_blocks: DeletedBlocks | None = None,
+    ) -> None:
+        for guard in self._guards:
+            guard(unit, changes)
+        _replay(
+            unit, reversed(changes) if backwards else iter(changes), backwards=backwards, deleted_blocks=deleted_blocks
+        )
+
+    def next_undo(self) -> int | None:
+        """Return the id of the journal entry that Ctrl+Z would undo, or None."""
+        entry = journal_entry
+        query = (
+            select(entry.c.id, entry.c.is_undoable)
+            .where(entry.c.seat == self._store.workstation, entry.c.kind == "do", entry.c.undone_by.is_(None))
+            .order_by(entry.c.id.desc())
+            .limit(1)
+        )
+        with self._store.read() as unit:
+            row = unit.session.execute(query).first()
+        return row.id if row is not None and row.is_undoable else None
+
+    def next_redo(self) -> int | None:
+        """Return the id of the last undone entry, or None if this workstation has acted since."""
+        entry = journal_entry
+        same_workstation = entry.c.seat == self._store.workstation
+        with self._store.read() as unit:
+            row = unit.session.execute(
+                select(entry.c.id, entry.c.undone_by, entry.c.is_undoable)
+                .where(same_workstation, entry.c.undone_by.is_not(None))
+                .order_by(entry.c.undone_by.desc())
+                .limit(1)
+            ).first()
+            if row is None or not row.is_undoable:
+                return None
+            later = unit.session.scalar(
+                select(entry.c.id).where(same_workstation, entry.c.kind == "do", entry.c.id > row.undone_by).limit(1)
+            )
+        return None if later is not None else int(row.id)
+
+    def undo(self, entry_id: int | None = None) -> str:
+        """Undo a journal entry (by default this workstation's last) and return its label.
+
+        Raises ``UserError`` if it cannot be undone or a later action depends on it.
+        """
+        target_id = entry_id or self.next_undo()
+        if target_id is None:
+            raise NothingToUndoError(N_("There is nothing to undo."))
+        with self._store.write("") as unit:
+            row = _load_entry(unit.session, target_id)
+            if row.undone_by is not None or row.kind != "do":
+                raise NothingToUndoError(N_("This action has been undone already."))
+            if not row.is_undoable:
+                raise NothingToUndoError(N_("This action cannot be undone."))
+            unit.kind, unit.undoes = "undo", target_id
+            unit.message, unit.values = row.message, json.loads(row.message_values)
+            if row.counter:
+                name, values = json.loads(row.counter)
+                self._handlers[name](unit, values)
+            else:
+                _check_no_later_changes(unit.session, target_id, after=target_id)
+                self._replay(unit, load_row_changes(unit.session, target_id), backwards=True)
+            _set_undone(unit, target_id, undone=True)
+            return _(unit.message, **unit.values)
+
+    def redo(self) -> str:
+        """Redo the last undone journal entry and return its label."""
+        target_id = self.next_redo()
+        if target_id is None:
+            raise NothingToUndoError(N_("There is nothing to redo."))
+        with self._store.write("") as unit:
+            row = _load_entry(unit.session, target_id)
+            unit.kind, unit.undoes = "redo", target_id
+            unit.message, unit.values = row.message, json.loads(row.message_values)
+            _check_no_later_changes(unit.session, target_id, after=row.undone_by)
+            if row.counter:
+                self._replay(unit, load_row_changes(unit.session, row.undone_by), backwards=True)
+            else:
+                undo_changes = load_row_changes(unit.session, row.undone_by)
+                deleted_blocks = {
+                    (change.table, change.first_id): change.before
+                    for change in undo_changes
+                    if change.operation == "block"
+                }
+                self._replay(
+                    unit, load_row_changes(unit.session, target_id), backwards=False, deleted_blocks=deleted_blocks
+                )
+            _set_undone(unit, target_id, undone=False)
+            return _(unit.message, **unit.values)
+
+
+def _load_entry(session: Session, entry_id: int) -> Any:
+    row = session.execute(select(journal_entry).where(journal_entry.c.id == entry_id)).first()
+    if row is None:
+        raise NothingToUndoError(N_("This action is not in the history of this file."))
+    return row
+
+
+def _set_undone(unit: WriteUnit, entry_id: int, *, undone: bool) -> None:
+    """Mark an entry as undone or redone. The unit is journaled first, so that the entry can refer to it."""
+    new_entry_id = unit.write_journal()
+    unit.session.execute(
+        update(journal_entry).where(journal_entry.c.id == entry_id).values(undone_by=new_entry_id if undone else None)
+    )
+    unit.journal_entry_id = new_entry_id
+
+
+def _check_no_later_changes(session: Session, entry_id: int, *, after: int) -> None:
+    own_change, later_change = aliased(journal_change), aliased(journal_change)
+    later = (
+        select(journal_entry.c.message, journal_entry.c.message_values)
+        .join(later_change, later_change.c.entry_id == journal_entry.c.id)
+        .join(
+            own_change,
+            (own_change.c.table_name == later_change.c.table_name)
+            & (own_change.c.first_id <= later_change.c.last_id)
+            & (own_change.c.last_id >= later_change.c.first_id),
+        )
+        .where(
+            own_change.c.entry_id == entry_id,
+            journal_entry.c.id > after,
+            journal_entry.c.kind == "do",
+            journal_entry.c.undone_by.is_(None),
+        )
+        .order_by(journal_entry.c.id.desc())
+        .limit(1)
+    )
+    if (row := session.execute(later).first()) is not None:
+        raise UndoConflictError(_CHANGED_SINCE, later=_(row.message, **json.loads(row.message_values)))
+
+
+def _check_no_orphans(session: Session) -> None:
+    """Raise ``UserError`` if a row lost its parent, naming the action that created the row."""
+    orphan = session.execute(text("PRAGMA foreign_key_check")).first()
+    if orphan is None:
+        return
+    entry, change = journal_entry, journal_change
+    query = (
+        select(entry.c.message, entry.c.message_values, entry.c.undone_by)
+        .join(change, change.c.entry_id == entry.c.id)
+        .where(change.c.table_name == orphan[0], change.c.first_id <= orphan[1], change.c.last_id >= orphan[1])
+        .order_by(entry.c.id)
+    )
+    if (row := session.execute(query).first()) is None:
+        raise UndoDependencyError
+    sentence = _CHANGED_SINCE if row.undone_by is None else _KEPT_BY_UNDONE_ACTION
+    raise UndoDependencyError(sentence, later=_(row.message, **json.loads(row.message_values)))
+
+
+def _replay(unit: WriteUnit, changes: Any, *, backwards: bool, deleted_blocks: DeletedBlocks | None = None) -> None:
+    session = unit.session
+    is_file = session.get_bind().dialect.name == "sqlite"
+    if is_file:
+        session.execute(text("PRAGMA defer_foreign_keys=ON"))
+    try:
+        for change in changes:
+            unit.row_changes.append(_replay_change(session, change, backwards, deleted_blocks or {}))
+        session.flush()
+        if is_file and backwards:
+            _check_no_orphans(session)
+    except IntegrityError as error:
+        raise UndoDependencyError from error
+
+
+def _replay_change(session: Session, change: RowChange, backwards: bool, deleted_blocks: DeletedBlocks) -> RowChange:
+    table = Base.metadata.tables[change.table]
+    if change.operation == "count":
+        return _replay_counter(session, change, backwards)
+    if change.operation == "update":
+        return _replay_update(session, table, change, backwards)
+    if change.operation == "block":
+        return (
+            _delete_block(session, table, change)
+            if backwards
+            else _reinsert_block(session, table, change, deleted_blocks)
+        )
+    must_insert = (change.operation == "delete") == backwards
+    row = change.before if change.operation == "delete" else change.after
+    if must_insert:
+        values = {name: from_journal_value(table.c[name], value) for name, value in row.items() if name in table.c}
+        session.execute(insert(table).values(**values))
+        return RowChange(change.table, change.first_id, change.first_id, "insert", after=row)
+    _check_one_row(session.execute(delete(table).where(table.c.id == change.first_id)))
+    return RowChange(change.table, change.first_id, change.first_id, "delete", before=row)
+
+
+def _replay_update(session: Session, table: Table, change: RowChange, backwards: bool) -> RowChange:
+    before, after = (change.after, change.before) if backwards else (change.before, change.after)
+    values = {name: from_journal_value(table.c[name], value) for name, value in after.items() if name in table.c}
+    values["version"] = table.c.version + 1
+    _check_one_row(session.execute(update(table).where(table.c.id == change.first_id).values(**values)))
+    return RowChange(change.table, change.first_id, change.last_id, "update", before, after)
+
+
+def _replay_counter(session: Session, change: RowChange, backwards: bool) -> RowChange:
+    """Release the numbers of a series, or reserve them again, unless later numbers were taken."""
+    before, after = (change.after, change.before) if backwards else (change.before, change.after)
+    is_unchanged = (counter.c.series == after["series"]) & (counter.c.next == before["next"])
+    session.execute(update(counter).where(is_unchanged).values(next=after["next"]))
+    return RowChange(change.table, change.first_id, change.last_id, "count", before, after)
+
+
+def _delete_block(session: Session, table: Table, change: RowChange) -> RowChange:
+    """Delete bulk-inserted rows, and return a change that keeps their values for redo."""
+    of_block = table.c.id.between(change.first_id, change.last_id)
+    records = session.execute(select(table).where(of_block).order_by(table.c.id)).all()
+    if len(records) != change.last_id - change.first_id + 1:
+        raise _build_missing_record_error()
+    rows = columns_to_json_rows([list(values) for values in zip(*records, strict=True)])
+    session.execute(delete(table).where(of_block))
+    before = {"columns": [column.name for column in table.columns], "rows": rows}
+    return RowChange(change.table, change.first_id, change.last_id, "block", before=before)
+
+
+def _reinsert_block(session: Session, table: Table, change: RowChange, deleted_blocks: DeletedBlocks) -> RowChange:
+    """Insert a block of rows again from the values saved by the undo entry."""
+    if (change.table, change.first_id) not in deleted_blocks:
+        raise _build_missing_record_error()
+    before = deleted_blocks[change.table, change.first_id]
+    columns = before["columns"]
+    rows = [
+        {
+            name: from_journal_value(table.c[name], value)
+            for name, value in zip(columns, row, strict=True)
+            if name in table.c
+        }
+        for row in before["rows"]
+    ]
+    session.execute(insert(table), rows)
+    return RowChange(change.table, change.first_id, change.last_id, "block")
+
+
+def _check_one_row(result: Any) -> None:
+    if result.rowcount != 1:
+        raise _build_missing_record_error()
+
+
+def _build_missing_record_error() -> UndoConflictError:
+    return UndoConflictError(N_("This action can no longer be undone: one of its records no longer exists."))

@@ -1,0 +1,358 @@
+"""Define units of work: a short read, or one action that is journaled and committed atomically."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Container, Mapping, Sequence
+from datetime import datetime
+from importlib import import_module
+from typing import Any, TypeVar
+from zlib import crc32
+
+from sqlalchemy import Table, event, insert, inspect, text, update
+from sqlalchemy.exc import IntegrityError
+from sqlalchemy.orm import Mapper, Session, object_session
+
+from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.i18n import N_
+from secretariat.db.bulk_insert import Columns, fill_missing_columns, insert_columns, iter_id_ranges, rows_to_columns
+from secretariat.db.change_journal import (
+    RowChange,
+    collect_changed_ids,
+    counter,
+    journal_change,
+    journal_entry,
+    pack_row_values,
+    to_journal_value,
+)
+from secretariat.db.errors import UndoDependencyError
+from secretariat.db.model_base import Record
+from secretariat.db.undo_coalescing import coalesce_with_last_entry
+from secretariat.db.version_conflicts import load_own_changes_since
+
+R = TypeVar("R", bound=Record)
+_BLOCK_SIZE = 5_000
+_STILL_REFERENCED = N_("This cannot be removed: something that was recorded belongs to it. Remove that first.")
+_INSERT_ENTRY, _INSERT_CHANGE = insert(journal_entry), insert(journal_change)
+
+
+class ReadUnit:
+    """Read one consistent snapshot of the database, without committing anything."""
+
+    def __init__(self, session: Session) -> None:
+        self.session = session
+
+    def get(self, kind: type[R], row_id: int) -> R:
+        """Return the record with this id. Raises an error if it no longer exists."""
+        row = self.session.get(kind, row_id)
+        if row is None:
+            raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
+        return row
+
+
+class WriteUnit(ReadUnit):
+    """Group the changes of one user action, which are journaled and committed together or not at all."""
+
+    def __init__(
+        self,
+        session: Session,
+        *,
+        now: datetime,
+        actor: str,
+        workstation: str,
+        own_entry_ids: Container[int] = frozenset(),
+    ) -> None:
+        super().__init__(session)
+        self._own_entry_ids = own_entry_ids
+        self._interim_values: dict[Record, dict[str, tuple[Any, Any]]] = {}
+        self.now = now
+        self.actor = actor
+        self.workstation = workstation
+        self.message = ""
+        self.values: Mapping[str, Any] = {}
+        self.kind = "do"
+        self.undoes: int | None = None
+        self.is_undoable = True
+        self.is_typing = False
+        self.merges_with_open_editors = True  # if False, this window's editors get a version conflict
+        self.counter: tuple[str, Mapping[str, Any]] | None = None
+        self.row_changes: list[RowChange] = []
+        self.journal_entry_id: int | None = None
+        self.operation: str | None = None
+        session.info["unit"] = self
+
+    def label(self, message: str, **values: object) -> None:
+        """Set the action's label for the notice and the journal (an ``N_`` message and plain values)."""
+        self.message = message
+        self.values = {name: to_journal_value(value) for name, value in values.items()}
+
+    def mark_table_changed(self, kind: type[Record]) -> None:
+        """Make screens and other workstations reload a table that was written without journaling."""
+        self.row_changes.append(RowChange(kind.__tablename__, 0, 0, "block"))
+
+    def coalesce_autosave(self) -> None:
+        """Merge this autosave with the previous one, so that continuous typing is one undo step.
+
+        Call it last in the action. The journal then holds the text only once.
+        """
+        self.is_typing = True
+        self.session.flush()
+        if len(self.row_changes) == 1:
+            coalesce_with_last_entry(
+                self.session, self.row_changes[0], message=self.message, workstation=self.workstation, now=self.now
+            )
+
+    def set_undo_handler(self, name: str, **values: object) -> None:
+        """Make undo call the registered handler ``name`` with ``values`` instead of replaying row changes."""
+        self.counter = (name, {key: to_journal_value(value) for key, value in values.items()})
+
+    def load(self, kind: type[R], row_id: int, version: int | None = None) -> R:
+        """Load a record to modify, raising a conflict error if another user changed it since ``version``.
+
+        Changes made by this window are not conflicts.
+        """
+        row = self.get(kind, row_id)
+        if version is not None and row.version != version:
+            load_own_changes_since(self.session, row, version, self._own_entry_ids)
+        return row
+
+    def edit(self, kind: type[R], row_id: int, version: int | None = None) -> R:
+        """Load a record like :meth:`load`, for an editor that writes back all of its fields.
+
+        A field written back unchanged keeps any value that this window stored in the meantime.
+        """
+        row = self.get(kind, row_id)
+        if version is not None and row.version != version:
+            original_values = load_own_changes_since(self.session, row, version, self._own_entry_ids)
+            keys = inspect(type(row)).get_property_by_column
+            names = {
+                name: keys(column).key
+                for name, column in type(row).__table__.columns.items()
+                if name in original_values
+            }
+            self._interim_values[row] = {key: (original_values[name], getattr(row, key)) for name, key in names.items()}
+        return row
+
+    def restore_interim_values(self, row: Record) -> None:
+        """Restore this window's newer values in the fields that an editor wrote back unchanged.
+
+        Called before a row is updated; see :meth:`edit`.
+        """
+        for key, (original, current) in self._interim_values.get(row, {}).items():
+            if to_journal_value(getattr(row, key)) == original:
+                setattr(row, key, current)
+
+    def add(self, row: R) -> R:
+        """Insert a row and give it its id."""
+        self.session.add(row)
+        self.session.flush()
+        return row
+
+    def save(self, kind: type[R], row_id: int | None, request: Any, **extra_values: Any) -> R:
+        """Copy a request's fields and ``extra_values`` to a record, which is created if ``row_id`` is None."""
+        row = kind() if row_id is None else self.edit(kind, row_id, request.version)
+        for name, value in (kind.column_values(request) | extra_values).items():
+            setattr(row, name, value)
+        return self.add(row)
+
+    def delete(self, row: Record, *, while_used: UserError | None = None) -> None:
+        """Delete a record. Raises ``while_used``, or a default ``UserError``, if it is still referenced."""
+        self.session.delete(row)
+        try:
+            self.session.flush()
+        except IntegrityError as error:
+            raise while_used or UndoDependencyError(_STILL_REFERENCED) from error
+
+    def touch(self, row: Record) -> None:
+        """Mark a record as changed because its child rows (payments, lines) changed.
+
+        Increments its version, makes screens reload it, and blocks the undo of older actions on it.
+        """
+        self.session.flush()
+        table: Table = type(row).__table__  # type: ignore[assignment]
+        self.session.execute(update(table).where(table.c.id == row.id).values(version=table.c.version + 1))
+        self.session.refresh(row, ["version"])
+        self.row_changes.append(RowChange(row.__tablename__, row.id, row.id, "update", {}, {}))
+
+    def find_changed_rows(self, kind: type[Record], *columns: str) -> dict[int, tuple[Any, Any]]:
+        """Return {id: (values before, values after)} for the rows where this action wrote any of ``columns``."""
+        values_by_id: dict[int, tuple[Any, Any]] = {}
+        for change in self.row_changes:
+            is_written = change.table == kind.__tablename__ and change.operation in ("insert", "update")
+            if is_written and not set(columns).isdisjoint(change.after):
+                before, after = values_by_id.get(change.first_id, ({}, {}))
+                values_by_id[change.first_id] = ({**(change.before or {}), **before}, {**after, **change.after})
+        return values_by_id
+
+    def find_deleted_rows(self, kind: type[Record]) -> list[RowChange]:
+        """Return the row changes by which this action deleted records of a model."""
+        return [
+            change for change in self.row_changes if change.table == kind.__tablename__ and change.operation == "delete"
+        ]
+
+    def take_number(self, series: str, start: int = 1) -> int:
+        """Allocate the next number of a gapless series. Undo does not release it."""
+        dialect = import_module(f"sqlalchemy.dialects.{self.session.get_bind().dialect.name}")
+        statement = (
+            dialect.insert(counter)
+            .values(series=series, next=start + 1)
+            .on_conflict_do_update(index_elements=["series"], set_={"next": counter.c.next + 1})
+            .returning(counter.c.next)
+        )
+        return int(self.session.execute(statement).scalar_one()) - 1
+
+    def reserve_numbers(self, series: str, last: int) -> None:
+        """Reserve the numbers of a series up to ``last``.
+
+        Call :meth:`take_number` first, which locks the counter.
+        """
+        self.session.execute(update(counter).where(counter.c.series == series).values(next=last + 1))
+
+    def reserve_undoable_numbers(self, series: str, first: int, last: int) -> None:
+        """Reserve numbers of a series that undo releases again, unless later ones were taken."""
+        self.reserve_numbers(series, last)
+        pseudo_id = crc32(series.encode()) << 30 | last
+        before, after = ({"series": series, "next": number} for number in (first, last + 1))
+        self.row_changes.append(RowChange(counter.name, pseudo_id, pseudo_id, "count", before, after))
+
+    def allocate_ids(self, kind: type[Record], count: int) -> list[int]:
+        """Return ``count`` unused ids for a bulk insert."""
+        if not count:
+            return []
+        table = kind.__tablename__
+        if self.session.get_bind().dialect.name == "postgresql":
+            sequence = f"{table}_id_seq"
+            result = self.session.execute(
+                text("SELECT nextval(CAST(:name AS regclass)) FROM generate_series(1, :n)"),
+                {"name": f'"{sequence}"', "n": count},
+            )
+            return sorted(int(value) for value in result.scalars())
+        last = self.session.execute(
+            text("SELECT seq FROM sqlite_sequence WHERE name = :name"), {"name": table}
+        ).scalar()
+        first = int(last or 0) + 1
+        return list(range(first, first + count))
+
+    def insert_rows(self, kind: type[Record], rows: Sequence[dict[str, Any]]) -> list[int]:
+        """Bulk-insert rows (dicts by column name), journal them in blocks and return their ids.
+
+        Rows that already have ids must be in ascending order, with ids from :meth:`allocate_ids`.
+        """
+        if not rows:
+            return []
+        if "id" not in rows[0]:
+            for id_, row in zip(self.allocate_ids(kind, len(rows)), rows, strict=True):
+                row["id"] = id_
+        table: Table = kind.__table__  # type: ignore[assignment]
+        ids = [row["id"] for row in rows]
+        self._insert(table, rows_to_columns(table, rows), ids)
+        return ids
+
+    def insert_by_column(self, kind: type[Record], columns: Mapping[str, list[Any]]) -> None:
+        """Bulk-insert rows given as one list of values per column, including ``id``.
+
+        Scalar defaults fill the other columns.
+        """
+        if columns["id"]:
+            table: Table = kind.__table__  # type: ignore[assignment]
+            self._insert(table, fill_missing_columns(table, columns), columns["id"])
+
+    def _insert(self, table: Table, columns: Columns, ids: Sequence[int]) -> None:
+        self.session.flush()
+        insert_columns(self.session, table, columns)
+        # No values are journaled: undo reads the rows before deleting them, and saves them for redo.
+        self.row_changes += [
+            RowChange(table.name, first, last, "block") for first, last in iter_id_ranges(ids, _BLOCK_SIZE)
+        ]
+
+    def write_journal(self) -> int:
+        """Write the journal entry and its row changes, and return its id. Call once, before the commit."""
+        result = self.session.execute(
+            _INSERT_ENTRY,
+            {
+                "at": self.now,
+                "actor": self.actor,
+                "seat": self.workstation,
+                "kind": self.kind,
+                "message": self.message,
+                "message_values": json.dumps(self.values, ensure_ascii=False),
+                "is_undoable": self.is_undoable,
+                "counter": json.dumps(self.counter, ensure_ascii=False) if self.counter else None,
+                "undoes": self.undoes,
+                "operation": self.operation,
+            },
+        )
+        entry_id = int(result.inserted_primary_key[0])  # type: ignore[attr-defined]
+        rows = [
+            {
+                "entry_id": entry_id,
+                "table_name": change.table,
+                "first_id": change.first_id,
+                "last_id": change.last_id,
+                "operation": change.operation,
+                "before": pack_row_values(change.before),
+                "after": pack_row_values(change.after),
+            }
+            for change in self.row_changes
+        ]
+        if rows:
+            self.session.execute(_INSERT_CHANGE, rows)
+        return entry_id
+
+    @property
+    def touched(self) -> dict[str, frozenset[int]]:
+        """Return the ids of the rows changed by this action, by table name."""
+        return collect_changed_ids(self.row_changes)
+
+
+def _get_write_unit(target: Record) -> WriteUnit:
+    session = object_session(target)
+    unit = session.info.get("unit") if session is not None else None
+    if unit is None:
+        raise RuntimeError("records are changed inside a write unit only")
+    return unit
+
+
+def _serialize_columns(target: Record) -> dict[str, Any]:
+    mapper = inspect(type(target))
+    return {
+        column.name: to_journal_value(getattr(target, mapper.get_property_by_column(column).key))
+        for column in mapper.columns
+    }
+
+
+@event.listens_for(Record, "after_insert", propagate=True)
+def _on_after_insert(_mapper: Mapper[Any], _connection: object, target: Record) -> None:
+    _get_write_unit(target).row_changes.append(
+        RowChange(target.__tablename__, target.id, target.id, "insert", after=_serialize_columns(target))
+    )
+
+
+@event.listens_for(Record, "before_update", propagate=True)
+def _on_before_update(_mapper: Mapper[Any], _connection: object, target: Record) -> None:
+    _get_write_unit(target).restore_interim_values(target)
+
+
+@event.listens_for(Record, "after_update", propagate=True)
+def _on_after_update(mapper: Mapper[Any], _connection: object, target: Record) -> None:
+    before: dict[str, Any] = {}
+    after: dict[str, Any] = {}
+    state = inspect(target)
+    for column in mapper.columns:
+        if column.name == "version":
+            continue
+        history = state.attrs[mapper.get_property_by_column(column).key].history
+        if history.has_changes():
+            before[column.name] = to_journal_value(history.deleted[0] if history.deleted else None)
+            after[column.name] = to_journal_value(history.added[0] if history.added else None)
+    if after:
+        _get_write_unit(target).row_changes.append(
+            RowChange(target.__tablename__, target.id, target.id, "update", before, after)
+        )
+
+
+@event.listens_for(Record, "after_delete", propagate=True)
+def _on_after_delete(_mapper: Mapper[Any], _connection: object, target: Record) -> None:
+    _get_write_unit(target).row_changes.append(
+        RowChange(target.__tablename__, target.id, target.id, "delete", before=_serialize_columns(target))
+    )

@@ -1,0 +1,149 @@
+"""Copy a database file, and verify the copy against the original before giving it its final name."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import sqlite3
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from uuid import uuid4
+
+from secretariat.core.atomic_write import build_write_error, replace_file
+from secretariat.core.errors import InfrastructureError
+from secretariat.core.i18n import N_
+from secretariat.core.tempfiles import register_temp_path
+from secretariat.db.checksum import (
+    compute_database_checksum,
+    compute_stream_checksum,
+    is_unaltered,
+    mark_altered,
+    mark_copy_standalone,
+    needs_checksum,
+    write_checksum,
+)
+from secretariat.db.engine import create_private_file, passes_integrity_check
+from secretariat.db.errors import WrongFileError, is_corruption_error, translate_access_error
+from secretariat.db.raw_sqlite import has_trigger_or_view, raw_connection
+
+_ALTERED = N_(
+    "“{name}” is damaged, or another program changed it: nothing was copied, and the earlier copies stay. Open it in"
+    " the window to have it repaired."
+)
+_DIFFERENT = N_("The copy “{name}” was not the same when it was read again, and was thrown away. Try another disk.")
+_NOT_WRITTEN = N_(
+    "The copy “{name}” could not be written ({reason}). Check that its disk is still there, or choose another."
+)
+
+
+class DamagedSourceError(InfrastructureError):
+    """Raised when the database to copy is damaged, so that no copy of it is taken for a good one."""
+
+
+def copy_database(source: Path, target: Path, *, is_checked: bool = True) -> None:
+    """Copy a live database atomically; an existing target is replaced only at the end.
+
+    The copy is read back and compared with the original. With ``is_checked``, indexes and foreign keys are verified
+    too, and a damaged original raises ``DamagedSourceError``.
+    """
+    check_different_files(source, target)
+    writes_checksum = is_checked and os.access(source, os.W_OK) and needs_checksum(source)
+    try:
+        _copy_and_verify(source, target, is_checked=is_checked, writes_checksum=writes_checksum)
+    except DamagedSourceError:
+        # The next opening would trust the new checksum. Recheck first, as the target disk may be at fault.
+        with contextlib.suppress(sqlite3.Error, InfrastructureError):
+            if writes_checksum and not passes_integrity_check(source):
+                mark_altered(source)
+        raise
+
+
+def _copy_and_verify(source: Path, target: Path, *, is_checked: bool, writes_checksum: bool) -> None:
+    # Use a unique name, because another window may be writing the same backup.
+    partial = register_temp_path(target.with_name(f"{target.name}.{uuid4().hex}.partial"))
+    try:
+        create_private_file(partial)
+        expected = _copy_snapshot(source, partial, is_checked=is_checked, writes_checksum=writes_checksum)
+        with ThreadPoolExecutor() as executor, partial.open("rb+") as written:
+            is_sound = executor.submit(lambda: not is_checked or _passes_integrity_checks(partial))
+            os.fsync(written.fileno())
+            if expected and expected != compute_stream_checksum(written):
+                raise InfrastructureError(_DIFFERENT, name=target.name)
+        if not is_sound.result():
+            raise DamagedSourceError(_ALTERED, name=source.name)
+        move_database_into_place(partial, target)
+    except OSError as error:
+        raise build_write_error(error, target) from error
+    except sqlite3.Error as error:
+        raise translate_copy_error(error, source, target) from error
+    finally:
+        with contextlib.suppress(OSError):
+            partial.unlink(missing_ok=True)
+
+
+def move_database_into_place(ready: Path, target: Path) -> None:
+    """Rename a finished database file, first removing orphaned journals that SQLite would replay on it."""
+    if not target.exists():
+        for ending in ("-wal", "-shm", "-journal"):
+            Path(f"{target}{ending}").unlink(missing_ok=True)
+    replace_file(ready, target)
+
+
+def _copy_snapshot(source: Path, partial: Path, *, is_checked: bool, writes_checksum: bool) -> int:
+    """Copy a consistent snapshot and return the checksum of its pages, or 0 if there is none.
+
+    When the source's checksum is written now, the same read also produces the copy.
+    """
+    expected = write_checksum(source, copy_to=partial) if writes_checksum else 0
+    if not expected:
+        with raw_connection(source) as origin:
+            origin.isolation_level = None
+            origin.execute("BEGIN")
+            expected = compute_database_checksum(origin, copy_to=partial)
+            if is_checked and not is_unaltered(origin, expected):
+                raise DamagedSourceError(_ALTERED, name=source.name)
+            if not expected:
+                with contextlib.closing(sqlite3.connect(partial)) as copy:
+                    origin.backup(copy)
+                    copy.execute("PRAGMA journal_mode=DELETE")
+                return 0
+    mark_copy_standalone(partial, expected if is_checked else 0)
+    return expected
+
+
+def _passes_integrity_checks(copy: Path) -> bool:
+    """Run the integrity and foreign key checks in parallel, since each reads the whole file."""
+    with ThreadPoolExecutor() as executor:
+        return all(executor.map(lambda check: _passes_pragma(copy, check), ("integrity_check(1)", "foreign_key_check")))
+
+
+def _passes_pragma(copy: Path, check: str) -> bool:
+    with raw_connection(copy) as connection:
+        connection.execute("PRAGMA cache_size=-16384")  # in KiB
+        return connection.execute(f"PRAGMA {check}").fetchone() in (("ok",), None)
+
+
+def is_intact(copy: Path) -> bool:
+    """Return whether a copy passes its checksum and integrity checks. Raises ``sqlite3.Error`` if unreadable."""
+    with raw_connection(copy) as connection:
+        is_unchanged = is_unaltered(connection, compute_database_checksum(connection)) and not has_trigger_or_view(
+            connection
+        )
+    return is_unchanged and _passes_integrity_checks(copy)
+
+
+def check_different_files(source: Path, target: Path) -> None:
+    """Raise ``WrongFileError`` if the source and target are the same file."""
+    if source.resolve() == target.resolve():
+        raise WrongFileError(N_("“{name}” would be written over itself. Choose another name."), name=target.name)
+
+
+def translate_copy_error(error: sqlite3.Error, source: Path, target: Path) -> InfrastructureError:
+    """Convert a SQLite error during a copy to a readable error that names the file at fault."""
+    name = getattr(error, "sqlite_errorname", "")
+    if is_corruption_error(error):
+        return DamagedSourceError(_ALTERED, name=source.name)
+    at_fault = source if name.startswith(("SQLITE_BUSY", "SQLITE_LOCKED")) else target
+    return translate_access_error(error, at_fault.name) or InfrastructureError(
+        _NOT_WRITTEN, name=target.name, reason=str(error)
+    )

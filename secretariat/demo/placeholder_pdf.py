@@ -1,0 +1,18 @@
+"""Generate placeholders for the documents that a real association would attach."""
+
+from __future__ import annotations
+
+from io import BytesIO
+from typing import Any
+
+from secretariat.association.documents import build_letterhead
+from secretariat.pdf.summary_page import Summary, SummarySection, write_summary
+
+
+def build_placeholder_pdf(services: Any, title: str) -> bytes:
+    """Return a one-page PDF that shows the title."""
+    buffer = BytesIO()
+    part = SummarySection(title="Document d’exemple", prose=("Ici se range le vrai document de l’association.",))
+    head = build_letterhead(services.association.detail(), None)
+    write_summary(buffer, Summary(letterhead=head, title=title, notes=(), parts=(part,)))
+    return buffer.getvalue()

@@ -1,1 +1,0 @@
-"""The members as screens, lists and exports show them: joined with dues, meetings and events; only reads."""

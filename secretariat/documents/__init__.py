@@ -1,1 +1,0 @@
-"""PDF papers: dataclasses in, pages out."""

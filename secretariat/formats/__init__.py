@@ -1,0 +1,1 @@
+"""Read and write the file formats and protocols of other programs."""

@@ -1,0 +1,147 @@
+"""Parse bounce reports (RFC 3464) and replies to sent messages.
+
+Incoming mail is untrusted, so it is parsed in the sandbox process (decision 024).
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import date
+from email import message_from_bytes, message_from_string
+from email.errors import MessageError
+from email.header import decode_header, make_header
+from email.message import Message
+from email.parser import BytesHeaderParser
+from email.utils import parseaddr, parsedate_to_datetime
+from io import BytesIO
+
+from secretariat.core.sandbox import WorkerDiedError, run_in_sandbox
+from secretariat.core.text_normalization import collapse_spaces
+
+_TIMEOUT_S = 20
+_MAX_MESSAGE_IDS = 500  # all are looked up in one SQL statement
+_MESSAGE_ID = re.compile(r"<[^<>\s]+@[^<>\s]+>")
+_DAEMON = re.compile(r"mailer-daemon|postmaster", re.IGNORECASE)
+_BOUNCE_HEADER = re.compile(
+    rb"^(Content-Type:\s*multipart/report|From:([^\r\n]|\r?\n[ \t])*(mailer-daemon|postmaster))",
+    re.IGNORECASE | re.MULTILINE,
+)
+_REPLY = re.compile(r"\b[45]\d\d[ -]+(?:[45]\.\d+\.\d+)?[^\r\n]*|#5\.\d+\.\d+")
+_DELAY = re.compile(r"warning (message )?only|be(ing)? retried|will (keep|continue) trying", re.IGNORECASE)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class BounceReport:
+    """Hold the ``Message-ID`` values quoted by a bounce and the remote server's reply."""
+
+    message_ids: tuple[str, ...]
+    reply: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReplyHeaders:
+    """Hold the sender, subject and date of an incoming message."""
+
+    sender: str
+    subject: str
+    on: date | None
+
+
+def parse_reply_headers(messages: Sequence[bytes]) -> list[ReplyHeaders]:
+    """Return the sender, subject and date of each message, in order; blank for an unreadable one."""
+    replies: list[ReplyHeaders] = []
+    while remaining := messages[len(replies) :]:
+        try:
+            results = run_in_sandbox(
+                f"{__name__}:stream_reply_headers",
+                b"".join(remaining),
+                sizes=[*map(len, remaining)],
+                seconds=_TIMEOUT_S,
+            )
+            for sender, subject, on in results:
+                replies.append(ReplyHeaders(sender=sender, subject=subject, on=date.fromisoformat(on) if on else None))
+        except WorkerDiedError:
+            replies.append(ReplyHeaders(sender="", subject="", on=None))
+    return replies[: len(messages)]
+
+
+def stream_reply_headers(content: bytes, *, sizes: list[int]) -> Iterator[tuple[str, str, date | None]]:
+    """Yield (sender, subject, date) for concatenated messages of the given byte sizes.
+
+    Runs in the sandbox process.
+    """
+    stream = BytesIO(content)
+    return (_parse_headers(BytesHeaderParser().parsebytes(stream.read(size))) for size in sizes)
+
+
+def _parse_headers(message: Message) -> tuple[str, str, date | None]:
+    subject = str(message["Subject"] or "")
+    try:
+        subject = str(make_header(decode_header(subject)))
+    except (LookupError, ValueError, MessageError):  # unknown character set
+        subject = collapse_spaces(subject)
+    try:
+        on = parsedate_to_datetime(str(message["Date"])).date()
+    except ValueError:
+        on = None
+    return parseaddr(str(message["From"]))[1], subject, on
+
+
+def may_be_bounce(head: bytes) -> bool:
+    """Return whether a message's sender or content type suggests a bounce report."""
+    return _BOUNCE_HEADER.search(head) is not None
+
+
+def parse_bounce(content: bytes) -> BounceReport | None:
+    """Parse a bounce report; return None for a delay warning or any other message."""
+    with suppress(WorkerDiedError):
+        for message_ids, reply in list(run_in_sandbox(f"{__name__}:stream_bounce", content, seconds=_TIMEOUT_S)):
+            return BounceReport(message_ids=tuple(message_ids), reply=reply)
+    return None
+
+
+def stream_bounce(content: bytes) -> Iterator[tuple[tuple[str, ...], str]]:
+    """Yield (quoted message ids, server reply) if the message is a bounce. Runs in the sandbox process."""
+    message = message_from_bytes(content)
+    fields = [part for part in message.walk() if part.get_content_type() == "message/delivery-status"]
+    if not fields and not _DAEMON.search(str(message["From"])):
+        return
+    quoted = tuple(dict.fromkeys(number for part in message.walk() for number in _find_message_ids(part, message)))
+    report_text = "\n".join(map(str, fields)) if fields else "\n".join(map(_get_plain_text, message.walk()))
+    if fields:
+        has_failed = re.search(r"^Action:\s*failed", report_text, re.IGNORECASE | re.MULTILINE) is not None
+    else:
+        has_failed = _REPLY.search(report_text) is not None and _DELAY.search(report_text) is None
+    if quoted and has_failed:
+        yield quoted[:_MAX_MESSAGE_IDS], _extract_server_reply(report_text)
+
+
+def _find_message_ids(part: Message, report: Message) -> list[str]:
+    """Return the ids of the returned message, whether it is attached whole, as headers or as text."""
+    if part.get_content_type() == "text/rfc822-headers":
+        part = message_from_string(_decode_payload(part))
+    header_names = ("In-Reply-To", "References") if part is report else ("Message-ID", "X-Original-Message-ID")
+    return _MESSAGE_ID.findall(" ".join([*(str(part[name]) for name in header_names), _get_plain_text(part)]))
+
+
+def _get_plain_text(part: Message) -> str:
+    return _decode_payload(part) if part.get_content_type() == "text/plain" else ""
+
+
+def _decode_payload(part: Message) -> str:
+    """Decode a part as UTF-8; status codes and ids are the same in any charset."""
+    content = part.get_payload(decode=True)
+    return content.decode(errors="replace") if isinstance(content, bytes) else ""
+
+
+def _extract_server_reply(report_text: str) -> str:
+    """Return the server's reply, such as « 550 5.1.1 … », or else the report's status code."""
+    status = re.search(r"^Status:\s*([45]\.\d+\.\d+)", report_text, re.IGNORECASE | re.MULTILINE)
+    match = _REPLY.search(
+        re.split(r"^Diagnostic-Code:", report_text, maxsplit=1, flags=re.IGNORECASE | re.MULTILINE)[-1]
+    )
+    answered = match[0].strip() if match else ""
+    return answered if status is None or status[1] in answered else f"{status[1]} {answered}".strip()

@@ -1,0 +1,157 @@
+"""Parse the exports of online voting tools into a table or totals, without interpreting the columns."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator, Sequence
+from itertools import zip_longest
+from typing import Any
+
+from secretariat.core.i18n import N_, _
+from secretariat.formats.csv_reader import stream_delimited
+from secretariat.formats.encoding_detection import decode_text
+from secretariat.formats.header_detection import MAX_PREAMBLE_ROWS, split_header_words
+from secretariat.formats.table_reader import open_raw_rows, read_table
+from secretariat.formats.table_types import Row, UnreadableFileError
+
+_HEADERS = {
+    "LimeSurvey": r"id( de la reponse)?\|(date de soumission|submitdate|date submitted)\|.*|response id\|date subm.*",
+    "Google Forms": r"(horodateur|timestamp)\|.*",
+    "Microsoft Forms": r"id\|(start time|heure de debut)\|.*",
+    "Zoom": r"\|(user name|nom d utilisateur)\|.*",
+    "AG-Vote": r"resolution\|n\|votant\|vote\|.*|n\|resolution\|ouverture\|.*",
+    "Nextcloud Forms": r"[^|]*\|(user display name|nom affiche[^|]*|nom d affichage[^|]*)\|(timestamp|horodatage)\|.*",
+    "Nextcloud Polls": r"text option\|.*",
+    "Loomio": r"id\|poll id\|voter id\|voter name\|.*",
+    "Framaforms": r"(serial|sequentiel|serie)\|sid\|.*",
+    "Tally": r"submission id\|respondent id\|.*",
+    "Decidim": r"[^|]*\|[^|]*\|[^|]*\bip\b[^|]*\|(user status|statut [^|]*utilisateur)\|.*",
+    "Polyas": r"id\|first name\|last name\|email\|voted.*",
+}
+"""Pattern of each tool's normalised header row, with cells joined by bars."""
+_RECORD = re.compile(r'"?(\d{4}-\d\d-\d\d[T ]\d\d:\d\d[\d:.]*Z?)"? "?([^\s"]+)"?')
+_QUESTION_NUMBER = re.compile(r"^\d+\. ")
+_LOOMIO_OPTIONS = "reason_format"
+_BLOCK = 2_000
+
+
+def stream_vote_file(data: bytes, *, file_name: str) -> Iterator[Any]:
+    """Yield the fields of a ``VoteFile``, then its rows in blocks. Runs in the sandbox."""
+    start = data[:200].lstrip(b"\xef\xbb\xbf \r\n\t")
+    fields = (
+        _parse_election_json(data, file_name) if re.match(rb'\{\s*"|\[\s*\[', start) else _parse_table(data, file_name)
+    )
+    rows = fields.pop("rows", [])
+    yield fields
+    for index in range(0, len(rows), _BLOCK):
+        yield [[line, list(cells)] for line, cells in rows[index : index + _BLOCK]]
+
+
+def _parse_table(data: bytes, name: str) -> dict[str, Any]:
+    rows = list(open_raw_rows(data, name)())
+    # the rows were too uneven to detect the comma
+    if rows and len(rows[0].cells) == 1 and rows[0].cells[0].startswith(","):
+        rows = list(stream_delimited(decode_text(data)[0], ",")[0]())
+    records = [_RECORD.fullmatch(" ".join(row.cells).strip()) for row in rows]
+    if rows and all(records):
+        body = [Row(row.line, match.groups()) for row, match in zip(rows, records, strict=True) if match]
+        return _build_table_fields("Belenios", (_("Time"), _("Login")), body)
+    for index, row in enumerate(rows[:MAX_PREAMBLE_ROWS]):
+        folded = "|".join(" ".join(split_header_words(cell)) for cell in row.cells)
+        for tool, pattern in _HEADERS.items():
+            if re.fullmatch(pattern, folded):
+                body = [data_row for data_row in rows[index + 1 :] if data_row.cells != row.cells]
+                return _build_table_fields(tool, _normalize_headers(tool, row.cells, rows[:index]), body)
+    if len(rows) > 1 and len(rows[0].cells) > 2 and not rows[0].cells[0] and not rows[0].cells[-1]:
+        return _parse_framadate(rows)
+    table = read_table(data, file_name=name)
+    warnings = table.warnings if table.has_header else ()
+    return _build_table_fields("", table.headers if table.has_header else (), table.rows) | {"warnings": list(warnings)}
+
+
+def _normalize_headers(tool: str, headers: Sequence[str], above: Sequence[Row]) -> Sequence[str]:
+    """Rewrite headers as « question [answer] » where each answer has its own column."""
+    if tool == "Loomio" and _LOOMIO_OPTIONS in headers and len(above) > 2:
+        title = dict(zip(above[1].cells, above[2].cells, strict=False)).get("title", "")
+        first = headers.index(_LOOMIO_OPTIONS) + 1
+        return [*headers[:first], *(f"{title} [{answer}]" for answer in headers[first:] if answer)]
+    if tool == "Framaforms" and above:
+        groups = [(index, text) for index, text in enumerate(above[-1].cells) if index and text]
+        return [
+            f"{group} [{text}]"
+            if (group := next((group_title for since, group_title in groups[::-1] if since <= index), ""))
+            else text
+            for index, text in enumerate(headers)
+        ]
+    if tool == "Decidim":  # it numbers all its questions, including those that are not resolutions
+        return [_QUESTION_NUMBER.sub("", header) for header in headers]
+    return headers
+
+
+def _parse_framadate(rows: Sequence[Row]) -> dict[str, Any]:
+    """Parse a Framadate export, rejoining unquoted titles that a comma split before a small letter."""
+    width = max(len(row.cells) - (not row.cells[-1]) for row in rows[1:])
+    titles = list(rows[0].cells[1:-1])
+    joined: list[str] = []
+    for title in titles:
+        if joined and title[:1].islower():
+            joined[-1] += f", {title}"
+        else:
+            joined.append(title)
+    is_cut = len(titles) >= width
+    is_mended = is_cut and len(joined) == width - 1
+    headers = [_("Name"), *(joined if is_mended else titles)]
+    return _build_table_fields("Framadate", headers[:width], rows[1:]) | {"is_shifted": is_cut and not is_mended}
+
+
+def _build_table_fields(tool: str, headers: Sequence[str], rows: Sequence[Row]) -> dict[str, Any]:
+    filled = (index for cells in (headers, *(row.cells for row in rows)) for index, cell in enumerate(cells, 1) if cell)
+    positions = range(max(filled, default=0))
+
+    def fit(cells: Sequence[str]) -> tuple[str, ...]:
+        return tuple(cell or "" for _at, cell in zip_longest(positions, cells[: len(positions)]))
+
+    clean_headers = [" ".join(header.split()) for header in fit(headers)]
+    return {"tool": tool, "headers": clean_headers, "rows": [Row(row.line, fit(row.cells)) for row in rows]}
+
+
+def _parse_election_json(data: bytes, name: str) -> dict[str, Any]:
+    """Parse the result file or the question file of Belenios or Helios."""
+    try:
+        parsed = json.loads(data)
+        if isinstance(parsed, dict) and "questions" in parsed:
+            tool = "Helios" if "cast_url" in parsed or "short_name" in parsed else "Belenios"
+            return {"tool": tool, "questions": [_parse_question(question) for question in parsed["questions"]]}
+        results = parsed["result"] if isinstance(parsed, dict) else parsed
+        counted = [
+            [
+                [_parse_count(grade) for grade in entry] if isinstance(entry, list) else _parse_count(entry)
+                for entry in result
+            ]
+            for result in results
+        ]
+        if not counted or any(len(set(map(type, result))) > 1 for result in counted):
+            raise ValueError("no result")
+    except (ValueError, TypeError, KeyError, AttributeError, RecursionError):
+        raise UnreadableFileError(
+            N_("“{file}” holds neither the result of a vote nor its questions: choose another file."), file=name
+        ) from None
+    return {"tool": "Belenios" if isinstance(parsed, dict) else "Helios", "results": counted}
+
+
+def _parse_question(question: dict[str, Any]) -> list[Any]:
+    definition = question.get("value", question)
+    grades = (question.get("extra") or {}).get("grades", ())
+    return [
+        str(definition["question"]),
+        list(map(str, definition["answers"])),
+        bool(definition.get("blank")),
+        list(map(str, grades)),
+    ]
+
+
+def _parse_count(value: object) -> int:
+    if not re.fullmatch(r"[0-9]{1,7}", str(value)):
+        raise ValueError("no count")
+    return int(str(value))

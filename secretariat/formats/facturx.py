@@ -1,0 +1,228 @@
+"""Build the invoice XML of Factur-X 1.09, profile EN 16931 (UN/CEFACT CII D22B).
+
+It follows the French rules BR-FR of the standard XP Z12-012 for services at one VAT rate, in euros.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from xml.etree.ElementTree import Element, indent, tostring
+
+from secretariat.core.i18n import _
+
+_NAMESPACES = {
+    "rsm": "CrossIndustryInvoice",
+    "qdt": "QualifiedDataType",
+    "udt": "UnqualifiedDataType",
+    "ram": "ReusableAggregateBusinessInformationEntity",
+}
+_NOT_IN_XML = re.compile("[\x00-\x1f\ud800-\udfff\ufffe\uffff]")
+_OptionalElement = Element | None
+"""None replaces an empty element, which the standard forbids."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FacturXParty:
+    """Hold the seller or the buyer; ``country`` is a two-letter code."""
+
+    name: str
+    street: str
+    locality: str
+    postcode: str
+    city: str
+    country: str
+    siret: str
+    vat_number: str
+    email: str
+    is_person: bool = False
+
+    @property
+    def siren(self) -> str:
+        """Return the SIREN from the SIRET or the French VAT number; empty without either."""
+        french = re.fullmatch(r"FR\w\w(\d{9})", self.vat_number)
+        return self.siret[:9] or (french[1] if french else "")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class FacturXInvoice:
+    """Hold an invoice, or a credit note that ``cancels`` one (number, date), with amounts of equal sign.
+
+    ``lines`` exclude tax, ``rate`` is a percentage, and ``paid_on`` is the date of the last payment.
+    """
+
+    number: str
+    issued_on: date
+    due_on: date
+    seller: FacturXParty
+    buyer: FacturXParty
+    period: tuple[date, date]
+    lines: tuple[tuple[str, Decimal], ...]
+    rate: Decimal
+    tax: Decimal
+    paid: Decimal = Decimal(0)
+    paid_on: date | None = None
+    iban: str = ""
+    order_reference: str = ""
+    cancels: tuple[str, date] | None = None
+
+    @property
+    def net(self) -> Decimal:
+        return sum((amount for _text, amount in self.lines), Decimal(0))
+
+    @property
+    def left(self) -> Decimal:
+        """Return the amount still due, tax included."""
+        return self.net + self.tax - self.paid
+
+
+def build_facturx_xml(bill: FacturXInvoice) -> bytes:
+    """Build the content of ``factur-x.xml`` in UTF-8; the output is deterministic."""
+    namespaces = {
+        f"xmlns:{key}": f"urn:un:unece:uncefact:data:standard:{name}:100" for key, name in _NAMESPACES.items()
+    }
+    context = _group(
+        "rsm:ExchangedDocumentContext",
+        _group("BusinessProcessSpecifiedDocumentContextParameter", _text("ID", "S1" if bill.left else "S2")),
+        _group("GuidelineSpecifiedDocumentContextParameter", _text("ID", "urn:cen.eu:en16931:2017")),
+    )
+    document = _group(
+        "rsm:ExchangedDocument",
+        _text("ID", bill.number),
+        _text("TypeCode", "381" if bill.cancels else "380"),
+        _day("IssueDateTime", bill.issued_on),
+        *_build_notes(bill),
+    )
+    trade = _group(
+        "rsm:SupplyChainTradeTransaction",
+        *(_build_line_item(rank, text, amount, bill.rate) for rank, (text, amount) in enumerate(bill.lines, start=1)),
+        _group(
+            "ApplicableHeaderTradeAgreement",
+            _build_trade_party("SellerTradeParty", bill.seller),
+            _build_trade_party("BuyerTradeParty", bill.buyer),
+            _group("BuyerOrderReferencedDocument", _text("IssuerAssignedID", bill.order_reference)),
+        ),
+        Element("ram:ApplicableHeaderTradeDelivery"),
+        _build_settlement(bill),
+    )
+    root = Element("rsm:CrossIndustryInvoice", namespaces)
+    root.extend(child for child in (context, document, trade) if child is not None)
+    indent(root)
+    return bytes(tostring(root, encoding="UTF-8", xml_declaration=True))
+
+
+def _build_notes(bill: FacturXInvoice) -> Iterable[_OptionalElement]:
+    """Build the three notes required by BR-FR-05 and, if known, the processing type (BR-FR-20)."""
+    buyer = bill.buyer
+    text_by_code = {
+        "PMT": _("Between professionals, a fixed indemnity of €40 for the costs of recovery is owed when late."),
+        "PMD": _("Between professionals, late penalties are three times the legal rate of interest."),
+        "AAB": _("No discount for early payment."),
+        "BAR": "B2B" if buyer.siren else "B2C" if buyer.is_person else "",
+    }
+    return (
+        _group("IncludedNote", _text("Content", text), _text("SubjectCode", code))
+        for code, text in text_by_code.items()
+        if text
+    )
+
+
+def _build_line_item(rank: int, text: str, amount: Decimal, rate: Decimal) -> _OptionalElement:
+    """Build an invoice line; a deduction has a negative quantity because prices cannot be negative."""
+    price = _group("NetPriceProductTradePrice", _amount("ChargeAmount", abs(amount)))
+    tax = (_text("TypeCode", "VAT"), _text("CategoryCode", "S"), _amount("RateApplicablePercent", rate))
+    total = _group("SpecifiedTradeSettlementLineMonetarySummation", _amount("LineTotalAmount", amount))
+    return _group(
+        "IncludedSupplyChainTradeLineItem",
+        _group("AssociatedDocumentLineDocument", _text("LineID", str(rank))),
+        _group("SpecifiedTradeProduct", _text("Name", text)),
+        _group("SpecifiedLineTradeAgreement", price),
+        _group("SpecifiedLineTradeDelivery", _text("BilledQuantity", "-1" if amount < 0 else "1", unitCode="C62")),
+        _group("SpecifiedLineTradeSettlement", _group("ApplicableTradeTax", *tax), total),
+    )
+
+
+def _build_trade_party(name: str, trader: FacturXParty) -> _OptionalElement:
+    """Build a party, with its SIREN as electronic address (BR-FR-12), or else its e-mail."""
+    siren = trader.siren
+    first, second = (trader.street, trader.locality) if trader.street else (trader.locality, "")
+    electronic_address = _text("URIID", siren or trader.email, schemeID="0225" if siren else "EM")
+    return _group(
+        name,
+        _text("GlobalID", trader.siret, schemeID="0009"),
+        _text("Name", trader.name),
+        _group("SpecifiedLegalOrganization", _text("ID", siren, schemeID="0002")),
+        _group(
+            "PostalTradeAddress",
+            _text("PostcodeCode", trader.postcode),
+            _text("LineOne", first),
+            _text("LineTwo", second),
+            _text("CityName", trader.city),
+            _text("CountryID", trader.country),
+        ),
+        _group("URIUniversalCommunication", electronic_address),
+        _group("SpecifiedTaxRegistration", _text("ID", trader.vat_number, schemeID="VA")),
+    )
+
+
+def _build_settlement(bill: FacturXInvoice) -> _OptionalElement:
+    """Build the settlement; a paid invoice is due on its payment date (BR-FR-CO-09)."""
+    account = _group("PayeePartyCreditorFinancialAccount", _text("IBANID", bill.iban))
+    means = _group("SpecifiedTradeSettlementPaymentMeans", _text("TypeCode", "30"), account) if bill.iban else None
+    due_on, earlier = bill.due_on if bill.left else bill.paid_on or bill.due_on, list[_OptionalElement]()
+    if bill.cancels:
+        number, day = bill.cancels
+        earlier = [_text("IssuerAssignedID", number), _day("FormattedIssueDateTime", day, "qdt")]
+    return _group(
+        "ApplicableHeaderTradeSettlement",
+        _text("PaymentReference", bill.number),
+        _text("InvoiceCurrencyCode", "EUR"),
+        means,
+        _group(
+            "ApplicableTradeTax",
+            _amount("CalculatedAmount", bill.tax),
+            _text("TypeCode", "VAT"),
+            _amount("BasisAmount", bill.net),
+            _text("CategoryCode", "S"),
+            _amount("RateApplicablePercent", bill.rate),
+        ),
+        _group("BillingSpecifiedPeriod", _day("StartDateTime", bill.period[0]), _day("EndDateTime", bill.period[1])),
+        _group("SpecifiedTradePaymentTerms", _day("DueDateDateTime", due_on)),
+        _group(
+            "SpecifiedTradeSettlementHeaderMonetarySummation",
+            _amount("LineTotalAmount", bill.net),
+            _amount("TaxBasisTotalAmount", bill.net),
+            _amount("TaxTotalAmount", bill.tax, currencyID="EUR"),
+            _amount("GrandTotalAmount", bill.net + bill.tax),
+            _amount("TotalPrepaidAmount", bill.paid),
+            _amount("DuePayableAmount", bill.left),
+        ),
+        _group("InvoiceReferencedDocument", *earlier),
+    )
+
+
+def _qualify_tag(name: str) -> str:
+    return name if ":" in name else f"ram:{name}"
+
+
+def _group(name: str, *children: _OptionalElement) -> _OptionalElement:
+    element = Element(_qualify_tag(name))
+    element.extend(child for child in children if child is not None)
+    return element if len(element) else None
+
+
+def _text(name: str, text: str, **attributes: str) -> _OptionalElement:
+    element = Element(_qualify_tag(name), attributes)
+    element.text = _NOT_IN_XML.sub(" ", text).strip()
+    return element if element.text else None
+
+
+def _amount(name: str, amount: Decimal, **attributes: str) -> _OptionalElement:
+    return _text(name, f"{amount:.2f}", **attributes)
+
+
+def _day(name: str, day: date, namespace: str = "udt") -> _OptionalElement:
+    return _group(name, _text(f"{namespace}:DateTimeString", f"{day:%Y%m%d}", format="102"))

@@ -1,0 +1,178 @@
+"""Read tables, statements and vote files of other programs in the sandbox process.
+
+No other code may parse such a file, not even its first bytes.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import logging
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+from secretariat.core.errors import UserError
+from secretariat.core.gc_control import pause_gc
+from secretariat.core.i18n import N_
+from secretariat.core.progress import Progress
+from secretariat.core.sandbox import WorkerDiedError, run_in_sandbox
+from secretariat.formats.large_csv_reader import LARGE_FILE_BYTES, collect_rows, read_large_csv
+from secretariat.formats.statements.statement_types import (
+    StatementFile,
+    StatementLine,
+    StatementQuestion,
+    StatementSection,
+    parse_optional_iso_date,
+)
+from secretariat.formats.table_types import ParsedTable, Row, UnreadableFileError, VoteFile, VoteFileQuestion
+from secretariat.formats.vcards import VCard, vcard_from_dict
+
+_STATEMENT_TIMEOUT_S = 1_200
+_log = logging.getLogger(__name__)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ParsedListFile:
+    """Hold a file's table or contact cards; ``digest`` is the SHA-256 of its bytes."""
+
+    digest: str
+    table: ParsedTable | None = None
+    cards: tuple[VCard, ...] = ()
+
+
+def open_list_file(
+    source: Path | bytes, *, file_name: str = "", progress: Progress | None = None, **options: Any
+) -> ParsedListFile:
+    """Read a table or contact cards in any supported format, in the sandbox process.
+
+    ``options`` are those of ``read_table``, or ``takes_cards``. Raises ``UnreadableFileError``, or another error if
+    reading fails or the user cancels.
+    """
+    from secretariat.formats.table_reader import FILE_LIMIT, read_import_file
+
+    name = file_name or (source.name if isinstance(source, Path) else "")
+    if isinstance(source, Path) and LARGE_FILE_BYTES < (size := _get_file_size(source)) <= FILE_LIMIT:
+        large_table = read_large_csv(source, size, progress, file_name=name, **options)
+        if large_table is not None:
+            return ParsedListFile(digest=large_table[0], table=large_table[1])
+    data = read_import_file(source, progress) if isinstance(source, Path) else source
+    results = _translate_errors(
+        run_in_sandbox(
+            "secretariat.formats.table_reader:stream_table", data, progress=progress, file_name=name, **options
+        ),
+        name,
+    )
+    digest = hashlib.sha256(data).hexdigest()
+    # Garbage collection is useless here: these millions of small objects are all alive.
+    with pause_gc():
+        kind, metadata = next(results)
+        if kind == "cards":
+            return ParsedListFile(
+                digest=digest, cards=tuple(vcard_from_dict(plain) for block in results for plain in block)
+            )
+        rows = collect_rows(results)
+    lists = {key: tuple(value) for key, value in metadata.items() if isinstance(value, list)}
+    return ParsedListFile(digest=digest, table=ParsedTable(**{**metadata, **lists, "rows": rows}))
+
+
+def open_statement(
+    source: Path | bytes,
+    *,
+    file_name: str = "",
+    answers: Mapping[str, str] | None = None,
+    remembered: Mapping[str, Mapping[str, str]] | None = None,
+    progress: Progress | None = None,
+) -> StatementFile:
+    """Parse a bank statement or HelloAsso payment export in the sandbox; its lines arrive lazily.
+
+    Raises like ``open_list_file``.
+
+    Args:
+        answers: The user's answers to this file's questions, by subject.
+        remembered: The answers given for earlier files, by layout.
+    """
+    from secretariat.formats.table_reader import read_import_file
+
+    data = read_import_file(source, progress) if isinstance(source, Path) else source
+    name = file_name or (source.name if isinstance(source, Path) else "?")
+    work = run_in_sandbox(
+        "secretariat.formats.statements.statement_reader:stream_statement",
+        data,
+        seconds=_STATEMENT_TIMEOUT_S,
+        progress=progress,
+        file_name=name,
+        answers=dict(answers or {}),
+        remembered=dict(remembered or {}),
+    )
+    results = _translate_errors(work, name)
+    metadata = next(results)
+    if "question" in metadata:
+        subject, choices, sample = metadata["question"]
+        question = StatementQuestion(subject, tuple((choice, meaning) for choice, meaning in choices), sample)
+        return StatementFile(layout=metadata["layout"], question=question)
+    sections = tuple(map(_decode_section, metadata.pop("sections")))
+    return StatementFile(**metadata, sections=sections, blocks=map(_decode_block, results))
+
+
+def open_votes(source: Path | bytes, *, file_name: str = "", progress: Progress | None = None) -> VoteFile:
+    """Read a voting tool's export in the sandbox process. Raises like ``open_list_file``."""
+    from secretariat.formats.table_reader import read_import_file
+
+    data = read_import_file(source, progress) if isinstance(source, Path) else source
+    name = file_name or (source.name if isinstance(source, Path) else "votes.csv")
+    results = _translate_errors(
+        run_in_sandbox("secretariat.formats.evoting_exports:stream_vote_file", data, progress=progress, file_name=name),
+        name,
+    )
+    metadata = next(results)
+    questions = tuple(VoteFileQuestion(*values) for values in metadata.pop("questions", ()))
+    rows = tuple(Row(line, tuple(cells)) for block in results for line, cells in block)
+    return VoteFile(name=name, content=data, questions=questions, rows=rows, **metadata)
+
+
+def _decode_section(encoded: dict[str, Any]) -> StatementSection:
+    days = {key: parse_optional_iso_date(value) for key, value in encoded.items() if key.endswith("_on")}
+    values: dict[str, Any] = encoded | days
+    return StatementSection(**values)
+
+
+def _decode_block(part: Any) -> tuple[int, list[StatementLine]]:
+    section_index, lines = part
+    return section_index, [
+        StatementLine._make(
+            (values[0], parse_optional_iso_date(values[1]), *values[2:-1], parse_optional_iso_date(values[-1]))
+        )
+        for values in lines
+    ]
+
+
+def _translate_errors(results: Iterator[Any], name: str) -> Iterator[Any]:
+    """Yield the sandbox's results, converting its failures to ``UnreadableFileError``."""
+    try:
+        yield from results
+    except UserError as user_error:
+        raise UnreadableFileError(user_error.message, **user_error.values) from None
+    except WorkerDiedError as error:
+        _log.warning("a list could not be read apart: %s", error)
+        raise UnreadableFileError(
+            N_(
+                "“{file}” is damaged, or much too large: open it in the program that made it, save it again, then "
+                "try once more."
+            ),
+            file=name or "?",
+        ) from None
+
+
+def _get_file_size(file: Path) -> int:
+    with suppress(OSError):
+        return file.stat().st_size
+    return 0
+
+
+def open_table(source: Path | bytes, *, file_name: str = "", progress: Progress | None = None) -> ParsedTable:
+    """Read a table file in the sandbox, rejecting contact cards. Raises like ``open_list_file``."""
+    table = open_list_file(source, file_name=file_name, progress=progress).table
+    assert table is not None
+    return table

@@ -1,0 +1,227 @@
+"""Send mail over verified TLS and map every server reply to a simple result."""
+
+from __future__ import annotations
+
+import re
+import smtplib
+import socket
+import ssl
+from base64 import b64encode
+from collections.abc import Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+from enum import Enum
+from typing import Self
+
+from secretariat.formats.eml_writer import SIMPLE_ADDRESS
+
+TIMEOUT_S = 60.0
+"""Timeout per network operation; a large message is sent in many."""
+_CHUNK_SIZE = 1 << 16
+_EHLO_HOSTNAME = "[127.0.0.1]"  # hides this computer's name and address
+_RATE_LIMITED = re.compile(
+    r"too (many|much|fast)|\brate\b|throttl|4\.7\.28|5\.4\.5|(sending|daily|hourly) (\w+ )?(limit|quota)", re.IGNORECASE
+)
+
+
+class SmtpOutcome(Enum):
+    """List the outcomes of sending one message; the values match the message states."""
+
+    ACCEPTED = "accepted"
+    LATER = "later"  # temporary failure, or the server did not get the whole message
+    REFUSED = "refused"
+    UNCERTAIN = "uncertain"  # connection lost after the message was sent, before the reply
+
+
+class MailConnectionFault(Enum):
+    """List the problems that prevent sending any message."""
+
+    UNREACHABLE = "unreachable"
+    UNPROVEN = "unproven"  # the certificate does not match the server
+    OPEN = "open"  # the server offers no encryption
+    PASSWORD = "password"
+    SENDER = "sender"  # the account may not send from that address
+    BUSY = "busy"  # rate limit reached, or the server is shutting down
+
+
+class MailConnectionError(Exception):
+    """Raised for a server problem unrelated to the recipient; nothing was sent.
+
+    ``reply`` is the server's response, if any.
+    """
+
+    def __init__(self, fault: MailConnectionFault, reply: str = "") -> None:
+        super().__init__(fault.value, reply)
+        self.fault, self.reply = fault, reply
+
+
+@dataclass(frozen=True, slots=True)
+class SmtpResult:
+    """Hold the outcome of one message and the server's reply, such as « 550 5.1.1 User unknown »."""
+
+    outcome: SmtpOutcome
+    reply: str = ""
+
+
+class SmtpConnection:
+    """Send messages over SMTP, connecting on first use and reconnecting after a disconnection."""
+
+    def __init__(self, host: str, port: int, *, is_wrapped: bool, username: str, password: str) -> None:
+        """Store the settings; ``is_wrapped`` selects implicit TLS instead of STARTTLS."""
+        self._host, self._port, self._is_wrapped = host, port, is_wrapped
+        self._username, self._password = username, password
+        self._smtp: smtplib.SMTP | None = None
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *_error: object) -> None:
+        self.close()
+
+    def close(self) -> None:
+        """Send QUIT and close the connection, even if the server does not answer."""
+        smtp, self._smtp = self._smtp, None
+        if smtp is not None:
+            with suppress(smtplib.SMTPException, OSError):
+                smtp.quit()
+            smtp.close()
+
+    def connect(self) -> None:
+        """Connect and verify the server's certificate. Raises ``MailConnectionError``."""
+        context = ssl.create_default_context()
+        try:
+            if self._is_wrapped:
+                self._smtp = smtplib.SMTP_SSL(
+                    self._host, self._port, local_hostname=_EHLO_HOSTNAME, timeout=TIMEOUT_S, context=context
+                )
+            else:
+                self._smtp = smtplib.SMTP(self._host, self._port, local_hostname=_EHLO_HOSTNAME, timeout=TIMEOUT_S)
+                self._smtp.starttls(context=context)
+            self._smtp.ehlo_or_helo_if_needed()
+            assert self._smtp.sock is not None
+            # A message takes several packets: do not wait for each acknowledgement.
+            self._smtp.sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+        except ssl.SSLCertVerificationError:
+            raise self._close_with_error(MailConnectionFault.UNPROVEN) from None
+        except (ssl.SSLError, smtplib.SMTPNotSupportedError):
+            raise self._close_with_error(MailConnectionFault.OPEN) from None
+        except smtplib.SMTPResponseException as error:
+            raise self._close_with_error(
+                MailConnectionFault.BUSY, _format_reply(error.smtp_code, error.smtp_error)
+            ) from None
+        except (smtplib.SMTPException, OSError):
+            raise self._close_with_error(MailConnectionFault.UNREACHABLE) from None
+
+    def _close_with_error(self, fault: MailConnectionFault, reply: str = "") -> MailConnectionError:
+        self.close()
+        return MailConnectionError(fault, reply)
+
+    def log_in(self) -> None:
+        """Authenticate; the password may contain accents. Raises ``MailConnectionError``."""
+        assert self._smtp is not None
+        offered = self._smtp.esmtp_features.get("auth", "").upper().split()
+        user, password = self._username.encode(), self._password.encode()
+        try:
+            if "PLAIN" in offered:
+                code, response = self._smtp.docmd("AUTH PLAIN", _encode_base64(b"\0" + user + b"\0" + password))
+            else:
+                code, response = self._smtp.docmd("AUTH LOGIN", _encode_base64(user))
+                if code == 334:
+                    code, response = self._smtp.docmd(_encode_base64(password))
+        except (smtplib.SMTPException, OSError):
+            raise self._close_with_error(MailConnectionFault.UNREACHABLE) from None
+        if code != 235:
+            raise self._close_with_error(
+                MailConnectionFault.BUSY if code < 500 else MailConnectionFault.PASSWORD, _format_reply(code, response)
+            )
+
+    @property
+    def is_open(self) -> bool:
+        """Return whether the connection is still believed to be open."""
+        return self._smtp is not None and self._smtp.sock is not None
+
+    def open(self) -> None:
+        """Connect and log in, unless already connected. Raises ``MailConnectionError``."""
+        if not self.is_open:
+            self.connect()
+            self.log_in()
+
+    def send(self, sender: str, recipient: str, content: bytes) -> SmtpResult:
+        """Send one message, whose lines must end in CRLF. Raises ``MailConnectionError``."""
+        for is_last in (False, True):
+            self.open()
+            try:
+                return self._transmit(sender, recipient, content)
+            except (smtplib.SMTPException, OSError):  # no content was sent yet, so retrying is safe
+                self.close()
+                if is_last:
+                    raise MailConnectionError(MailConnectionFault.UNREACHABLE) from None
+        raise AssertionError
+
+    def _transmit(self, sender: str, recipient: str, content: bytes) -> SmtpResult:
+        smtp = self._smtp
+        assert smtp is not None
+        max_size = smtp.esmtp_features.get("size", "")
+        if max_size.isdecimal() and 0 < int(max_size) < len(content):
+            return SmtpResult(SmtpOutcome.REFUSED, f"552 5.3.4 {len(content)} > {max_size}")
+        replies = self._send_envelope(smtp, sender, recipient)
+        code, response = next(replies)
+        if code == 421:
+            raise smtplib.SMTPServerDisconnected
+        if code != 250:
+            raise self._close_with_error(
+                MailConnectionFault.SENDER if code >= 500 else MailConnectionFault.BUSY, _format_reply(code, response)
+            )
+        for code, response in replies:
+            if code not in (250, 251, 354):
+                try:
+                    if smtp.has_extn("pipelining") and next(replies, (0,))[0] == 354:
+                        smtp.close()  # the server accepted DATA although it has no recipient
+                    else:
+                        smtp.rset()
+                except (smtplib.SMTPException, OSError):  # the reply is still valid after a disconnection
+                    smtp.close()
+                return self._build_result(code, response)
+        try:
+            text = (b"\n" + content).replace(b"\n.", b"\n..")[1:] + b".\r\n"
+            for start in range(0, len(text), _CHUNK_SIZE):
+                smtp.send(text[start : start + _CHUNK_SIZE])
+        # the final dot was not sent, so the server has no message
+        except (smtplib.SMTPException, OSError):
+            smtp.close()
+            return SmtpResult(SmtpOutcome.LATER)
+        try:
+            return self._build_result(*smtp.getreply())
+        except (smtplib.SMTPException, OSError):
+            smtp.close()
+            return SmtpResult(SmtpOutcome.UNCERTAIN)
+
+    def _send_envelope(self, smtp: smtplib.SMTP, sender: str, recipient: str) -> Iterator[tuple[int, bytes]]:
+        """Yield the replies to MAIL FROM, RCPT TO and DATA, pipelined if supported (RFC 2920)."""
+        steps = (f"MAIL FROM:{_quote_address(sender)}", f"RCPT TO:{_quote_address(recipient)}", "DATA")
+        if smtp.has_extn("pipelining") and all(step.isprintable() for step in steps):
+            smtp.send("".join(f"{step}\r\n" for step in steps))
+            yield from (smtp.getreply() for _step in steps)
+        else:
+            yield from map(smtp.docmd, steps)
+
+    def _build_result(self, code: int, response: bytes) -> SmtpResult:
+        reply = _format_reply(code, response)
+        if code >= 400 and _RATE_LIMITED.search(reply):
+            raise MailConnectionError(MailConnectionFault.BUSY, reply)
+        return SmtpResult(
+            SmtpOutcome.ACCEPTED if code < 400 else SmtpOutcome.LATER if code < 500 else SmtpOutcome.REFUSED, reply
+        )
+
+
+def _quote_address(address: str) -> str:
+    return f"<{address}>" if SIMPLE_ADDRESS.fullmatch(address) else smtplib.quoteaddr(address)
+
+
+def _encode_base64(secret: bytes) -> str:
+    return b64encode(secret).decode()
+
+
+def _format_reply(code: int, response: bytes | str) -> str:
+    text = response if isinstance(response, str) else response.decode("utf-8", "replace")
+    return f"{code} {' '.join(text.split())}"[:300]

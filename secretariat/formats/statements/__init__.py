@@ -1,0 +1,1 @@
+"""Parse bank statements into common lines, with one module per format."""

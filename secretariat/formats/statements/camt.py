@@ -1,0 +1,125 @@
+"""Parse old and current versions of ISO 20022 CAMT.053 bank statements (domain 4.5)."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Iterator
+from datetime import date
+from xml.etree.ElementTree import Element, ParseError
+
+from secretariat.core.i18n import N_
+from secretariat.formats.statements.cell_parsing import join_distinct_texts, parse_amount_cell, parse_date_cell
+from secretariat.formats.statements.statement_types import (
+    ParsedTransaction,
+    SkippedStatementLine,
+    StatementEnd,
+    StatementEvent,
+    StatementStart,
+)
+from secretariat.formats.table_types import UnreadableFileError
+
+_STATEMENTS = frozenset(("Stmt", "Rpt"))
+_OPENING, _CLOSING = ("OPBD", "PRCD"), ("CLBD",)
+
+
+def parse_camt(data: bytes, file_name: str) -> Iterator[StatementEvent]:
+    """Parse a CAMT.053 file into statement events, freeing each entry once read.
+
+    Raises ``UnreadableFileError``.
+    """
+    from defusedxml.common import DefusedXmlException
+    from defusedxml.ElementTree import iterparse
+
+    open_tags: list[Element] = []
+    number = currency = ""
+    balances: dict[str, tuple[int, date | None]] = {}
+    is_begun = False
+    try:
+        for event, element in iterparse(io.BytesIO(data), events=("start", "end"), forbid_dtd=True):
+            if event == "start":
+                open_tags.append(element)
+                if _get_local_name(element) in _STATEMENTS:
+                    number, currency, balances, is_begun = "", "", {}, False
+                continue
+            open_tags.pop()
+            name, parent = _get_local_name(element), open_tags[-1] if open_tags else None
+            if name not in _STATEMENTS and (parent is None or _get_local_name(parent) not in _STATEMENTS):
+                continue
+            if name == "Acct":
+                number = _find_text(element, "Id/IBAN") or _find_text(element, "Id/Othr/Id")
+                currency = _find_text(element, "Ccy")
+            elif name == "Bal" and (amount := _parse_signed_amount(element)) is not None:
+                balances[_find_text(element, "Tp/CdOrPrtry/Cd")] = amount, _find_date(element, "Dt")
+            elif name == "Ntry" or name in _STATEMENTS:
+                if not is_begun:
+                    opening = next((balances[code][0] for code in _OPENING if code in balances), None)
+                    yield StatementStart(number=number.replace(" ", ""), currency=currency, opening=opening)
+                    is_begun = True
+                if name == "Ntry":
+                    yield _parse_entry(element)
+                else:
+                    closing = next((balances[code] for code in _CLOSING if code in balances), (None, None))
+                    yield StatementEnd(closing=closing[0], closing_on=closing[1])
+            if parent is not None:
+                parent.clear()
+    except DefusedXmlException:
+        raise UnreadableFileError(
+            N_("This file holds XML instructions that a statement does not need: it was not opened.")
+        ) from None
+    except (ParseError, ValueError, LookupError):
+        raise UnreadableFileError(TRUNCATED_MESSAGE, file=file_name) from None
+
+
+TRUNCATED_MESSAGE = N_("“{file}” is damaged, or its end is missing: download the statement from your bank once more.")
+
+
+def _get_local_name(element: Element) -> str:
+    return element.tag.rpartition("}")[2]
+
+
+def _find_text(element: Element, path: str) -> str:
+    child = element.find("/".join(f"{{*}}{name}" for name in path.split("/")))
+    return " ".join("".join(child.itertext()).split()) if child is not None else ""
+
+
+def _iter_texts(element: Element, *names: str) -> Iterator[str]:
+    for name in names:
+        for child in element.iterfind(f".//{{*}}{name}"):
+            yield "".join(child.itertext())
+
+
+def _parse_signed_amount(element: Element) -> int | None:
+    amount = parse_amount_cell(_find_text(element, "Amt"), ".")
+    return -amount if amount is not None and _find_text(element, "CdtDbtInd") == "DBIT" else amount
+
+
+def _find_date(element: Element, path: str) -> date | None:
+    return parse_date_cell(_find_text(element, path)[:10])
+
+
+def _parse_entry(entry: Element) -> StatementEvent:
+    if _find_text(entry, "Sts").upper() not in ("BOOK", ""):
+        return SkippedStatementLine(0)
+    amount, day = _parse_signed_amount(entry), _find_date(entry, "BookgDt") or _find_date(entry, "ValDt")
+    if amount is None or day is None:
+        return SkippedStatementLine(0, _find_text(entry, "BookgDt" if day is None else "Amt") or "?")
+    sides = ("Dbtr", "Cdtr") if amount > 0 else ("Cdtr", "Dbtr")
+    payers = (_find_party_field(entry, side, "Nm") for side in sides)
+    ibans = (_find_party_field(entry, f"{side}Acct", "IBAN") for side in sides)
+    references = (text.strip() for text in _iter_texts(entry, "EndToEndId", "AcctSvcrRef"))
+    texts = join_distinct_texts(_iter_texts(entry, "Ustrd", "Ref", "AddtlTxInf", "AddtlNtryInf"))
+    return ParsedTransaction(
+        day,
+        amount,
+        texts,
+        payer=next(filter(None, payers), ""),
+        iban=next(filter(None, ibans), ""),
+        reference=next((text for text in references if text and text != "NOTPROVIDED"), ""),
+        value_on=_find_date(entry, "ValDt"),
+    )
+
+
+def _find_party_field(entry: Element, side: str, name: str) -> str:
+    """Return a field of the debtor or creditor, in either version of the format."""
+    child = entry.find(f".//{{*}}RltdPties/{{*}}{side}")
+    return join_distinct_texts(list(_iter_texts(child, name))[:1]) if child is not None else ""

@@ -1,0 +1,77 @@
+"""Parse OFX bank statements as a flat sequence of tags, ignoring their nesting."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from html import unescape
+
+from secretariat.formats.statements.cell_parsing import join_distinct_texts, parse_amount_cell, parse_date_cell
+from secretariat.formats.statements.statement_types import (
+    ParsedTransaction,
+    SkippedStatementLine,
+    StatementEnd,
+    StatementEvent,
+    StatementStart,
+)
+
+_TAG = re.compile(r"<(/?)([A-Za-z0-9._]+)>([^<\r\n]*)")
+_ACCOUNT = ("BANKID", "BRANCHID", "ACCTID")
+_BALANCE = ("BALAMT", "DTASOF")
+
+
+def read(text: str) -> Iterator[StatementEvent]:
+    """Parse OFX text into statement events, account by account."""
+    account_fields: dict[str, str] = {}
+    line: dict[str, str] | None = None
+    for tag in _TAG.finditer(text):
+        is_end, name, value = tag[1], tag[2].upper(), unescape(tag[3]).strip()
+        if name in ("STMTTRN", "BANKTRANLIST"):
+            if line is not None:
+                yield _parse_transaction(line, text, tag.start())
+            line = {} if name == "STMTTRN" and not is_end else None
+        elif name in ("STMTRS", "CCSTMTRS"):
+            if is_end:
+                yield _build_statement_end(account_fields)
+            account_fields = {}
+        elif is_end and name in ("BANKACCTFROM", "CCACCTFROM"):
+            number = "".join(account_fields.get(key, "") for key in _ACCOUNT)
+            yield StatementStart(number=number, currency=account_fields.get("CURDEF", ""), is_again=True)
+        elif is_end and name == "LEDGERBAL":  # the available balance that follows reuses the same tags
+            account_fields |= {f"{name}.{key}": account_fields.get(key, "") for key in _BALANCE}
+        elif value and not is_end:
+            (account_fields if line is None else line)[name] = value
+
+
+def is_whole(text: str) -> bool:
+    """Return whether an OFX file is complete, that is, ends with ``</OFX>``."""
+    return text.rstrip()[-20:].upper().endswith("</OFX>")
+
+
+def _parse_transaction(fields: dict[str, str], text: str, offset: int) -> StatementEvent:
+    posted, amount = fields.get("DTPOSTED", ""), _parse_amount(fields.get("TRNAMT", ""))
+    day = parse_date_cell(posted[:8])
+    if day is None or amount is None:
+        return SkippedStatementLine(
+            text.count("\n", 0, offset) + 1, posted if day is None else fields.get("TRNAMT", "?")
+        )
+    return ParsedTransaction(
+        day,
+        amount,
+        join_distinct_texts(fields.get(key, "") for key in ("NAME", "MEMO")),
+        payer=fields.get("PAYEE", ""),
+        reference=fields.get("CHECKNUM", "") or fields.get("REFNUM", ""),
+    )
+
+
+def _build_statement_end(account_fields: dict[str, str]) -> StatementEnd:
+    amount, day = (account_fields.get(f"LEDGERBAL.{key}", "") for key in _BALANCE)
+    first, last = (parse_date_cell(account_fields.get(key, "")[:8]) for key in ("DTSTART", "DTEND"))
+    return StatementEnd(
+        closing=_parse_amount(amount), closing_on=parse_date_cell(day[:8]), first_on=first, last_on=last
+    )
+
+
+def _parse_amount(text: str) -> int | None:
+    """Parse an amount; OFX has no thousands separator, so a comma is a French decimal mark."""
+    return parse_amount_cell(text.replace(",", "."), ".")

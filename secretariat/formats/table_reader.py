@@ -1,0 +1,361 @@
+"""Read a table in any supported format (CSV, XLSX, ODS, XLS…) as headers and rows of text."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import asdict, replace
+from itertools import zip_longest
+from pathlib import Path
+from typing import Any
+
+from secretariat.core.errors import InfrastructureError
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.progress import Progress
+from secretariat.core.safe_file_access import is_database, read_user_file
+from secretariat.formats.csv_reader import read_delimited, stream_delimited
+from secretariat.formats.encoding_detection import decode_text, fix_mojibake
+from secretariat.formats.header_detection import HeaderLayout, find_header_layout, split_header_words
+from secretariat.formats.ole_check import is_safe_ole_file
+from secretariat.formats.spreadsheetml import NAMESPACE, read_html_table, read_spreadsheetml
+from secretariat.formats.statements.format_detection import detect_statement_format
+from secretariat.formats.table_types import ParsedTable, Row, UnreadableFileError, pack_rows
+from secretariat.formats.workbook_reader import (
+    build_damaged_workbook_error,
+    build_locked_workbook_error,
+    build_text_document_error,
+    detect_zip_workbook_format,
+    read_workbook,
+)
+
+__all__ = ["FILE_LIMIT", "Row", "ParsedTable", "UnreadableFileError", "read_table", "compute_header_signature"]
+
+FILE_LIMIT = 300_000_000
+"""Maximum file size in bytes; enough for a million members."""
+
+STATEMENT_NOT_LIST_MESSAGE = N_(
+    "“{file}” is a bank statement, not a list: its place is Dues ▸ Bank, or “secretariat bank import”."
+)
+"""Error shown when a bank statement is given where a list is expected."""
+
+_BLOCK_SIZE = 2_000
+_MAX_COLUMNS = 2_000  # limited because each column is compared with all the others
+_OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"
+_OLE_ENCRYPTED = "EncryptedPackage".encode("utf-16-le")
+_OLE_WORD = "WordDocument".encode("utf-16-le")
+_PICTURES = (b"\x89PNG", b"\xff\xd8\xff", b"GIF8", b"BM", b"II*\0", b"MM\0*", b"\0\0\0\x18ftyp", b"\0\0\0\x1cftyp")
+_ARCHIVES = (b"7z\xbc\xaf", b"Rar!", b"\x1f\x8b", b"BZh", b"\xfd7zXZ")
+_HTML = re.compile(
+    r"\s*(?:<\?xml[^>]*>\s*)?(?:<!--.*?-->\s*)*<(?:!doctype\s+html|html|head|meta|body|table|style|div)\b",
+    re.IGNORECASE | re.DOTALL,
+)
+_CONTROLS = [chr(code) for code in (*range(1, 9), *range(14, 28))]
+
+
+def read_table(
+    source: Path | bytes,
+    *,
+    file_name: str = "",
+    encoding: str | None = None,
+    delimiter: str | None = None,
+    sheet: str | None = None,
+    has_header: bool | None = None,
+    headers: Sequence[str] = (),
+    above: int = 0,
+) -> ParsedTable:
+    """Read a table, detecting its format from the content; ``file_name`` is only used in messages.
+
+    ``encoding``, ``delimiter``, ``sheet`` and ``has_header`` override detection. For a chunk of a larger file, pass its
+    ``headers`` and the number of lines ``above``. Empty rows are skipped; the others keep their line number. Raises
+    ``UnreadableFileError`` for a wrong or broken file, ``InfrastructureError`` for a disk error.
+    """
+    if isinstance(source, Path):
+        file_name = file_name or source.name
+        data = read_import_file(source)
+    else:
+        data = source
+    if len(data) > FILE_LIMIT:
+        raise _build_too_large_error(file_name or "?")
+    _check_may_be_table(data, file_name)
+
+    worksheet_names: tuple[str, ...] = ()
+    unread: list[str] = []
+    warnings: list[str] = []
+    name = used_encoding = used_delimiter = ""
+    if data.startswith(b"PK"):
+        kind = detect_zip_workbook_format(data)
+        rows, name, worksheet_names, unread = read_workbook(data, sheet, warnings)
+    elif data.startswith(_OLE):
+        if _OLE_ENCRYPTED in data:
+            raise build_locked_workbook_error()
+        if _OLE_WORD in data:
+            raise build_text_document_error()
+        # Some programs leave the last sector incomplete, which the reader rejects: pad it.
+        data += bytes(-len(data) % 512)
+        if not is_safe_ole_file(data):
+            raise build_damaged_workbook_error()
+        kind = "xls"
+        rows, name, worksheet_names, unread = read_workbook(data, sheet)
+    elif _is_xml(data):
+        if NAMESPACE.encode() not in data[:20_000].replace(b"\0", b""):
+            raise UnreadableFileError(N_("This XML file is not a workbook: export your list as CSV, XLSX or ODS."))
+        kind = "spreadsheetml"
+        rows, name, worksheet_names = read_spreadsheetml(data, sheet)
+    else:
+        decoded, used_encoding = decode_text(data, encoding)
+        text = fix_mojibake(decoded)
+        if text != decoded:
+            warnings.append(_("Broken accents were mended: “Ã©” is “é” again."))
+        kind, rows, used_delimiter = _read_text(text, delimiter)
+        rows = [Row(line + above, cells) for line, cells in rows] if above else rows
+        if kind == "html":
+            used_delimiter = ""
+        elif _is_truncated(text, rows):
+            line = rows.pop().line
+            warnings.append(
+                _("The file stops in the middle of line {line}, which is left out: is it whole?", line=line)
+            )
+    if not rows:
+        raise UnreadableFileError(N_("“{file}” holds no line: check that it is the right file."), file=file_name or "?")
+    if headers:
+        rows.insert(0, _fit_row(Row(0, tuple(headers)), max(len(headers), len(rows[0].cells))))
+        layout = HeaderLayout(header_index=0, first_index=1, known_count=0, is_certain=True)
+    else:
+        layout = find_header_layout(rows, has_header=has_header)
+    table = _build_table(rows, layout, used_encoding, used_delimiter, kind, name, worksheet_names)
+    if unread:
+        warnings.append(_("Sheets not read: {sheets}.", sheets=", ".join(unread)))
+    return replace(table, warnings=(*table.warnings, *warnings)) if warnings else table
+
+
+def open_raw_rows(data: bytes, file_name: str) -> Callable[[], Iterable[Row]]:
+    """Return a reusable function that gives all the rows of a table, including those above the headers.
+
+    Text files are split lazily. Raises like ``read_table``.
+    """
+    if data.startswith((b"PK", _OLE)) or _is_xml(data) or _HTML.match(data[:2_000].decode("latin-1")):
+        rows = read_table(data, file_name=file_name, has_header=False).rows
+        return lambda: rows
+    _check_may_be_table(data, file_name)
+    text = fix_mojibake(decode_text(data)[0])
+    _check_no_control_chars(text)
+    return stream_delimited(text)[0]
+
+
+def stream_table(data: bytes, *, takes_cards: bool = False, **options: Any) -> Iterator[Any]:
+    """Yield a file's kind and metadata, then its rows or vCards in blocks. Runs in the sandbox."""
+    records: list[Any]
+    pack: Callable[[list[Any]], object] = list
+    if takes_cards and _is_vcard(data):
+        from secretariat.formats.vcards import read_vcards
+
+        yield "cards", {}
+        records = [asdict(card) for card in read_vcards(data)]
+    else:
+        table = read_table(data, **options)
+        yield "table", asdict(replace(table, rows=()))
+        records, pack = list(table.rows), pack_rows
+    for start in range(0, len(records), _BLOCK_SIZE):
+        yield pack(records[start : start + _BLOCK_SIZE])
+
+
+def compute_header_signature(headers: Sequence[str]) -> str:
+    """Return a stable hash of an ordered list of headers, ignoring accents, case and punctuation."""
+    import hashlib
+
+    folded = "\x1f".join(" ".join(split_header_words(header)) for header in headers)
+    return hashlib.sha256(folded.encode()).hexdigest()[:32]
+
+
+def read_import_file(source: Path, progress: Progress | None = None) -> bytes:
+    """Return the bytes of a file to import.
+
+    Raises ``UnreadableFileError`` if it is missing or too large, and ``InfrastructureError`` if it cannot be read. The
+    user can cancel through ``progress``.
+    """
+    try:
+        if source.stat().st_size > FILE_LIMIT and not is_database(source):
+            raise _build_too_large_error(source.name)
+        content = read_user_file(source, FILE_LIMIT, progress)
+    except FileNotFoundError:
+        raise UnreadableFileError(
+            N_("There is no file “{file}”: check its name and its folder."), file=str(source)
+        ) from None
+    except IsADirectoryError:
+        raise UnreadableFileError(N_("“{file}” is a folder: choose the file inside it."), file=source.name) from None
+    except OSError as error:
+        raise InfrastructureError(
+            N_("“{file}” cannot be read: check that you may open it, close it in the other programs, then try again."),
+            file=source.name,
+        ) from error
+    if len(content) > FILE_LIMIT:
+        raise _build_too_large_error(source.name)
+    return content
+
+
+def _build_too_large_error(file_name: str) -> UnreadableFileError:
+    return UnreadableFileError(
+        N_("“{file}” is too large to be a list: split it, then import the parts."), file=file_name
+    )
+
+
+def _check_may_be_table(data: bytes, file_name: str) -> None:
+    name = file_name or "?"
+    if not re.search(rb"[^\0 \t\r\n]", data):
+        raise UnreadableFileError(N_("“{file}” is empty: check that it is the right file."), file=name)
+    if data.startswith(b"%PDF"):
+        raise UnreadableFileError(
+            N_("“{file}” is a PDF: ask for the list as a spreadsheet (CSV, XLSX or ODS)."), file=name
+        )
+    if data.startswith(_PICTURES) or (data.startswith(b"RIFF") and data[8:12] == b"WEBP"):
+        raise UnreadableFileError(
+            N_("“{file}” is a picture: ask for the list as a spreadsheet (CSV, XLSX or ODS)."), file=name
+        )
+    if data.startswith(_ARCHIVES):
+        raise UnreadableFileError(N_("This archive is not a workbook: unpack it, then import the table that it holds."))
+    if data.startswith(b"{\\rtf"):
+        raise build_text_document_error()
+    if data.startswith(b"SQLite format 3\0"):
+        raise UnreadableFileError(
+            N_("“{file}” is a database, not a table: open it with File ▸ Open instead."), file=name
+        )
+    start = data[:400].lstrip(b"\xef\xbb\xbf \r\n\t").upper()
+    if start.startswith(b"BEGIN:VCALENDAR"):
+        raise UnreadableFileError(N_("“{file}” is a calendar, not a list: choose the list."), file=name)
+    if detect_statement_format(data):
+        raise UnreadableFileError(STATEMENT_NOT_LIST_MESSAGE, file=name)
+    if start.startswith((b"{", b"[")) and b'":' in start.replace(b" ", b""):
+        raise UnreadableFileError(
+            N_("“{file}” is in JSON, for programs: export the list as CSV, XLSX or ODS."), file=name
+        )
+    if _is_vcard(data):
+        raise UnreadableFileError(
+            N_("“{file}” holds contact cards, not a table: import it as contacts (vCard)."), file=name
+        )
+
+
+def _is_vcard(data: bytes) -> bool:
+    return data[:200].replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xff\xfe \t\r\n")[:11].upper() == b"BEGIN:VCARD"
+
+
+def _is_xml(data: bytes) -> bool:
+    start = data[:200].replace(b"\0", b"").lstrip(b"\xef\xbb\xbf\xff\xfe \t\r\n")
+    return start.startswith((b"<?xml", b"<Workbook", b"<ss:Workbook")) and b"<html" not in data[:2_000].lower()
+
+
+def _read_text(text: str, delimiter: str | None) -> tuple[str, list[Row], str]:
+    if _HTML.match(text):
+        rows = read_html_table(text)
+        if not rows:
+            raise UnreadableFileError(
+                N_("This file is a web page without a table: save your list as CSV, XLSX or ODS.")
+            )
+        return "html", rows, ""
+    _check_no_control_chars(text)
+    rows, used_delimiter = read_delimited(text, delimiter)
+    return "csv", rows, used_delimiter
+
+
+def _is_truncated(text: str, rows: Sequence[Row]) -> bool:
+    """Return whether the last line has no line break and fewer cells than the lines above."""
+    widths = {len(row.cells) for row in rows[-20:-1]}
+    return len(rows) > 2 and not text.endswith(("\n", "\r")) and len(widths) == 1 and len(rows[-1].cells) < min(widths)
+
+
+def _check_no_control_chars(text: str) -> None:
+    narrow = text.encode("latin-1", "ignore")  # bytes are searched three times as fast
+    if positions := [text.index(control) for control in _CONTROLS if ord(control) in narrow]:
+        raise UnreadableFileError(
+            N_("Line {line} holds unreadable characters: the file is damaged. Save or export it again."),
+            line=text.count("\n", 0, min(positions)) + 1,
+        )
+
+
+def _build_table(
+    rows: list[Row],
+    layout: HeaderLayout,
+    encoding: str,
+    delimiter: str,
+    kind: str,
+    worksheet: str,
+    worksheet_names: tuple[str, ...],
+) -> ParsedTable:
+    body = rows[layout.first_index :]
+    top = () if layout.header_index is None else rows[layout.header_index].cells
+    if layout.group_index is not None:
+        top = _merge_header_rows(rows[layout.group_index].cells, top)
+    headers = tuple(" ".join(cell.split()) for cell in top)
+    width = _compute_width(headers, body)
+    if width > _MAX_COLUMNS:
+        raise UnreadableFileError(
+            N_("This list has {count} columns: delete those that lie far from its table, then save it."), count=width
+        )
+    warnings: list[str] = []
+    if layout.header_index is None:
+        headers = tuple(_("Column {number}", number=number) for number in range(1, width + 1))
+        warnings.append(_("This file has no headers: its columns are told by their place."))
+    else:
+        if not layout.is_certain:
+            warnings.append(
+                _(
+                    "Line {line} was taken for the headers: if it is a member, say that the file has no headers.",
+                    line=rows[layout.header_index].line,
+                )
+            )
+        longer = [row.line for row in body if len(row.cells) > len(headers) and any(row.cells[len(headers) :])]
+        if longer:
+            warnings.append(
+                ngettext(
+                    "{count} row has more cells than the headers (line {line}): check its separators.",
+                    "{count} rows have more cells than the headers (first: line {line}): check their separators.",
+                    len(longer),
+                    line=longer[0],
+                )
+            )
+        headers = (headers + ("",) * (width - len(headers)))[:width]
+        if layout.is_certain and (repeated_lines := [row.line for row in body if row.cells == top]):
+            above = {row.cells for row in rows[: layout.first_index]}
+            body = [row for row in body if row.cells not in above]
+            warnings.append(
+                _("The headers stand again in line {line}: repeated headers are left out.", line=repeated_lines[0])
+            )
+    top_index = layout.header_index if layout.group_index is None else layout.group_index
+    preamble_count = layout.first_index if top_index is None else top_index
+    if not body:
+        warnings.append(_("This file has headers but no row below them."))
+    return ParsedTable(
+        headers=headers,
+        has_header=layout.header_index is not None,
+        rows=[row if len(row.cells) == width else _fit_row(row, width) for row in body],
+        encoding=encoding,
+        delimiter=delimiter,
+        format=kind,
+        sheet=worksheet,
+        sheets=worksheet_names,
+        preamble_count=preamble_count,
+        warnings=tuple(warnings),
+        title=" ".join(filter(None, rows[0].cells)) if preamble_count else "",
+    )
+
+
+def _merge_header_rows(groups: Sequence[str], headers: Sequence[str]) -> tuple[str, ...]:
+    """Prefix headers with their group: « Contact » over « Nom » gives « Contact : Nom »."""
+    merged, group = [], ""
+    for above, below in zip_longest(groups, headers, fillvalue=""):
+        group = above or (group if below else "")
+        merged.append(f"{group} : {below}" if group and below and group != below else below or group)
+    return tuple(merged)
+
+
+def _compute_width(headers: Sequence[str], body: Sequence[Row]) -> int:
+    width = len(headers)
+    while width and not headers[width - 1]:
+        width -= 1
+    for row in body:
+        if len(row.cells) > width and any(row.cells[width:]):
+            width = max(position for position, cell in enumerate(row.cells, start=1) if cell)
+    return width
+
+
+def _fit_row(row: Row, width: int) -> Row:
+    return Row(row.line, row.cells[:width] if len(row.cells) > width else row.cells + ("",) * (width - len(row.cells)))

@@ -1,0 +1,111 @@
+"""Define the parsed form of table and vote files: headers, numbered rows and detected format."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field
+from functools import cached_property, partial
+from itertools import chain
+from typing import Any, NamedTuple
+
+from secretariat.core.errors import UserError
+
+_CELL_SEPARATOR = "`"  # needs no escaping in JSON and is rare in data
+
+
+class UnreadableFileError(UserError):
+    """Raised when a file cannot be fully parsed; the message explains the remedy."""
+
+
+class Row(NamedTuple):
+    """Hold a row's line number in the file (from 1) and its trimmed cells."""
+
+    line: int
+    cells: tuple[str, ...]
+
+
+def pack_rows(rows: Sequence[Row]) -> tuple[list[int], str | list[str]]:
+    """Pack rows of equal width as (line numbers, cells) to send to another process.
+
+    The cells are joined into one string unless one of them contains the separator.
+    """
+    lines, cells = zip(*rows, strict=True)
+    joined = _CELL_SEPARATOR.join(map(_CELL_SEPARATOR.join, cells))
+    can_join = joined.count(_CELL_SEPARATOR) == sum(map(len, cells)) - 1
+    return list(lines), joined if can_join else [*chain.from_iterable(cells)]
+
+
+def unpack_rows(lines: Sequence[int], cells: str | list[str]) -> Iterator[Row]:
+    """Rebuild the rows that ``pack_rows`` packed."""
+    cells = cells.split(_CELL_SEPARATOR) if isinstance(cells, str) else cells
+    rows = zip(*[iter(cells)] * (len(cells) // len(lines)), strict=True)
+    return map(partial(tuple.__new__, Row), zip(lines, rows, strict=False))
+
+
+@dataclass(frozen=True, kw_only=True)
+class ParsedTable:
+    """Hold a table read from a file; every row has one cell per header.
+
+    ``headers`` keep their order and duplicates, and are « Colonne 1 »… if the file has none. ``encoding`` (a Python
+    codec) and ``delimiter`` are empty for workbooks. ``format`` is ``csv``, ``xlsx``, ``xls``, ``ods``,
+    ``spreadsheetml`` or ``html``. ``preamble_count`` counts the non-empty lines skipped above the headers, and
+    ``title`` is the first. ``warnings`` are already translated.
+    """
+
+    headers: tuple[str, ...]
+    has_header: bool
+    rows: Sequence[Row]
+    encoding: str
+    delimiter: str
+    format: str
+    sheet: str
+    sheets: tuple[str, ...]
+    preamble_count: int
+    warnings: tuple[str, ...]
+    title: str = ""
+
+    @property
+    def is_spooled(self) -> bool:
+        """Return whether the rows are kept on disk; data derived from them should not stay in memory."""
+        return not isinstance(self.rows, list | tuple)
+
+    @cached_property
+    def first_filled(self) -> dict[int, Row]:
+        """Return, by column index, the first row with a value in that column; empty columns are omitted."""
+        row_by_column: dict[int, Row] = {}
+        empty = list(range(len(self.headers)))
+        for row in self.rows:
+            if any(map(row.cells.__getitem__, empty)):
+                row_by_column |= {index: row for index in empty if row.cells[index]}
+                if not (empty := [index for index in empty if index not in row_by_column]):
+                    break
+        return row_by_column
+
+
+class VoteFileQuestion(NamedTuple):
+    """Hold a question of an election file. If ``has_blank``, blanks are counted first; best grade first."""
+
+    text: str
+    answers: Sequence[str]
+    has_blank: bool
+    grades: Sequence[str]
+
+
+@dataclass(frozen=True, kw_only=True)
+class VoteFile:
+    """Hold a voting tool's export: a table, an election's ``questions``, or its ``results``.
+
+    ``tool`` is empty if not recognised. Every row has one cell per header; if ``is_shifted``, the headers may be
+    misaligned. A result is the vote count per answer or, for a graded question, the ballots with a grade from 1 per
+    answer. ``warnings`` are already translated.
+    """
+
+    name: str
+    content: bytes = field(repr=False)
+    tool: str = ""
+    headers: Sequence[str] = ()
+    rows: Sequence[Row] = ()
+    is_shifted: bool = False
+    questions: Sequence[VoteFileQuestion] = ()
+    results: Sequence[Sequence[Any]] = ()
+    warnings: Sequence[str] = ()

@@ -1,0 +1,216 @@
+"""Extract text from PDFs, saved e-mails, time stamps and office documents in the sandbox process."""
+
+from __future__ import annotations
+
+import html
+import re
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from dataclasses import dataclass
+from pathlib import Path
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_
+from secretariat.core.progress import Progress
+from secretariat.core.sandbox import SandboxProcess, WorkerDiedError, run_in_sandbox
+from secretariat.formats.table_types import UnreadableFileError
+from secretariat.formats.time_stamps import read_stamp
+
+_TIMEOUT_S = 30
+_MAX_CHARACTERS = 1_000_000  # per document: about one book
+_MAX_UNPACKED_BYTES = 200_000_000
+_MAX_NESTED_FILES = 10_000
+# closes a slide paragraph, cell or property
+_CELL = re.compile(rb"</(?:a:p|si|c|comment|(?:dc|cp|meta):[\w-]+)>")
+_MESSAGE = re.compile(rb"[\w-]+:")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ExtractedText:
+    """Hold the text of a file's ``pages`` or messages, and the digests ``stamped`` by time stamps."""
+
+    pages: tuple[str, ...]
+    stamped: tuple[str, ...]
+
+
+def extract_text_and_stamps(source: Path | bytes, progress: Progress | None = None) -> ExtractedText:
+    """Extract the text of a PDF or saved e-mail, or the digest of a time stamp, in the sandbox.
+
+    Raises ``UnreadableFileError``, or another error if reading fails or the user cancels.
+    """
+    from secretariat.formats.table_reader import read_import_file
+
+    data = read_import_file(source, progress) if isinstance(source, Path) else source
+    try:
+        results = list(run_in_sandbox(f"{__name__}:stream_text_and_stamps", data, progress=progress))
+    except WorkerDiedError:
+        raise UnreadableFileError(
+            N_("“{file}” cannot be read: choose a PDF or a saved e-mail (.eml), or type its fingerprint."),
+            file=source.name if isinstance(source, Path) else "PDF",
+        ) from None
+    return ExtractedText(
+        pages=tuple(text for kind, text in results if kind == "page"),
+        stamped=tuple(text for kind, text in results if kind == "stamp"),
+    )
+
+
+def stream_text_and_stamps(data: bytes) -> Iterator[tuple[str, str]]:
+    """Yield ("page", text) for a PDF or e-mail, or ("stamp", digest). Runs in the sandbox process."""
+    if data[:1024].lstrip().startswith(b"%PDF-"):
+        yield from _iter_pdf_pages(data)
+    elif (digest := read_stamp(data)) is not None:
+        yield "stamp", digest
+    else:
+        yield from _iter_email_texts(data)
+
+
+def extract_document_pages(contents: Iterable[bytes], progress: Progress | None = None) -> Iterator[list[str]]:
+    """Yield the page texts of each PDF, Word, OpenDocument, workbook or text file, using the sandbox.
+
+    A worksheet counts as a page and an image gives an empty page. An unreadable file gives an empty list. The user can
+    cancel through ``progress``.
+    """
+    process = None
+    try:
+        for content in contents:
+            process = process or SandboxProcess()
+            try:
+                pages = list(
+                    process.run(f"{__name__}:stream_document_pages", content, seconds=_TIMEOUT_S, progress=progress)
+                )
+            except (WorkerDiedError, UserError):
+                process.close()
+                process, pages = None, []
+            yield pages
+    finally:
+        if process is not None:
+            process.close()
+
+
+def extract_all_text(content: bytes) -> str:
+    """Return all the text of a file and its nested files, in no particular order, using the sandbox."""
+    texts: list[str] = []
+    with suppress(WorkerDiedError, UserError):
+        texts.extend(run_in_sandbox(f"{__name__}:stream_nested_texts", content, seconds=_TIMEOUT_S))
+    return "\n".join(texts)
+
+
+def stream_nested_texts(data: bytes) -> Iterator[str]:
+    """Yield the names and texts of a file and its nested files, skipping damaged ones.
+
+    Runs in the sandbox process.
+    """
+    waiting, bytes_left = [("", data)], _MAX_UNPACKED_BYTES
+    for _count in range(_MAX_NESTED_FILES):
+        if not waiting:
+            return
+        name, content = waiting.pop()
+        texts = [name]
+        with suppress(Exception):
+            texts.extend(
+                _extract_xml_pages(_CELL.sub(b"\n", content)) if name.endswith(".xml") else _iter_raw_pages(content)
+            )
+        with suppress(Exception):
+            for entry in _iter_nested_files(content, bytes_left):
+                waiting.append(entry)
+                bytes_left -= len(entry[1])
+        yield from (text.encode("utf-8", "replace").decode() for text in texts)
+
+
+def _iter_nested_files(data: bytes, bytes_left: int) -> Iterator[tuple[str, bytes]]:
+    """Yield (name, content) for the parts of a ZIP archive, office file or saved e-mail."""
+    import io
+    import zipfile
+    from email import message_from_bytes, policy
+
+    if data.startswith(b"PK"):
+        archive = zipfile.ZipFile(io.BytesIO(data))
+        for entry in archive.infolist():
+            bytes_left -= entry.file_size
+            is_locked = entry.flag_bits & 1
+            yield entry.filename, b"" if bytes_left < 0 or is_locked else archive.read(entry)
+    elif _MESSAGE.match(data):
+        for part in message_from_bytes(data, policy=policy.default).walk():
+            content = part.get_payload(decode=True)
+            yield "\n".join(part.values()), content if isinstance(content, bytes) else b""
+
+
+def stream_document_pages(data: bytes) -> Iterator[str]:
+    """Yield the text of each page, one paragraph per line. Runs in the sandbox process."""
+    left = _MAX_CHARACTERS
+    for page in _iter_raw_pages(data):
+        lines = (" ".join(re.sub(r"[\x00-\x08\ud800-\udfff\ufffe]", "", line).split()) for line in page.splitlines())
+        yield (text := "\n".join(filter(None, lines))[:left])
+        if (left := left - len(text)) <= 0:
+            return
+
+
+def _iter_raw_pages(data: bytes) -> Iterator[str]:
+    import io
+    import zipfile
+
+    from secretariat.formats.encoding_detection import decode_text
+
+    if data[:1024].lstrip().startswith(b"%PDF-"):
+        # Join the lines that the PDF layout broke in mid-sentence.
+        yield from (re.sub(r"(?<![.!?:\r])\r?\n(?=[a-zà-ÿ])", " ", text) for _kind, text in _iter_pdf_pages(data))
+    elif data.startswith(b"PK"):
+        archive = zipfile.ZipFile(io.BytesIO(data))
+        names = archive.namelist()
+        if sum(entry.file_size for entry in archive.infolist()) > _MAX_UNPACKED_BYTES:
+            return
+        if "word/document.xml" in names:
+            yield from _extract_xml_pages(archive.read("word/document.xml"))
+        elif "content.xml" in names and b"spreadsheet" not in archive.read("mimetype"):
+            yield from _extract_xml_pages(archive.read("content.xml"))
+        else:
+            yield from _iter_worksheet_texts(data)
+    elif data.startswith(b"\xd0\xcf\x11\xe0"):
+        yield from _iter_worksheet_texts(data)
+    elif data.startswith((b"\x89PNG", b"\xff\xd8\xff", b"GIF8", b"II*\0", b"MM\0*")):
+        yield ""
+    elif not re.match(rb"(?:[\w-]+: .*\r?\n(?:[ \t].*\r?\n)*){3}", data) and "\0" not in (text := decode_text(data)[0]):
+        # Saved e-mails are skipped: their text is already stored as a note, and the rest is not prose.
+        yield text
+
+
+def _extract_xml_pages(xml: bytes) -> list[str]:
+    """Return the page texts of a Word or OpenDocument file, as last laid out by its editor."""
+    text = re.sub(r"<w:(instrText|delText)\b[^<>]*>[^<]*", "", xml.decode("utf-8", "replace"))
+    page_break = r"<w:lastRenderedPageBreak/>" if "lastRenderedPageBreak" in text else r'<w:br w:type="page"/>'
+    text = re.sub(rf"{page_break}|<text:soft-page-break/>", "\f", text)
+    text = re.sub(r"</(?:w:p|text:p|text:h)>|<(?:w:br|text:line-break)\b[^<>]*>", "\n", text)
+    text = re.sub(r"<(?:w:tab|text:tab|text:s)\b[^<>]*>", " ", text)
+    return html.unescape(re.sub(r"<[^<>]*>", "", text)).split("\f")
+
+
+def _iter_worksheet_texts(data: bytes) -> Iterator[str]:
+    from secretariat.formats.workbook_reader import detect_zip_workbook_format, read_workbook
+
+    if data.startswith(b"PK"):
+        detect_zip_workbook_format(data)  # rejects ZIP bombs
+    for name in read_workbook(data)[2]:
+        yield "\n".join(" ; ".join(filter(None, row.cells)) for row in read_workbook(data, name)[0])
+
+
+def _iter_pdf_pages(data: bytes) -> Iterator[tuple[str, str]]:
+    import pypdfium2
+
+    with pypdfium2.PdfDocument(data) as document:
+        for page in document:
+            yield "page", page.get_textpage().get_text_range()
+
+
+def _iter_email_texts(data: bytes) -> Iterator[tuple[str, str]]:
+    from email import message_from_bytes, policy
+
+    for part in message_from_bytes(data, policy=policy.default).walk():
+        content = part.get_payload(decode=True)
+        if not isinstance(content, bytes):
+            continue
+        if content[:1024].lstrip().startswith(b"%PDF-"):
+            yield from _iter_pdf_pages(content)
+        elif part.get_content_maintype() == "text":
+            text = content.decode(part.get_content_charset() or "utf-8", "replace")
+            is_html = part.get_content_subtype() == "html"
+            yield "page", html.unescape(re.sub(r"<[^<>]*>", " ", text)) if is_html else text

@@ -1,0 +1,285 @@
+"""Read the worksheets of XLSX, XLS and ODS workbooks as text."""
+
+from __future__ import annotations
+
+import io
+import re
+import zipfile
+import zlib
+from collections import Counter
+from collections.abc import Iterable, Mapping
+from datetime import date, datetime, time, timedelta
+from decimal import Decimal
+from itertools import islice
+from typing import Any
+
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.formats.header_detection import MAX_PREAMBLE_ROWS, find_header_layout
+from secretariat.formats.table_types import Row, UnreadableFileError
+from secretariat.formats.worksheet_metadata import read_worksheet_metadata
+
+UNPACKED_LIMIT = 800_000_000
+"""Maximum uncompressed size of a workbook, in bytes."""
+
+CELL_LIMIT = 60_000_000
+"""Maximum size of the used range: one stray distant cell costs memory for all cells before it."""
+
+_YEAR = re.compile(r"\b20\d\d\b")
+_MAX_LISTED_LINES = 8
+_MERGED_LINES = 1_000
+_ODF = b"application/vnd.oasis.opendocument"
+_ODS_TYPE = b"application/vnd.oasis.opendocument.spreadsheet"
+_LAST_ROW = re.compile(rb'<(?:\w+:)?row [^>]*?\br="(\d+)"')
+_FILLED_CELL = re.compile(rb'<(?:\w+:)?c r="([A-Z]{1,3})(\d+)"[^>/]*>')
+_ODS_ROW = re.compile(rb"<table:table-row\b([^>]*?)(?:/>|>(.*?)</table:table-row>)", re.DOTALL)
+_REPEATED = re.compile(rb'number-(?:rows|columns)-repeated="(\d+)"')
+
+
+def detect_zip_workbook_format(data: bytes) -> str:
+    """Return ``xlsx`` or ``ods`` for a zipped workbook.
+
+    Raises ``UnreadableFileError`` for another archive, or an encrypted or oversized workbook.
+    """
+    try:
+        with zipfile.ZipFile(io.BytesIO(data)) as archive:
+            entries = {entry.filename: entry for entry in archive.infolist()}
+            if sum(entry.file_size for entry in entries.values()) > UNPACKED_LIMIT:
+                raise UnreadableFileError(
+                    N_("This workbook is too large once unpacked: save the useful sheet alone, as CSV.")
+                )
+            if any(name.startswith("xl/workbook") for name in entries):
+                _check_xlsx_used_range(archive, entries)
+                return "xlsx"
+            if "mimetype" in entries and archive.read("mimetype").startswith(_ODS_TYPE):
+                if "META-INF/manifest.xml" in entries and b"encryption-data" in archive.read("META-INF/manifest.xml"):
+                    raise build_locked_workbook_error()
+                _check_ods_used_range(archive.read("content.xml"))
+                return "ods"
+            if "word/document.xml" in entries or ("mimetype" in entries and _ODF in archive.read("mimetype")):
+                raise build_text_document_error()
+    except (zipfile.BadZipFile, KeyError, RuntimeError, EOFError, OSError, zlib.error):
+        raise build_damaged_workbook_error() from None
+    raise UnreadableFileError(N_("This archive is not a workbook: unpack it, then import the table that it holds."))
+
+
+def read_workbook(
+    data: bytes, worksheet: str | None = None, warnings: list[str] | None = None
+) -> tuple[list[Row], str, tuple[str, ...], list[str]]:
+    """Read one worksheet; return (non-empty rows, its name, all names, other non-empty sheets).
+
+    Without ``worksheet``, the one with the most recognisable headers is read. Messages about skipped content are
+    appended to ``warnings``.
+    """
+    from python_calamine import CalamineError, CalamineWorkbook, PasswordError, SheetVisibleEnum
+
+    try:
+        workbook = CalamineWorkbook.from_filelike(io.BytesIO(data))
+        names = tuple(workbook.sheet_names)
+        if worksheet is not None:
+            if worksheet not in names:
+                raise build_unknown_worksheet_error(worksheet, names)
+            return _read_visible_rows(workbook, worksheet, data, warnings), worksheet, names, []
+        visible = [meta.name for meta in workbook.sheets_metadata if meta.visible == SheetVisibleEnum.Visible]
+        name = _choose_worksheet(workbook, visible or list(names))
+        rows = _read_visible_rows(workbook, name, data, warnings) if name else []
+        return rows, name, names, [other for other in visible if other != name and _is_filled(workbook, other)]
+    except PasswordError:
+        raise build_locked_workbook_error() from None
+    except (CalamineError, OSError, ValueError):
+        raise build_damaged_workbook_error() from None
+    except BaseException as error:
+        # A broken file makes the Rust reader panic; its exception is no Exception and has no public name.
+        if type(error).__name__ == "PanicException":
+            raise build_damaged_workbook_error() from None
+        raise
+
+
+def _choose_worksheet(workbook: Any, names: list[str]) -> str:
+    """Return the first sheet with at least half the best count of header words, to skip a read-me."""
+    scores: dict[str, int] = {}
+    for name in names if len(names) > 1 else ():
+        if _is_filled(workbook, name):
+            rows = _build_rows(islice(workbook.get_sheet_by_name(name).iter_rows(), MAX_PREAMBLE_ROWS + 10))
+            scores[name] = find_header_layout(rows).known_count if rows else -1
+    most = max(scores.values(), default=0)
+    likely = [name for name, count in scores.items() if count * 2 >= most] or names
+    if len(likely) > 1 and all(map(_YEAR.search, likely)):
+        return max(likely, key=_YEAR.findall)  # a sheet for each year: the latest
+    return likely[0] if likely else ""
+
+
+def _read_visible_rows(workbook: Any, name: str, data: bytes, warnings: list[str] | None) -> list[Row]:
+    """Return a worksheet's visible rows, repeating vertically merged cells on each row."""
+    worksheet = workbook.get_sheet_by_name(name)
+    rows = _build_rows(worksheet.iter_rows())
+    marks = read_worksheet_metadata(data, name)
+    left = (worksheet.start or (0, 0))[1]
+    columns = range(left, left + worksheet.width)  # merged ranges may lie outside these columns
+    merged_cells = {
+        (line, first[1] - left): first[0]
+        for first, last in worksheet.merged_cell_ranges or ()
+        if first[1] in columns
+        for line in range(first[0] + 1, min(last[0], first[0] + _MERGED_LINES) + 1)
+    }
+    if merged_cells or marks.uncalculated:
+        cells = {row.line: list(row.cells) for row in rows}
+        for line, column in marks.uncalculated:
+            if line in cells and column in columns:
+                cells[line][column - left] = ""
+        for (line, column), top in merged_cells.items():
+            if line + 1 in cells and top + 1 in cells:
+                cells[line + 1][column] = cells[top + 1][column]
+        rows = [Row(line, tuple(values)) for line, values in cells.items() if any(values)]
+    visible = [row for row in rows if row.line not in marks.hidden]
+    if warnings is not None and (count := len(rows) - len(visible)):
+        warnings.append(
+            ngettext(
+                "{count} row that the workbook hides was left out: show it there to import it.",
+                "{count} rows that the workbook hides were left out: show them there to import them.",
+                count,
+            )
+        )
+    if warnings is not None and marks.uncalculated:
+        warnings.append(_("Some formulas have no value: open the workbook in your spreadsheet program, then save it."))
+    if warnings is not None and (lines := _find_highlighted_lines(visible, marks.highlights)):
+        named = ", ".join(map(str, lines[:_MAX_LISTED_LINES])) + ("…" if len(lines) > _MAX_LISTED_LINES else "")
+        warnings.append(_("Colours and crossed-out words are not read: look at lines {lines}.", lines=named))
+    if warnings is not None and marks.has_comments:
+        warnings.append(_("The comments on cells are not read: copy what matters into a column."))
+    return visible
+
+
+def _find_highlighted_lines(rows: list[Row], highlights: Mapping[int, frozenset[bytes]]) -> list[int]:
+    """Return the data lines with unusual formatting, ignoring titles and regular stripes."""
+    below = rows[find_header_layout(rows).first_index :] if highlights else ()
+    lines = [row.line for row in below if sum(map(bool, row.cells)) > 1]
+    times = Counter(look for line in lines for look in highlights.get(line, ()))
+    rare = {look for look, count in times.items() if count * 5 < len(lines) * 2 or b"strike" in look}
+    return [line for line in lines if rare.intersection(highlights.get(line, ()))]
+
+
+def _is_filled(workbook: Any, name: str) -> bool:
+    """Return whether a worksheet has content; True if it is too broken to check."""
+    try:
+        return bool(workbook.get_sheet_by_name(name).height)
+    except BaseException as error:
+        if isinstance(error, Exception) or type(error).__name__ == "PanicException":
+            return True
+        raise
+
+
+def build_unknown_worksheet_error(worksheet: str, names: Iterable[str]) -> UnreadableFileError:
+    """Build the error for a worksheet name that the workbook does not have."""
+    return UnreadableFileError(
+        N_("There is no sheet “{sheet}” in this workbook: choose among {names}."),
+        sheet=worksheet,
+        names=", ".join(names),
+    )
+
+
+def build_locked_workbook_error() -> UnreadableFileError:
+    """Build the error for a password-protected workbook."""
+    return UnreadableFileError(
+        N_("This workbook is protected by a password: open it, remove the password, save it, then import it again.")
+    )
+
+
+def build_text_document_error() -> UnreadableFileError:
+    """Build the error for a text document given where a table is expected."""
+    return UnreadableFileError(
+        N_("This is a text document, not a table: copy its table into a spreadsheet and save that.")
+    )
+
+
+def build_damaged_workbook_error() -> UnreadableFileError:
+    return UnreadableFileError(
+        N_("This workbook is damaged or incomplete: open it in your spreadsheet program and save it again.")
+    )
+
+
+def format_workbook_value(value: Any) -> str:
+    """Format a cell's value as trimmed text: 3.0 as « 3 », 1.5 as « 1,5 », ISO dates, booleans as words."""
+    if isinstance(value, str):
+        return (value.replace("\r\n", "\n").replace("\r", "\n") if "\r" in value else value).strip()
+    if isinstance(value, bool):
+        return format_yes_no(value)
+    if isinstance(value, float):
+        return _format_number(value)
+    if isinstance(value, datetime):
+        if value.hour or value.minute or value.second:
+            return value.isoformat(" ", "minutes" if not value.second else "seconds")
+        return value.date().isoformat()
+    if isinstance(value, date):
+        return value.isoformat()
+    if isinstance(value, time):
+        return value.isoformat("minutes" if not value.second else "seconds")
+    if isinstance(value, timedelta):
+        minutes = round(value.total_seconds() / 60)
+        return f"{minutes // 60:02}:{minutes % 60:02}"
+    return "" if value is None else str(value).strip()
+
+
+def format_yes_no(value: bool) -> str:
+    """Return « Yes » or « No » in the user's language."""
+    return _("Yes") if value else _("No")
+
+
+def _format_number(value: float) -> str:
+    if value.is_integer() and abs(value) < 1e15:
+        return str(int(value))
+    # Fifteen digits are what a spreadsheet keeps: 0.1 + 0.2 is 0,3 on its screen.
+    text = format(Decimal(f"{value:.15g}"), "f")
+    if "." in text:
+        text = text.rstrip("0").rstrip(".")
+    return text.replace(".", ",")
+
+
+def _build_rows(values: Iterable[list[Any]]) -> list[Row]:
+    rows: list[Row] = []
+    for line, cells in enumerate(values, start=1):
+        texts = tuple([format_workbook_value(cell) if cell != "" else "" for cell in cells])
+        if any(texts):
+            rows.append(Row(line, texts))
+    return rows
+
+
+def _check_xlsx_used_range(archive: zipfile.ZipFile, entries: dict[str, zipfile.ZipInfo]) -> None:
+    for name, entry in entries.items():
+        if not (name.startswith("xl/worksheets/") and name.endswith(".xml")):
+            continue
+        with archive.open(entry) as stream:
+            xml = stream.read()
+        last = _LAST_ROW.findall(xml[-20_000:])
+        # Only a very distant last row or column justifies the slow count below.
+        if (int(last[-1]) if last else 0) <= 200_000 and not re.search(rb'r="[A-Z]{3}\d', xml):
+            continue
+        columns, rows = 1, 1
+        for letters, row in _FILLED_CELL.findall(xml):
+            number = 0
+            for letter in letters:
+                number = number * 26 + letter - 64
+            columns, rows = max(columns, number), max(rows, int(row))
+        if columns * rows > CELL_LIMIT:
+            raise _build_used_range_error()
+
+
+def _check_ods_used_range(xml: bytes) -> None:
+    for table in xml.split(b"<table:table ")[1:]:
+        line = height = width = 0
+        for row in _ODS_ROW.finditer(table):
+            repeated = _REPEATED.search(row.group(1))
+            line += int(repeated.group(1)) if repeated else 1
+            cells = row.group(2) or b""
+            end = max(cells.rfind(b"<text:p"), cells.rfind(b"office:value"))
+            if end >= 0:
+                height = line
+                before = cells[:end]
+                width = max(width, before.count(b"<table:") + sum(map(int, _REPEATED.findall(before))))
+        if height * width > CELL_LIMIT:
+            raise _build_used_range_error()
+
+
+def _build_used_range_error() -> UnreadableFileError:
+    return UnreadableFileError(
+        N_("This sheet has cells very far from its table: delete the empty rows and columns around it, then save it.")
+    )

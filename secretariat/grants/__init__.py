@@ -1,0 +1,1 @@
+"""Track grants from the application to the final payment."""

@@ -1,1 +1,0 @@
-"""Before an assembly: what members have in common, as facts for the board."""

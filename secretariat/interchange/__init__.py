@@ -1,1 +1,0 @@
-"""File formats of other programs: bytes in, plain rows out, and back."""

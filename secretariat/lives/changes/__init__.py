@@ -1,1 +1,0 @@
-"""What merging, separating and changing firm write."""

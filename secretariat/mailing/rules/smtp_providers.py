@@ -1,0 +1,89 @@
+"""List the known e-mail providers with their SMTP settings and sending limits.
+
+Based on Thunderbird's table of March 2026 and on the limits that the providers publish.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from secretariat.core.i18n import N_, TextChoices
+
+
+class Encryption(TextChoices):
+    """Encryption of the SMTP connection, which always starts before the password is sent."""
+
+    TLS = "tls", N_("From the first word (TLS)")
+    STARTTLS = "starttls", N_("After the greeting (STARTTLS)")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MailProvider:
+    """Hold the SMTP settings of an e-mail provider.
+
+    ``domains`` are its own domains; ``exchangers`` are the suffixes of its MX servers for hosted domains. An address
+    may send ``max_emails`` e-mails within ``hours``; 0 means no limit.
+    """
+
+    name: str
+    server: str
+    port: int = 465
+    encryption: Encryption = Encryption.TLS
+    domains: tuple[str, ...] = ()
+    exchangers: tuple[str, ...] = ()
+    logs_in_with_local_part: bool = False
+    wants_app_password: bool = False
+    wants_sign_in: bool = False
+    max_emails: int = 0
+    hours: int = 1
+
+    def derive_username(self, address: str) -> str:
+        """Return the login name of a mailbox: the full address, or the part before the @."""
+        return address.partition("@")[0] if self.logs_in_with_local_part else address
+
+
+PROVIDERS = (
+    MailProvider(name="Orange", server="smtp.orange.fr", domains=("orange.fr", "wanadoo.fr")),
+    MailProvider(name="OVHcloud", server="ssl0.ovh.net", exchangers=("ovh.net",), max_emails=200),
+    MailProvider(
+        name="Google",
+        server="smtp.gmail.com",
+        domains=("gmail.com", "googlemail.com"),
+        wants_app_password=True,
+        exchangers=("google.com", "googlemail.com"),
+        max_emails=500,
+        hours=24,
+    ),
+    MailProvider(
+        name="Microsoft 365",
+        server="smtp.office365.com",
+        port=587,
+        encryption=Encryption.STARTTLS,
+        wants_sign_in=True,
+        domains=("outlook.com", "outlook.fr", "hotmail.com", "hotmail.fr", "live.com", "live.fr", "msn.com"),
+        exchangers=("outlook.com",),
+    ),
+    MailProvider(name="Free", server="smtp.free.fr", domains=("free.fr",), logs_in_with_local_part=True),
+    MailProvider(name="La Poste", server="smtp.laposte.net", domains=("laposte.net",), logs_in_with_local_part=True),
+    MailProvider(name="IONOS", server="smtp.ionos.fr", exchangers=("ionos.fr", "kundenserver.de")),
+    MailProvider(name="SFR", server="smtp.sfr.fr", domains=("sfr.fr", "neuf.fr", "cegetel.net")),
+    MailProvider(name="Gandi", server="mail.gandi.net", exchangers=("gandi.net",)),
+)
+
+
+def find_provider_by_domain(domain: str) -> MailProvider | None:
+    """Return the e-mail provider that owns the domain, or None."""
+    return next((provider for provider in PROVIDERS if domain in provider.domains), None)
+
+
+def find_provider_by_mx(exchanger: str) -> MailProvider | None:
+    """Return the e-mail provider that runs the given MX server, or None."""
+    name = f".{exchanger.rstrip('.').lower()}"
+    return next(
+        (provider for provider in PROVIDERS if any(name.endswith(f".{end}") for end in provider.exchangers)), None
+    )
+
+
+def find_provider_by_smtp_server(server: str) -> MailProvider | None:
+    """Return the e-mail provider that runs the given outgoing server, or None."""
+    return next((provider for provider in PROVIDERS if provider.server == server.lower()), None)

@@ -1,0 +1,377 @@
+"""Define the types of letter templates, and render templates to paragraphs in a Jinja sandbox."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from functools import cache, lru_cache, partial
+from typing import Any, NamedTuple
+
+from jinja2 import StrictUndefined, Template, TemplateError, TemplateSyntaxError, UndefinedError
+from jinja2.meta import find_undeclared_variables
+from jinja2.sandbox import ImmutableSandboxedEnvironment, SecurityError
+
+from secretariat.core.errors import UserError
+from secretariat.core.formatting import format_list
+from secretariat.core.i18n import N_, TextChoices, _
+from secretariat.core.text_normalization import (
+    add_non_breaking_spaces,
+    drop_repeated_association,
+    normalize,
+    prefix_with_elision,
+)
+
+
+class InvalidTemplateError(UserError):
+    """Raised when a template cannot be used; ``values["line"]`` is the faulty line, counted from 1."""
+
+
+class MergeFieldOrigin(TextChoices):
+    """Part of the program in which the value of a merge field is edited."""
+
+    MEMBER = "member", N_("Taken from the member’s record")
+    ASSOCIATION = "association", N_("Taken from the settings of the association")
+    MEETING = "meeting", N_("Taken from the meeting")
+    EVENT = "event", N_("Taken from the event")
+    DUES = "dues", N_("Taken from the dues")
+    PLEDGE = "pledge", N_("Taken from the pledges")
+    PRESS = "press", N_("Taken from the press release")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MergeField:
+    """Describe a merge field for the template editor.
+
+    Attributes:
+        label: Name on the field's tile; empty for a field used only as a condition.
+        sign: Text shown instead of the label where the field is a word ending.
+        is_personal: Whether the value differs between recipients.
+        if_so: Clause after « when » that describes the true case.
+        if_not: The same for the false case.
+        implied_by: Name of a condition whose use counts as mentioning this field.
+        origin: Where the value is edited; None if no user types it.
+    """
+
+    label: str = ""
+    sign: str = ""
+    is_personal: bool = False
+    if_so: str = ""
+    if_not: str = ""
+    implied_by: str = ""
+    origin: MergeFieldOrigin | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Placeholder:
+    """Mark a template line, such as « [ordre du jour] », that is replaced with generated content.
+
+    ``label`` and ``origin`` describe it in the editor; both are empty for the start and end of a box.
+    """
+
+    mark: str
+    label: str = ""
+    origin: str = ""
+
+
+BOX, BOX_END = Placeholder(mark="[encadré]"), Placeholder(mark="[fin de l’encadré]")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class TemplateType:
+    """Describe a type of template, with its merge fields and placeholders.
+
+    Attributes:
+        parts: Names of the sections between placeholders, empty where nothing is printed. If given, a template needs
+            all its placeholders in order; otherwise they may stand anywhere.
+        required_fields: Groups of fields; the first field of each group that has a value must be used.
+        hint: Prompt that the author has to replace; it is never sent in a letter.
+    """
+
+    name: str
+    label: str
+    fields: Mapping[str, MergeField] = field(compare=False, repr=False)
+    placeholders: tuple[Placeholder, ...] = ()
+    parts: tuple[str, ...] = ()
+    required_fields: tuple[tuple[str, ...], ...] = ()
+    hint: str = ""
+
+    def __post_init__(self) -> None:
+        _TEMPLATE_TYPES.append(self)
+
+
+_CUSTOM_FIELD = re.compile(r"\bown_((?:[0-9a-f]{2})+)\b")
+_TEMPLATE_TYPES: list[TemplateType] = []
+"""All template types. A field name or a placeholder has the same meaning in all of them."""
+
+
+def find_merge_field(name: str) -> MergeField | None:
+    """Return the merge field with this name from any template type or custom field, or None."""
+    return next(
+        (kind.fields[name] for kind in _TEMPLATE_TYPES if name in kind.fields), None
+    ) or find_custom_merge_fields(name).get(name)
+
+
+def encode_custom_field_name(title: str) -> str:
+    """Return the template variable name of a custom field, hex-encoded as titles may hold any character."""
+    return f"own_{title.encode().hex()}"
+
+
+def find_custom_merge_fields(text: str) -> dict[str, MergeField]:
+    """Return the custom fields used in a template by variable name, including deleted ones."""
+    titles = {match[0]: bytes.fromhex(match[1]).decode(errors="replace") for match in _CUSTOM_FIELD.finditer(text)}
+    return {
+        name: MergeField(label=title, is_personal=True, origin=MergeFieldOrigin.MEMBER)
+        for name, title in titles.items()
+    }
+
+
+@cache
+def with_custom_merge_fields(kind: TemplateType, titles: tuple[str, ...]) -> TemplateType:
+    """Return the template type extended with the custom fields that have these titles."""
+    return (
+        replace(
+            kind, fields={**kind.fields, **find_custom_merge_fields(" ".join(map(encode_custom_field_name, titles)))}
+        )
+        if titles
+        else kind
+    )
+
+
+def parse_placeholder(text: str) -> Placeholder | None:
+    """Return the placeholder that a line spells, ignoring case and accents, or None for other text."""
+    mark = normalize(text).strip()
+    if not mark.startswith("["):
+        return None
+    return next(
+        (
+            placeholder
+            for kind in _TEMPLATE_TYPES
+            for placeholder in kind.placeholders
+            if normalize(placeholder.mark) == mark
+        ),
+        None,
+    )
+
+
+class CompiledTemplate:
+    """Hold a template split at its placeholders and compiled. Values are strings, numbers and booleans."""
+
+    def __init__(self, kind: TemplateType, text: str) -> None:
+        self._kind = kind
+        self._sections = [
+            (placeholder, _compile_passage(section)) for placeholder, section in _split_at_placeholders(kind, text)
+        ]
+
+    def render_part(self, part: str, values: Mapping[str, Any]) -> tuple[str, ...]:
+        """Render the paragraphs of a named part, turning ``**…**`` into bold tags.
+
+        Raises ``InvalidTemplateError``.
+        """
+        return _render(self._sections[self._kind.parts.index(part)][1], values)
+
+    def render_sections(self, values: Mapping[str, Any]) -> tuple[tuple[Placeholder | None, tuple[str, ...]], ...]:
+        """Render the template as (placeholder, paragraphs below it) pairs.
+
+        The placeholder of the first pair is None. Raises ``InvalidTemplateError``.
+        """
+        return tuple((placeholder, _render(section, values)) for placeholder, section in self._sections)
+
+    def check_required_fields(self, values: Mapping[str, Any]) -> None:
+        """Raise ``InvalidTemplateError`` if the template omits a required field, such as a date or venue."""
+        names = [next((name for name in group if values.get(name)), "") for group in self._kind.required_fields]
+        missing_labels = [
+            _(self._kind.fields[name].label) for name in names if name and not self._uses_field(name, values)
+        ]
+        if missing_labels:
+            raise InvalidTemplateError(
+                N_("Put back into the text what it must say: {fields}."),
+                line=1,
+                fields=format_list([label[:1].lower() + label[1:] for label in missing_labels]),
+            )
+
+    def _uses_field(self, name: str, values: Mapping[str, Any]) -> bool:
+        """Return whether changing the field's value changes the rendered text."""
+        altered_values = {**values, name: f"{values[name]}\ue000"}
+        if condition := self._kind.fields[name].implied_by:
+            altered_values[condition] = not values[condition]
+        return self.render_sections(values) != self.render_sections(altered_values)
+
+
+@lru_cache(maxsize=32)
+def compile_template(kind: TemplateType, text: str) -> CompiledTemplate:
+    """Compile and cache a template. Raises ``InvalidTemplateError`` with the faulty line."""
+    return CompiledTemplate(kind, text)
+
+
+class EmptyFieldError(UserError):
+    """Raised when a template prints a merge field that is empty for the recipient."""
+
+
+class _MissingValue:
+    """Stand in for an empty field: false in conditions, and raises ``EmptyFieldError`` when printed."""
+
+    def __init__(self, label: str) -> None:
+        self._label = label
+
+    def __bool__(self) -> bool:
+        return False
+
+    def __str__(self) -> str:
+        label = _(self._label)
+        raise EmptyFieldError(N_("{field} is missing"), field=label[:1].lower() + label[1:])
+
+
+def guard_empty_values(kind: TemplateType, values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a copy of the merge values in which printing an empty one raises ``EmptyFieldError``."""
+    fields = (
+        (name, kind.fields.get(name) or find_custom_merge_fields(name).get(name))
+        for name in values
+        if values[name] == ""
+    )
+    unknown = {name: _MissingValue(field.label) for name, field in fields if field and field.label and not field.sign}
+    return {**values, **unknown}
+
+
+def render_subject(text: str, values: Mapping[str, Any]) -> str:
+    """Render a subject template as one plain line.
+
+    Raises ``InvalidTemplateError`` or ``EmptyFieldError``.
+    """
+    return " ".join(_render(_compile_passage(text), values)).replace("<b>", "").replace("</b>", "")
+
+
+def check_template(kind: TemplateType, text: str, values: Mapping[str, Any], subject: str = "") -> None:
+    """Raise ``InvalidTemplateError`` if the body or subject cannot be rendered, or a required field is omitted."""
+    compiled = CompiledTemplate(kind, text)
+    render_subject(subject, values)
+    compiled.render_sections(values)
+    compiled.check_required_fields(values)
+
+
+def _render(passage: _Passage, values: Mapping[str, Any]) -> tuple[str, ...]:
+    return _render_cached(passage, tuple([(name, values[name]) for name in passage.names if name in values]))
+
+
+@lru_cache(maxsize=64)
+def _render_cached(passage: _Passage, values: tuple[tuple[str, Any], ...]) -> tuple[str, ...]:
+    """Render the paragraphs of a passage, once for all recipients with the same values."""
+    try:
+        text = passage.template.render(values)
+    except UndefinedError as error:
+        raise InvalidTemplateError(
+            N_("“{field}” is not a field of letters. Take it out, or bring the original text back."),
+            line=_find_error_line(error),
+            field=_extract_quoted_name(str(error)),
+        ) from error
+    except (SecurityError, TemplateError, TypeError, ValueError, ArithmeticError) as error:
+        raise _build_syntax_error(_find_error_line(error)) from error
+    return tuple(
+        _convert_bold_markup(drop_repeated_association(add_non_breaking_spaces(paragraph)))
+        for paragraph in _split_paragraphs(text)
+    )
+
+
+def _split_at_placeholders(kind: TemplateType, text: str) -> list[tuple[Placeholder | None, str]]:
+    """Split a template into (placeholder, text below it) pairs; the first placeholder is None.
+
+    Each text is prefixed with empty lines so that errors report the original line numbers.
+    """
+    lines = text.splitlines()
+    expected = list(kind.placeholders) if kind.parts else []
+    marks = {normalize(placeholder.mark): placeholder for placeholder in kind.placeholders}
+    starts: list[tuple[Placeholder | None, int]] = [(None, 0)]
+    for rank, line in enumerate(lines, start=1):
+        placeholder = marks.get(normalize(line).strip())
+        if placeholder is not None and (not kind.parts or expected[:1] == [placeholder]):
+            starts.append((placeholder, rank))
+            del expected[:1]
+    if expected:
+        raise InvalidTemplateError(
+            N_("The place “{mark}” is missing from the text. Bring the original text back."),
+            mark=expected[0].mark,
+            line=len(lines),
+        )
+    ends = [start - 1 for _placeholder, start in starts[1:]] + [len(lines)]
+    pieces = [
+        (placeholder, "\n" * start + "\n".join(lines[start:end]))
+        for (placeholder, start), end in zip(starts, ends, strict=True)
+    ]
+    for rank, part in enumerate(kind.parts):
+        if not part and pieces[rank][1].strip():
+            raise InvalidTemplateError(
+                N_("Nothing is printed between “{first}” and “{second}”. Move this text."),
+                line=starts[rank][1] + 1,
+                first=kind.placeholders[rank - 1].mark,
+                second=kind.placeholders[rank].mark,
+            )
+    return pieces
+
+
+environment = ImmutableSandboxedEnvironment(
+    undefined=StrictUndefined,
+    autoescape=False,
+    trim_blocks=False,
+    finalize=lambda value: (
+        value.replace("<b>", "").replace("</b>", "").replace("**", "") if isinstance(value, str) else value
+    ),
+)
+
+
+environment.filters |= {word: partial(prefix_with_elision, word) for word in ("de", "le", "que")}
+# In « le **{{ day }}** » only the day is bold.
+_BEFORE_FIELD = re.compile(r"\b(de|le|que) ((?:(?<!le )\*\*)?){{ (\w+) }}")
+
+
+class _Passage(NamedTuple):
+    """Hold a compiled Jinja template and the names of the variables that it uses."""
+
+    template: Template
+    names: frozenset[str]
+
+
+@lru_cache(maxsize=256)
+def _compile_passage(source: str) -> _Passage:
+    """Compile a passage with French elision, so that « de {{ member }} » gives « d’Alizé Studio »."""
+    text = _BEFORE_FIELD.sub(r"\2{{ \3|\1 }}", source)
+    try:
+        return _Passage(environment.from_string(text), frozenset(find_undeclared_variables(environment.parse(text))))
+    except TemplateSyntaxError as error:
+        raise _build_syntax_error(error.lineno) from error
+
+
+def _build_syntax_error(line: int) -> InvalidTemplateError:
+    return InvalidTemplateError(
+        N_("A passage of the text is not complete: a brace or a condition is missing. Bring the original text back."),
+        line=line,
+    )
+
+
+def _find_error_line(error: BaseException) -> int:
+    trace, line = error.__traceback__, 1
+    while trace is not None:
+        if trace.tb_frame.f_code.co_filename == "<template>":
+            line = trace.tb_lineno
+        trace = trace.tb_next
+    return line
+
+
+def _extract_quoted_name(message: str) -> str:
+    return message.split("'")[1] if message.count("'") >= 2 else message
+
+
+def _split_paragraphs(text: str) -> list[str]:
+    blocks: list[list[str]] = [[]]
+    for line in text.splitlines():
+        if line.strip():
+            blocks[-1].append(line.strip())
+        elif blocks[-1]:
+            blocks.append([])
+    return [" ".join(block) for block in blocks if block]
+
+
+def _convert_bold_markup(text: str) -> str:
+    pieces = text.split("**")
+    if len(pieces) % 2 == 0:
+        return text.replace("**", "")
+    return "".join(f"<b>{piece}</b>" if rank % 2 and piece else piece for rank, piece in enumerate(pieces))

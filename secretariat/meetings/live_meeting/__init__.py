@@ -1,0 +1,1 @@
+"""Run a meeting in progress: opening, check-ins, departures, live quorum and closing."""

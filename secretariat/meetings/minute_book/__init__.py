@@ -1,0 +1,1 @@
+"""Keep the minute book: sealed, hash-chained minutes that only errata can correct."""

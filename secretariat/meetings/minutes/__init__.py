@@ -1,0 +1,1 @@
+"""Generate minutes from a meeting's records, along with extracts and voting documents."""

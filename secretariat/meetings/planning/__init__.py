@@ -1,0 +1,1 @@
+"""Plan a meeting: deadlines, initial agenda and second convocation."""

@@ -1,0 +1,41 @@
+"""Define the tables of proxies and of their assignments to other holders."""
+
+from datetime import date, datetime
+from typing import Any
+
+from sqlalchemy import ForeignKey
+from sqlalchemy.orm import Mapped, mapped_column
+
+from secretariat.db.column_types import Json, UtcDateTime
+from secretariat.db.model_base import Record
+
+
+class Proxy(Record):
+    """Store a proxy as received (AG-16); ``holder_id`` is None for a blank proxy.
+
+    Its validity is never stored: it is computed from the roll, the statutes and attendance (AG-18).
+    """
+
+    __tablename__ = "proxy"
+
+    meeting_id: Mapped[int] = mapped_column(ForeignKey("meeting.id"), index=True)
+    giver_id: Mapped[int] = mapped_column(ForeignKey("party.id"), index=True)
+    holder_id: Mapped[int | None] = mapped_column(ForeignKey("party.id"), default=None, index=True)
+    holder_name: Mapped[str] = mapped_column(default="")  # someone outside the roll, where the statutes allow it
+    dated_on: Mapped[date | None] = mapped_column(default=None)
+    received_at: Mapped[datetime] = mapped_column(UtcDateTime)
+    is_given_in_session: Mapped[bool] = mapped_column(default=False)
+    may_be_passed_on: Mapped[bool] = mapped_column(default=False)
+    instructions: Mapped[dict[str, Any]] = mapped_column(Json, default=dict)  # resolution number → choice
+    withdrawn_at: Mapped[datetime | None] = mapped_column(UtcDateTime, default=None)
+    withdrawal_reason: Mapped[str] = mapped_column(default="")
+
+
+class ProxyAssignment(Record):
+    """Store the assignment of a proxy to a new holder, effective from ``at``."""
+
+    __tablename__ = "proxy_handing"
+
+    proxy_id: Mapped[int] = mapped_column(ForeignKey("proxy.id"), index=True)
+    holder_id: Mapped[int] = mapped_column(ForeignKey("party.id"))
+    at: Mapped[datetime] = mapped_column(UtcDateTime)

@@ -1,1 +1,0 @@
-"""Minutes that write themselves, in sentences, from what was recorded of a meeting; extracts and voting papers."""

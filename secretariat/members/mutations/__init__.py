@@ -1,0 +1,1 @@
+"""Change member records inside a unit of work, for the service, bulk changes and imports."""

@@ -1,0 +1,134 @@
+"""Parse and format the values of ``Party.extra``: built-in fields, custom fields and imported columns.
+
+Each value is stored as plain JSON under its field's name.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from secretariat.core.dates import DateTense, parse_date
+from secretariat.core.errors import UserError
+from secretariat.core.formatting import NOTHING, format_list, format_number, format_short_date
+from secretariat.core.i18n import N_, TextChoices, _, get_choice_labels, pgettext
+from secretariat.core.text_normalization import collapse_spaces, normalize
+
+_ISO_DATE = re.compile(r"\d{4}-\d\d-\d\d")
+_NUMBER = re.compile(r"[+-]?\d{1,15}(\.\d{1,6})?")
+_YES = frozenset(("oui", "o", "yes", "y", "x", "1", "vrai", "true"))
+_NO = frozenset(("non", "n", "no", "0", "faux", "false"))
+
+
+class ExtraKind(TextChoices):
+    """Enumerate the value types of a custom field."""
+
+    TEXT = "text", N_("Text")
+    NUMBER = "number", N_("Quantity")
+    DATE = "date", N_("Date")
+    YES_NO = "yes_no", N_("Yes or no")
+    CHOICE = "choice", N_("Choice in a list")
+    MEMBER = "member", N_("Another member")
+
+
+EXTRA_KIND_LABELS = get_choice_labels(ExtraKind)
+
+
+class InvalidExtraValueError(UserError):
+    """Raised when a text cannot be parsed as the field's type."""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ExtraField:
+    """Describe a field stored in ``Party.extra``. ``name`` is its key, and its title unless it is built in."""
+
+    name: str
+    kind: ExtraKind = ExtraKind.TEXT
+    choices: tuple[str, ...] = ()
+    tense: DateTense = DateTense.ENTRY
+
+    @property
+    def title(self) -> str:
+        return get_extra_title(self.name)
+
+    def parse(self, text: str, today: date) -> Any:
+        """Parse a text into the field's JSON value, or None if it is empty. Raises ``UserError`` if invalid."""
+        text = collapse_spaces(text)
+        if not text:
+            return None
+        match self.kind:
+            case ExtraKind.NUMBER:
+                plain = "".join(text.split()).replace(",", ".")
+                if not _NUMBER.fullmatch(plain):
+                    raise InvalidExtraValueError(N_("“{text}” is not a number: type for example 12 or 3,5."), text=text)
+                return float(plain) if "." in plain else int(plain)
+            case ExtraKind.DATE:
+                return parse_date(text, self.tense, today).isoformat()
+            case ExtraKind.YES_NO:
+                if (answer := normalize(text)) not in _YES | _NO:
+                    raise InvalidExtraValueError(N_("“{text}” is neither yes nor no."), text=text)
+                return answer in _YES
+            case ExtraKind.CHOICE:
+                matching = next((choice for choice in self.choices if normalize(choice) == normalize(text)), None)
+                if matching is None:
+                    raise InvalidExtraValueError(N_("Choose one of {choices}."), choices=format_list(self.choices))
+                return matching
+        return text
+
+
+# Built-in fields stored in Party.extra.
+PROGRAM_FIELDS = (
+    ExtraField(name="sponsor"),
+    ExtraField(name="charter_signed_on", kind=ExtraKind.DATE, tense=DateTense.PAST),
+)
+_TITLES = {"sponsor": N_("Sponsor"), "charter_signed_on": N_("Charter signed on")}
+
+
+def get_extra_title(name: str) -> str:
+    """Return the translated title of a built-in extra field, or the name itself for any other field."""
+    return _(_TITLES[name]) if name in _TITLES else name
+
+
+def convert_extra_to_cell(value: Any) -> str | int | Decimal | date | None:
+    """Convert an extra field's JSON value to a spreadsheet value: a number, a date or a text."""
+    if isinstance(value, bool):
+        return pgettext("answer", "Yes") if value else pgettext("answer", "No")
+    if isinstance(value, str) and _ISO_DATE.fullmatch(value):
+        with suppress(ValueError):
+            return date.fromisoformat(value)
+    if isinstance(value, float | Decimal):
+        return Decimal(str(value))
+    return value if value is None or isinstance(value, int) else str(value)
+
+
+def format_extra_value(value: Any) -> str:
+    """Format an extra field's value for display."""
+    cell = convert_extra_to_cell(value)
+    if isinstance(cell, date):
+        return format_short_date(cell)
+    return format_number(cell) if isinstance(cell, int | Decimal) else cell or NOTHING
+
+
+def parse_extra_values(
+    values: Mapping[str, Any], fields: Sequence[ExtraField], today: date
+) -> tuple[dict[str, Any], list[str]]:
+    """Parse imported values with the extra fields whose titles match their headers.
+
+    Return ``(values by field name, warnings)``. A value that cannot be parsed is kept as written, with a warning.
+    """
+    fields_by_title = {normalize(definition.title): definition for definition in fields}
+    parsed: dict[str, Any] = {}
+    warnings: list[str] = []
+    for title, text in values.items():
+        field = fields_by_title.get(normalize(title))
+        try:
+            parsed[field.name if field else title] = field.parse(str(text), today) if field else text
+        except UserError as error:
+            parsed[field.name if field else title] = text
+            warnings.append(_("{field}: {reason}", field=title, reason=str(error)))
+    return parsed, warnings

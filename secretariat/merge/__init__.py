@@ -1,0 +1,1 @@
+"""Merge and unmerge duplicate records, and handle a contact's change of employer or death."""

@@ -1,0 +1,174 @@
+"""Find a due date in free text: « jeudi », « le 12 », « dans deux semaines »."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import dataclass
+from datetime import date, timedelta
+
+from secretariat.core.dates import DateTense, InvalidDateError, add_months, is_working_day, parse_date
+
+_WEEKDAY = r"(?:lundi|mardi|mercredi|jeudi|vendredi|samedi|dimanche|(?:mon|tues|wednes|thurs|fri|satur|sun)day)"
+_MONTH = (
+    r"(?:janv(?:ier)?|fevr?(?:ier)?|mars|avr(?:il)?|mai|juin|juil(?:let)?|aout|sept(?:embre)?|oct(?:obre)?"
+    r"|nov(?:embre)?|dec(?:embre)?)\b"
+)
+_NUMBER_WORDS = {
+    "un": 1,
+    "une": 1,
+    "deux": 2,
+    "trois": 3,
+    "quatre": 4,
+    "cinq": 5,
+    "six": 6,
+    "sept": 7,
+    "dix": 10,
+    "huit": 8,
+    "quinze": 15,
+    "a": 1,
+    "one": 1,
+    "two": 2,
+    "three": 3,
+}
+_UNIT = "jours?|semaines?|mois|ans?|days?|weeks?|months?"
+_IDIOMATIC_DAY_COUNTS = {"huit": 7, "quinze": 14}  # « dans huit jours » is the same day of next week
+_BEFORE = r"(?:(?:avant|pour|d'ici(?: a)?|des|vers|a partir d[eu]|au plus tard|on|by) )?"
+_AFTER = r"(?: (?:au plus tard|sans faute))?"
+# In « le plan du salon du 25 juin », the date is that of the fair, not a due date.
+_NOUN_COMPLEMENT = re.compile(rf"\b(?:du|de|au|d'|depuis|of)\s*(?:l[ae] )?(?:{_WEEKDAY} )?$")
+# « la facture envoyée le 3/11 » gives a past date; but « le reçu » is a noun, and « demain » is never past.
+_PAST_PARTICIPLE = re.compile(
+    r"(?<!\ble )(?<!\bles )(?<!\bun )(?<!\bson )(?<!\bla )(?<!\bdes )\b(?:envoye|recu|emis|remis|transmis|paye|verse"
+    r"|encaisse|depose|signe|date|echu|etabli|rencontre|venu|vu|paru|publie|adopte|decede)e?s? $"
+)
+_MAY_BE_PAST = re.compile(rf"(?:le )?\d|(?:le )?{_WEEKDAY}(?! prochain| de la)|en ")
+# Digits without « le » may be part of a longer number, a fraction, a time, an amount or a reference.
+_NUMBER_PREFIX = re.compile(
+    r"(?:\w[/.,-]|\bn° ?|\b(?:a|vers|des|les|aux|une?|no|numero|article|art\.?|page|point|version|salle|note|lot"
+    r"|payer|rembourser|facturer) )$"
+)
+_NO_NUMBER_SUFFIX = r"\b(?![/.,-]\d| ?(?:h\b|h\d|m²|m2|%|€|euros?\b))"
+# Not dates: « le 06 12 34 56 78 », « le 12 rue du Port », « le 1er trimestre », « le 1/3 des membres ».
+_NO_NUMBER = (
+    r"(?!\d+ \d+\b(?! ?h|:)|\d+,? (?:bis|ter|rue|avenue|av|boulevard|bd|chemin|allee|impasse|route|quai|place)\b"
+    r"|1er (?:trimestre|semestre|etage|tour|versement|acompte|prix|adjoint)\b)"
+)
+_NO_FRACTION = r"(?!(?:1/[234]|2/3|3/[45]|4/5) (?:des?|du|d'|journee|tarif)\b(?! \d))"
+_NUMERIC_DATE = r"\d\d?(?:[/.-]\d\d?[/.-](?:20)?\d\d|/\d\d?|\.\d\d)"
+
+
+@dataclass(frozen=True, slots=True)
+class DueDateMatch:
+    """Hold a date and the span of the text that expresses it."""
+
+    day: date
+    start: int
+    end: int
+
+
+def find_due_date(plain: str, today: date) -> DueDateMatch | None:
+    """Find the first due date in a lower-case, unaccented text, or return None.
+
+    Ignores dates that do not exist, are past, contradict the stated weekday or describe something else.
+    """
+    candidates = [(match, parse) for pattern, parse in _DATE_PARSERS for match in pattern.finditer(plain)]
+    end = 0
+    for match, parse in sorted(candidates, key=lambda pair: (pair[0].start(), -pair[0].end())):
+        overlaps, end = match.start() < end, max(end, match.end())
+        if overlaps or _describes_something_else(plain[: match.start()], match[0]):
+            continue
+        with suppress(InvalidDateError):
+            if (day := parse(match, today)) is not None and day >= today:
+                return DueDateMatch(day, *match.span())
+    return None
+
+
+def _describes_something_else(before: str, date_text: str) -> bool:
+    return bool(_NOUN_COMPLEMENT.search(before) or (_PAST_PARTICIPLE.search(before) and _MAY_BE_PAST.match(date_text)))
+
+
+def _parse_bare_digits(match: re.Match[str], today: date) -> date | None:
+    """Parse digits without « le » or a weekday; return None for numbers like « 1/2 » or « 3.10 »."""
+    is_number = re.fullmatch(r"\d/\d|\d\.\d\d|24/7", match[1]) or _NUMBER_PREFIX.search(match.string[: match.start(1)])
+    return None if is_number else _parse_explicit_date(match, today)
+
+
+def _parse_explicit_date(match: re.Match[str], today: date) -> date:
+    return parse_date(match[1], DateTense.COMING, today)
+
+
+def _parse_weekday(match: re.Match[str], today: date) -> date | None:
+    """Return the next such weekday (never today), or None for « dernier » and « passé »."""
+    qualifier = match[2] or ""
+    if qualifier in (" dernier", " passe"):
+        return None
+    if "semaine" in qualifier:
+        return parse_date(match[1], DateTense.COMING, _compute_next_monday(match, today))
+    return parse_date(f"{match[1]} prochain", DateTense.COMING, today)
+
+
+def _parse_day_of_month(match: re.Match[str], today: date) -> date | None:
+    """Return the next date matching « le 12 » or « jeudi 12 », or None if the weekday is wrong."""
+    days = (today + timedelta(days=ahead) for ahead in range(93))
+    day = next((candidate for candidate in days if candidate.day == int(match[2])), None)
+    return day if day is None or not match[1] or parse_date(match[1], DateTense.COMING, day) == day else None
+
+
+def _parse_delay(match: re.Match[str], today: date) -> date:
+    count, unit = _NUMBER_WORDS.get(match[1]) or int(match[1]), match[2]
+    if unit.startswith(("jour", "day")):
+        return today + timedelta(days=_IDIOMATIC_DAY_COUNTS.get(match[1], count))
+    if unit.startswith(("semaine", "week")):
+        return today + timedelta(weeks=count)
+    return add_months(today, count if unit.startswith("mo") else 12 * count)
+
+
+def _compute_next_monday(_match: re.Match[str], today: date) -> date:
+    return today + timedelta(days=7 - today.weekday())
+
+
+def _parse_part_of_month(match: re.Match[str], today: date) -> date:
+    first = parse_date(f"1 {match[2]} {today.year}", DateTense.COMING, today)
+    first = add_months(first, 12 * (first.month < today.month))
+    last = add_months(first, 1) - timedelta(days=1)
+    day = {"fin": last, "mi": first.replace(day=15)}.get(match[1], first)
+    return max(today, _shift_to_working_day(day, -1 if match[1] == "fin" else 1))
+
+
+def _compute_start_of_next_month(_match: re.Match[str], today: date) -> date:
+    return _shift_to_working_day(add_months(today.replace(day=1), 1), 1)
+
+
+def _compute_end_of_month(_match: re.Match[str], today: date) -> date:
+    return max(today, _shift_to_working_day(add_months(today.replace(day=1), 1) - timedelta(days=1), -1))
+
+
+def _shift_to_working_day(day: date, step: int) -> date:
+    """Move an approximate date forward (``step`` 1) or back (-1) until it is a working day."""
+    while not is_working_day(day):
+        day += timedelta(days=step)
+    return day
+
+
+_DATE_PATTERNS: tuple[tuple[str, Callable[[re.Match[str], date], date | None]], ...] = (
+    (r"(aujourd'hui|demain|today|tomorrow)", _parse_explicit_date),
+    (r"apres[- ]demain", lambda _match, today: today + timedelta(days=2)),
+    (r"(?:ce matin|ce soir|cet apres[- ]midi|tout a l'heure)", lambda _match, today: today),
+    (rf"(?:le )?((?:{_WEEKDAY} )?\d\d?(?:er)? {_MONTH}(?: 20\d\d)?)", _parse_explicit_date),
+    (
+        rf"(?:le |(?={_WEEKDAY})){_NO_FRACTION}((?:{_WEEKDAY} )?{_NUMERIC_DATE}){_NO_NUMBER_SUFFIX}",
+        _parse_explicit_date,
+    ),
+    (rf"({_NUMERIC_DATE}){_NO_NUMBER_SUFFIX}", _parse_bare_digits),
+    (rf"(?:(?:le )?({_WEEKDAY}) |le {_NO_NUMBER})(\d\d?)(?:er)?{_NO_NUMBER_SUFFIX}", _parse_day_of_month),
+    (rf"(?:ce |next )?({_WEEKDAY})( prochain| dernier| passe| de la semaine prochaine)?", _parse_weekday),
+    (rf"(?:dans|ds|sous|d'ici|in) (\d\d?|{'|'.join(_NUMBER_WORDS)}) ({_UNIT})", _parse_delay),
+    (r"(?:(?:en )?debut de |la )?semaine prochaine|next week", _compute_next_monday),
+    (r"(?:en |la )?fin de (?:la )?semaine", lambda _match, today: today + timedelta(days=(4 - today.weekday()) % 7)),
+    (r"le mois prochain", _compute_start_of_next_month),
+    (r"(?:en |a la |la )?fin d[eu] mois", _compute_end_of_month),
+    (rf"(?:a la |la )?(en|debut|courant|mi|fin)[- ]({_MONTH})", _parse_part_of_month),
+)
+_DATE_PARSERS = tuple((re.compile(rf"\b{_BEFORE}(?:{pattern})\b{_AFTER}"), parse) for pattern, parse in _DATE_PATTERNS)

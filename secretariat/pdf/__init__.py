@@ -1,0 +1,1 @@
+"""Lay out and write PDF documents from plain dataclasses."""

@@ -1,0 +1,257 @@
+"""Write the attendance sheet that attendees sign as proof of the quorum (AG-32)."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+
+from secretariat.core.i18n import _
+from secretariat.core.progress import Progress
+from secretariat.pdf.accessibility_tags import (
+    CELLS,
+    CHAPTER,
+    FIRST_ITEM,
+    HEADINGS,
+    ITEM_BODY,
+    ITEM_PARAGRAPH,
+    NEXT_ITEM,
+)
+from secretariat.pdf.block_layout import Block, PlacedBox, PlacedText, Strip, gap, paragraph
+from secretariat.pdf.fonts import Face, measure_text
+from secretariat.pdf.letterhead import Letterhead
+from secretariat.pdf.multipage_document import build_heading_strips, paginate_document, write_block_pages
+from secretariat.pdf.output_file import Target
+from secretariat.pdf.signatures import DocumentSignatory, build_signature_strips
+from secretariat.pdf.styles import BORDER, HAIRLINE, INK, INK_SOFT, MARGIN, MM, PANEL, RIGHT, TEXT_WIDTH
+from secretariat.pdf.table_layout import PdfColumn, PdfTableLayout, add_background
+from secretariat.pdf.text_wrapping import TextLine, fit_line, fit_lines
+from secretariat.pdf.writer import PdfWriter, create_pdf
+
+ROW_HEIGHT = 16.0
+MAX_SIGNING_COLUMNS, _COLUMNS_PER_SPLIT_SHEET = 5, 4
+_NAME_X = 36.0
+_VOTES_X = 117.0
+_SIGNATURE_X = 130.0
+_NAME_WIDTH = _VOTES_X - _NAME_X - 3.0
+_RULE_THICKNESS = 0.15
+_MAX_REMARK_LINES = 40
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AttendanceSheetRow:
+    """Hold one member's row of the attendance sheet.
+
+    Attributes:
+        detail: The representative or the address.
+        note: Text that replaces the signature, such as « représenté par … »; if empty, the member signs.
+        proxies: The proxies held, with the names of their givers.
+        hours: Arrival and departure times, for partial attendance.
+    """
+
+    number: str
+    name: str
+    detail: str = ""
+    votes: str = ""
+    note: str = ""
+    proxies: str = ""
+    hours: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class AttendanceSheetContent:
+    """Hold the content of an attendance sheet.
+
+    Attributes:
+        totals: (label, value) pairs; an empty value is filled in by hand.
+        headings: Titles of the name, votes and signature columns, if not those of a meeting.
+        connections: (name, from, until) for each remote participant.
+        signing: Titles (one or two lines) of signature columns that replace votes and signature.
+        non_voters: Attendees without a vote, who sign in a separate table and count in no total.
+        missing: (label, names) groups of absent people, who get no line to sign.
+        leader: Name on a last row, for the leader of a training.
+    """
+
+    letterhead: Letterhead
+    title: str
+    rows: Sequence[AttendanceSheetRow]
+    facts: tuple[str, ...] = ()
+    spare_line_count: int = 0
+    totals: tuple[tuple[str, str], ...] = ()
+    certification: str = ""
+    signatories: tuple[DocumentSignatory, ...] = ()
+    headings: tuple[str, str, str] | None = None
+    connections: tuple[tuple[str, str, str], ...] = ()
+    signing: tuple[str, ...] = ()
+    non_voters: Sequence[AttendanceSheetRow] = ()
+    missing: tuple[tuple[str, tuple[str, ...]], ...] = ()
+    leader: str = ""
+
+
+def write_attendance_sheet(
+    target: Target, sheet: AttendanceSheetContent, *, progress: Progress | None = None, invariant: bool = False
+) -> int:
+    """Write the attendance sheet as a PDF and return its page count.
+
+    The header repeats and rows are never split. If the signature columns do not fit, they are spread over several
+    sheets, four on each.
+    """
+    per_sheet = MAX_SIGNING_COLUMNS if len(sheet.signing) <= MAX_SIGNING_COLUMNS else _COLUMNS_PER_SPLIT_SHEET
+    parts = [sheet.signing[index : index + per_sheet] for index in range(0, len(sheet.signing) or 1, per_sheet)]
+    with create_pdf(target, title=sheet.title, author=sheet.letterhead.name, invariant=invariant) as pdf:
+        return sum(_write(pdf, replace(sheet, signing=part), progress) for part in parts)
+
+
+def _write(pdf: PdfWriter, sheet: AttendanceSheetContent, progress: Progress | None) -> int:
+    lefts = _compute_signature_lefts(len(sheet.signing))
+    rows, spare = (
+        [_build_row(row, lefts) for row in sheet.rows],
+        _build_row(AttendanceSheetRow(number="", name=""), lefts),
+    )
+    leader = [_build_row(AttendanceSheetRow(number="", name=sheet.leader), lefts)] if sheet.leader else []
+    ending = _build_totals(sheet.totals)
+    if sheet.certification:
+        ending += [gap(3.0), *paragraph(sheet.certification, keeps_with_next=True)]
+    ending += build_signature_strips(pdf, sheet.signatories, signing_height=20.0)
+
+    def build_blocks(spare_count: int) -> tuple[Block, ...]:
+        return (
+            Block(tuple(build_heading_strips(sheet.title, sheet.facts, wide=TEXT_WIDTH))),
+            Block((*rows, *(spare,) * spare_count, *leader), header=_build_header(sheet.headings, sheet.signing)),
+            *_build_non_voter_blocks(sheet.non_voters, lefts),
+            *(Block(tuple(_build_absent_list(label, names))) for label, names in sheet.missing),
+            *_build_connection_log(sheet.connections),
+            Block(tuple(ending)),
+        )
+
+    # Add as many blank rows for unexpected attendees as fit without an extra page.
+    least = min(sheet.spare_line_count, 1)
+    pages = len(paginate_document(pdf, build_blocks(least)))
+    counts = range(sheet.spare_line_count, least, -1)
+    count = next(
+        (candidate for candidate in counts if len(paginate_document(pdf, build_blocks(candidate))) == pages), least
+    )
+    return write_block_pages(pdf, sheet.letterhead, sheet.title, build_blocks(count), progress=progress)
+
+
+def _compute_signature_lefts(count: int) -> tuple[float, ...]:
+    """Return the x of each signature column: one beside the votes, or ``count`` that replace the votes too."""
+    return tuple(_VOTES_X + (RIGHT - _VOTES_X) * index / count for index in range(count)) if count else (_SIGNATURE_X,)
+
+
+def _build_header(headings: tuple[str, str, str] | None, signing: tuple[str, ...] = ()) -> Strip:
+    name, votes, signature = headings or (
+        _("Member and representative"),
+        _("Votes held"),
+        _("Signature, or represented by"),
+    )
+    texts = [
+        PlacedText(x, 5.0, ((Face.SEMIBOLD, title),), 8.5, INK_SOFT, HEADINGS[x > MARGIN + 1.2])
+        for x, title in (
+            (MARGIN + 1.2, _("No.")),
+            (_NAME_X, name),
+            *(() if signing else ((_VOTES_X, votes), (_SIGNATURE_X + 2.0, signature))),
+        )
+    ]
+    for left, title in zip(_compute_signature_lefts(len(signing)), signing, strict=False):
+        lines = title.split("\n")[:2]
+        for rank, line in enumerate(lines):
+            baseline = 5.0 if len(lines) == 1 else (3.3, 6.2)[rank]
+            mark = ITEM_PARAGRAPH if rank else HEADINGS[1]
+            fitted = fit_lines(line, Face.SEMIBOLD, 7.5, 5.0, (RIGHT - _VOTES_X) / len(signing) - 1.5, 1)
+            texts.append(PlacedText(left + 1.0, baseline, fitted.lines[0], fitted.size, INK_SOFT, mark))
+    background = PlacedBox(MARGIN, 0.0, TEXT_WIDTH, 7.5, fill=PANEL)
+    return Strip(
+        7.5,
+        tuple(texts),
+        boxes=(background, PlacedBox(MARGIN, 7.5 - _RULE_THICKNESS, TEXT_WIDTH, _RULE_THICKNESS, fill=BORDER)),
+    )
+
+
+def _build_row(row: AttendanceSheetRow, lefts: Sequence[float]) -> Strip:
+    remarks = [text for text in (row.proxies, row.hours) if text]
+    max_lines = 1 if remarks else 2
+    name = fit_lines(row.name, Face.SEMIBOLD, 9.5, 6.0, _NAME_WIDTH, max_lines)
+    detail = fit_lines(row.detail, Face.REGULAR, 8.0, 5.0, _NAME_WIDTH, max_lines) if row.detail else None
+    placed: list[tuple[TextLine, float, str, float]] = [(line, name.size, INK, 4.2) for line in name.lines]
+    if detail:
+        placed += [(line, detail.size, INK_SOFT, 3.5) for line in detail.lines]
+    for remark in remarks:
+        fitted = fit_lines(remark, Face.REGULAR, 7.5, 5.0, _NAME_WIDTH, _MAX_REMARK_LINES)
+        placed += [(line, fitted.size, INK, 3.3) for line in fitted.lines]
+    used = sum(pitch for _line, _size, _fill, pitch in placed)
+    # A member who holds many proxies gets a taller row.
+    height = max(ROW_HEIGHT, used + 3.0)
+    top = (height - used) / 2
+    middle = height / 2 + 1.1
+    number = fit_line(row.number, Face.REGULAR, (9.0, 8.0, 7.0, 6.0), _NAME_X - MARGIN - 2.5)
+    texts = [PlacedText(MARGIN + 1.2, middle, number.lines[0], number.size, INK, CELLS[0])]
+    for rank, (line, size, fill, pitch) in enumerate(placed):
+        mark = ITEM_PARAGRAPH if rank else CELLS[1]
+        texts.append(PlacedText(_NAME_X, top + pitch / 2 + size * 0.12, line, size, fill, mark))
+        top += pitch
+    votes = measure_text(row.votes, Face.REGULAR, 9.0) / MM
+    texts.append(PlacedText(_VOTES_X + 8.0 - votes, middle, ((Face.REGULAR, row.votes),), 9.0, INK, CELLS[1]))
+    # Tag a cell for every column, even for the empty ones to sign in.
+    empty = 1 if lefts[0] == _SIGNATURE_X else len(lefts) - 1
+    texts += [PlacedText(_SIGNATURE_X, middle, (), 9.0, INK, CELLS[1])] * empty
+    # Three lines at most: four would touch the rules above and below.
+    note = fit_lines(row.note, Face.REGULAR, 8.5, 6.0, RIGHT - _SIGNATURE_X - 3.0, 3)
+    for rank, line in enumerate(note.lines if row.note else ()):
+        baseline = middle + (rank - (len(note.lines) - 1) / 2) * 4.0
+        texts.append(PlacedText(_SIGNATURE_X + 2.0, baseline, line, note.size, INK))
+    boxes = (
+        PlacedBox(MARGIN, height - _RULE_THICKNESS, TEXT_WIDTH, _RULE_THICKNESS, fill=HAIRLINE),
+        *(PlacedBox(left, 0.0, _RULE_THICKNESS, height, fill=HAIRLINE) for left in lefts),
+    )
+    return Strip(height, tuple(texts), boxes=boxes)
+
+
+def _build_non_voter_blocks(rows: Sequence[AttendanceSheetRow], lefts: Sequence[float]) -> list[Block]:
+    """Lay out the attendees without a vote, under their own repeated header."""
+    if not rows:
+        return []
+    header = _build_header((_("Without a vote, not counted"), _("Votes held"), _("Signature")))
+    return [Block((gap(5.0),)), Block(tuple(_build_row(row, lefts) for row in rows), header=header)]
+
+
+def _build_absent_list(label: str, names: Sequence[str]) -> list[Strip]:
+    """Lay out a heading such as « Absents (146) », followed by the names in one paragraph."""
+    return [
+        gap(3.0),
+        *paragraph(f"{label} ({len(names)})", size=9.5, face=Face.SEMIBOLD, keeps_with_next=True),
+        *paragraph(", ".join(names), size=8.5, pitch=4.2),
+    ]
+
+
+def _build_connection_log(connections: Sequence[tuple[str, str, str]]) -> list[Block]:
+    """Lay out the connection log, which replaces the signatures of remote participants (AG-32)."""
+    if not connections:
+        return []
+    columns = (
+        PdfColumn(title=_("Took part remotely"), width=100.0),
+        PdfColumn(title=_("Connected at"), width=35.0),
+        PdfColumn(title=_("Disconnected at"), width=35.0),
+    )
+    shape = PdfTableLayout(columns, size=9.0, pitch=4.4)
+    title_text = _("Extract of the log of connections")
+    title = [gap(5.0), *paragraph(title_text, face=Face.BOLD, keeps_with_next=True, mark=CHAPTER)]
+    rows = tuple(strip for cells in connections for strip in shape.build_row(cells))
+    header = add_background(shape.build_header(columns), left=MARGIN, wide=TEXT_WIDTH, fill=PANEL)
+    return [Block(tuple(title)), Block(rows, header=header)]
+
+
+def _build_totals(totals: Sequence[tuple[str, str]]) -> list[Strip]:
+    """Lay out one total per line, with a rule to write on where the value is empty."""
+    if not totals:
+        return []
+    strips = [gap(4.0)]
+    for rank, (label, value) in enumerate(totals):
+        texts = [PlacedText(MARGIN, 4.0, ((Face.REGULAR, label),), 9.5, INK, NEXT_ITEM if rank else FIRST_ITEM)]
+        boxes: tuple[PlacedBox, ...] = ()
+        if value:
+            left = 112.0 - measure_text(value, Face.SEMIBOLD, 9.5) / MM
+            texts.append(PlacedText(left, 4.0, ((Face.SEMIBOLD, value),), 9.5, INK, ITEM_BODY))
+        else:
+            boxes = (PlacedBox(90.0, 4.4, 22.0, 0.2, fill=INK),)
+        strips.append(Strip(5.8, tuple(texts), boxes=boxes, keeps_with_next=True))
+    return strips

@@ -1,0 +1,29 @@
+"""Re-encode user-supplied logos and signatures in the sandbox, so that only trusted bytes are decoded later."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Iterator
+
+from secretariat.core.sandbox import transform_in_sandbox
+
+MAX_IMAGE_PIXELS = 50_000_000
+"""Size of a large phone photo. The limit is needed because a damaged file may claim any size."""
+
+
+def clean_picture(content: bytes) -> bytes:
+    """Return a re-encoded, upright copy of a PNG or JPEG. Raises ``WorkerDiedError`` for an invalid image."""
+    return transform_in_sandbox("secretariat.pdf.image_sanitizing:drawn", content)
+
+
+def drawn(content: bytes) -> Iterator[bytes]:
+    """Decode a PNG or JPEG fully and yield it re-encoded by Pillow. Runs in the sandbox, called by name."""
+    from PIL import Image, ImageOps
+
+    with Image.open(io.BytesIO(content), formats=("PNG", "JPEG")) as picture:
+        if picture.width * picture.height > MAX_IMAGE_PIXELS:
+            raise ValueError("too large")
+        picture.load()
+        kind, buffer = picture.format, io.BytesIO()
+        ImageOps.exif_transpose(picture).save(buffer, kind, quality=95)
+    yield buffer.getvalue()

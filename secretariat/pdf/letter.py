@@ -1,0 +1,316 @@
+"""Write letters for window envelopes, thousands in seconds: common content is measured and drawn once."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Callable, Hashable, Iterable, Sequence, Sized
+from dataclasses import replace
+from functools import partial
+from typing import TypeVar
+
+from secretariat.core.progress import Progress
+from secretariat.pdf.accessibility_tags import PARAGRAPH
+from secretariat.pdf.block_layout import Block, BlockSlice, paginate
+from secretariat.pdf.canvas import PdfCanvas, SharedDrawing
+from secretariat.pdf.letter_content import Letter, LetterImage, ReplyCoupon
+from secretariat.pdf.letter_layout import (
+    build_coupon_block,
+    build_image_block,
+    build_part_block,
+    build_signature_block,
+    build_title_block,
+)
+from secretariat.pdf.letterhead import (
+    ADDRESS_X,
+    Letterhead,
+    draw_address,
+    draw_fold_marks,
+    draw_footer,
+    draw_letterhead,
+    draw_reference_lines,
+    draw_running_head,
+)
+from secretariat.pdf.metadata import build_factur_x_file
+from secretariat.pdf.output_file import Target
+from secretariat.pdf.styles import MARGIN, PANEL, TEXT_WIDTH
+from secretariat.pdf.writer import MAX_FULLY_TAGGED, NothingToPrintError, PdfWriter, create_pdf
+
+_DATE_BASELINE = 103.0
+_FIRST_TOP = 106.0
+_NEXT_TOP = 26.0
+_BOTTOM = 275.0
+_GAP_SCALES = (1.0, 0.7, 0.45, 0.15)
+_MAX_CACHED_BLOCKS = 500
+
+T = TypeVar("T")
+
+ExtraPageWriter = Callable[[int, int], object]
+"""Callback that writes a page after a letter, given its page number and the total page count."""
+ExtraPagesFactory = Callable[[PdfWriter], Callable[[T], Sequence[ExtraPageWriter]]]
+"""Function that takes the PDF and returns a function giving each recipient's extra page writers."""
+
+
+def write_letters(
+    target: Target,
+    head: Letterhead,
+    readers: Iterable[T],
+    letter_of: Callable[[T], Letter],
+    *,
+    title: str,
+    on_recto: bool = False,
+    progress: Progress | None = None,
+    invariant: bool = False,
+    pages_of: Callable[[T, int, int], None] | None = None,
+    factur_x: bytes = b"",
+    following: ExtraPagesFactory[T] | None = None,
+) -> tuple[int, ...]:
+    """Write each recipient's letter into one PDF and return their page counts. See ``write_series``."""
+    make_writer = partial(_make_letter_writer, head, letter_of, following)
+    return write_series(
+        target,
+        readers,
+        make_writer,
+        title=title,
+        author=head.name,
+        on_recto=on_recto,
+        progress=progress,
+        invariant=invariant,
+        pages_of=pages_of,
+        factur_x=factur_x,
+    )
+
+
+def build_letter_pdfs(
+    head: Letterhead,
+    readers: Iterable[T],
+    letter_of: Callable[[T], Letter],
+    *,
+    title: str,
+    following: ExtraPagesFactory[T] | None = None,
+) -> list[bytes]:
+    """Return each recipient's letter as a separate PDF, to attach to an e-mail or to archive."""
+    return build_series_pdfs(
+        readers, partial(_make_letter_writer, head, letter_of, following), title=title, author=head.name
+    )
+
+
+def _make_letter_writer(
+    head: Letterhead, letter_of: Callable[[T], Letter], following: ExtraPagesFactory[T] | None, pdf: PdfWriter
+) -> Callable[[T], int]:
+    pages, extra_pages_of = LetterPageWriter(pdf, head), following(pdf) if following else None
+
+    def write(reader: T) -> int:
+        extra_pages = extra_pages_of(reader) if extra_pages_of else ()
+        letter_pages = pages.write(letter_of(reader), len(extra_pages))
+        for number, page in enumerate(extra_pages, start=letter_pages + 1):
+            page(number, letter_pages + len(extra_pages))
+        return letter_pages + len(extra_pages)
+
+    return write
+
+
+def build_series_pdfs(
+    readers: Iterable[T], make_writer: Callable[[PdfWriter], Callable[[T], int]], *, title: str, author: str
+) -> list[bytes]:
+    """Return a separate PDF per recipient, as ``write_series`` would draw it. Meant for a few hundred at a time."""
+    pdf = PdfWriter(io.BytesIO(), title=title, author=author, is_cut=True)
+    write = make_writer(pdf)
+    for reader in readers:
+        write(reader)
+        pdf.end_section()
+    return pdf.build_section_files()
+
+
+def write_series(
+    target: Target,
+    readers: Iterable[T],
+    make_writer: Callable[[PdfWriter], Callable[[T], int]],
+    *,
+    title: str,
+    author: str,
+    on_recto: bool,
+    progress: Progress | None,
+    invariant: bool,
+    pages_of: Callable[[T, int, int], None] | None,
+    factur_x: bytes = b"",
+) -> tuple[int, ...]:
+    """Write a document per recipient into one PDF, and return their page counts in order.
+
+    Raises ``NothingToPrintError`` or ``PdfWriteError``. Nothing is written after an error or a cancellation.
+
+    Args:
+        make_writer: Given the PDF, returns a function that writes one recipient's pages and counts them.
+        on_recto: Insert uncounted blank pages so that each letter starts on a front side.
+        pages_of: Called for each letter with (recipient, first page from 1, page count).
+    """
+    total = len(readers) if isinstance(readers, Sized) else 0
+    counts: list[int] = []
+    with create_pdf(target, title=title, author=author, invariant=invariant, held=build_factur_x_file(factur_x)) as pdf:
+        write = make_writer(pdf)
+        for reader in readers:
+            if len(counts) == MAX_FULLY_TAGGED:
+                pdf.is_brief = True
+                write = make_writer(pdf)
+            if on_recto and pdf.page_count % 2:
+                pdf.add_page(pdf.new_canvas())
+            first = pdf.page_count + 1
+            counts.append(write(reader))
+            pdf.end_section()
+            if pages_of is not None:
+                pages_of(reader, first, counts[-1])
+            if progress is not None:
+                progress.update(len(counts), total)
+        if not counts:
+            raise NothingToPrintError
+    return tuple(counts)
+
+
+class _CachedBlock:
+    """Hold a measured block of a letter. Once reused, the block is drawn only once for all letters."""
+
+    def __init__(self, block: Block) -> None:
+        self.shape = tuple((strip.height, strip.is_gap, strip.keeps_with_next) for strip in block.strips)
+        self.is_common = False
+        self.drawn: dict[tuple[float, int, int], SharedDrawing] = {}
+        self._by_gap_scale = {1.0: block}
+
+    def with_gap_scale(self, gap_scale: float) -> Block:
+        """Return the block with the height of its gaps multiplied by ``gap_scale``."""
+        scaled = self._by_gap_scale.get(gap_scale)
+        if scaled is None:
+            block = self._by_gap_scale[1.0]
+            strips = [
+                strip._replace(height=strip.height * gap_scale) if strip.is_gap else strip for strip in block.strips
+            ]
+            scaled = self._by_gap_scale[gap_scale] = replace(block, strips=tuple(strips))
+        return scaled
+
+
+class LetterPageWriter:
+    """Write an association's letters into a PDF, with ``mark`` in each footer."""
+
+    def __init__(self, pdf: PdfWriter, head: Letterhead, mark: str = "") -> None:
+        self._pdf, self._head, self._mark = pdf, head, mark
+        self._pieces: dict[tuple[Callable[..., Block], tuple[Hashable, ...]], _CachedBlock] = {}
+        self._parts: dict[tuple[Callable[..., None], tuple[Hashable, ...]], SharedDrawing] = {}
+        self._layouts: dict[Hashable, tuple[float, list[list[BlockSlice]]]] = {}
+        canvas = pdf.new_canvas()
+        self._reference_baseline = draw_letterhead(pdf, canvas, head)
+        draw_fold_marks(canvas)
+        self._top = pdf.share(canvas)
+
+    def write(self, letter: Letter, following: int = 0) -> int:
+        """Write one letter and return its page count. The footer's total includes ``following`` extra pages."""
+        pieces = self._build_blocks(letter)
+        gap_scale, pages = self._paginate(
+            pieces, has_coupon=any(isinstance(part, ReplyCoupon) for part in letter.parts)
+        )
+        count = len(pages) + following
+        for number, runs in enumerate(pages, start=1):
+            canvas = self._pdf.new_canvas()
+            if number == 1:
+                # Drawing shared content before personal content needs two streams instead of four.
+                canvas.draw_shared(self._top)
+                canvas.draw_shared(self._get_shared_drawing(_draw_date, letter.place_and_date))
+                self._draw(canvas, pieces[0], runs[0], gap_scale)
+                draw_reference_lines(canvas, letter.reference_lines, self._reference_baseline)
+                draw_address(canvas, letter.address_lines)
+            else:
+                canvas.draw_shared(self._get_shared_drawing(draw_running_head, letter.subject))
+            for run in runs[number == 1 :]:
+                self._draw(canvas, pieces[run.block], run, gap_scale)
+            canvas.draw_shared(self.footer(number, count))
+            self._pdf.add_page(canvas)
+        return len(pages)
+
+    def footer(self, page: int, count: int) -> SharedDrawing:
+        """Return the shared footer drawing for page ``page`` of ``count``."""
+        return self._get_shared_drawing(draw_footer, page, count, self._mark)
+
+    def _build_blocks(self, letter: Letter) -> list[_CachedBlock]:
+        """Return the blocks of the title, the body, the signatures and the reply coupons."""
+        accent, body = self._head.accent, [part for part in letter.parts if not isinstance(part, ReplyCoupon)]
+        return [
+            self._get_cached_block(build_title_block, letter.subject, letter.subtitle),
+            *(
+                self._get_cached_block(build_image_block, part, self._pdf)
+                if isinstance(part, LetterImage)
+                else self._get_cached_block(build_part_block, part, accent, not rank, rank == len(body) - 1)
+                for rank, part in enumerate(body)
+            ),
+            self._get_cached_block(build_signature_block, letter.signatories, self._pdf),
+            *(
+                self._get_cached_block(build_coupon_block, part)
+                for part in letter.parts
+                if isinstance(part, ReplyCoupon)
+            ),
+        ]
+
+    def _get_cached_block(self, make: Callable[..., Block], *arguments: Hashable) -> _CachedBlock:
+        cached = self._pieces.get((make, arguments))
+        if cached is not None:
+            cached.is_common = True
+            return cached
+        if len(self._pieces) >= _MAX_CACHED_BLOCKS:
+            self._pieces = {key: piece for key, piece in self._pieces.items() if piece.is_common}
+        cached = self._pieces[make, arguments] = _CachedBlock(make(*arguments))
+        return cached
+
+    def _paginate(self, pieces: Sequence[_CachedBlock], *, has_coupon: bool) -> tuple[float, list[list[BlockSlice]]]:
+        """Return (gap scale, pages), tightening the gaps if that avoids a page with only the signature."""
+        key = tuple([piece.shape for piece in pieces])
+        layout = self._layouts.get(key)
+        if layout is None:
+            tries = []
+            for gap_scale in _GAP_SCALES:
+                blocks = [piece.with_gap_scale(gap_scale) for piece in pieces]
+                tries.append((gap_scale, paginate(blocks, first_top=_FIRST_TOP, next_top=_NEXT_TOP, bottom=_BOTTOM)))
+                if len(tries[-1][1]) == 1:
+                    break
+            layout = min(tries, key=lambda attempt: len(attempt[1]))
+            if has_coupon:
+                # Put the tear-off coupon at the bottom of the last page.
+                run = layout[1][-1][-1]
+                strips = pieces[-1].with_gap_scale(layout[0]).strips[run.start : run.end]
+                layout[1][-1][-1] = run._replace(top=_BOTTOM - sum(strip.height for strip in strips))
+            self._layouts[key] = layout
+        return layout
+
+    def _draw(self, canvas: PdfCanvas, piece: _CachedBlock, run: BlockSlice, gap_scale: float) -> None:
+        block = piece.with_gap_scale(gap_scale)
+        if not piece.is_common:
+            _draw_run(canvas, block, run, run.top)
+            return
+        key = (gap_scale, run.start, run.end)
+        part = piece.drawn.get(key)
+        if part is None:
+            shared = self._pdf.new_canvas()
+            _draw_run(shared, block, run, 0.0)
+            part = piece.drawn[key] = self._pdf.share(shared)
+        canvas.draw_shared(part, dy=run.top)
+
+    def _get_shared_drawing(self, draw: Callable[..., None], *arguments: Hashable) -> SharedDrawing:
+        """Return the drawing that ``draw`` makes with these arguments, creating it once."""
+        drawing = self._parts.get((draw, arguments))
+        if drawing is None:
+            canvas = self._pdf.new_canvas()
+            draw(canvas, self._head, *arguments)
+            drawing = self._parts[draw, arguments] = self._pdf.share(canvas)
+        return drawing
+
+
+def _draw_date(canvas: PdfCanvas, _head: Letterhead, text: str) -> None:
+    canvas.tag(PARAGRAPH)
+    canvas.draw_text(ADDRESS_X, _DATE_BASELINE, text)
+
+
+def _draw_run(canvas: PdfCanvas, block: Block, run: BlockSlice, top: float) -> None:
+    strips = block.strips[run.start : run.end]
+    if block.accent:
+        above = strips[0].height if strips[0].is_gap else 0.0
+        high = sum(strip.height for strip in strips) - above
+        canvas.draw_rect(MARGIN, top + above, TEXT_WIDTH, high, radius=1.0, fill=PANEL)
+        canvas.draw_rect(MARGIN, top + above, 1.2, high, fill=block.accent)
+    for strip in strips:
+        strip.draw(canvas, top)
+        top += strip.height

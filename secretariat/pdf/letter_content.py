@@ -1,0 +1,146 @@
+"""Define the parts of a letter's content, from which both its PDF and its e-mail are rendered."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from secretariat.pdf.signatures import DocumentSignatory
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LetterParagraphs:
+    """Hold paragraphs in which ``<b>…</b>`` is bold. Boxed ones appear in a panel with a bar on the left."""
+
+    paragraphs: tuple[str, ...]
+    is_boxed: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LetterListItem:
+    """Hold one item of a numbered list. ``details`` are paragraphs below it, such as a resolution's text.
+
+    ``heading`` is the title of a section that starts with this item.
+    """
+
+    title: str
+    details: tuple[str, ...] = ()
+    heading: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LetterList:
+    """Hold a titled, numbered list, such as an agenda."""
+
+    title: str
+    points: tuple[LetterListItem, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LetterTable:
+    """Hold a small table. ``total`` is a bold last row; ``figures`` are the indexes of right-aligned columns."""
+
+    title: str = ""
+    titles: tuple[str, ...]
+    rows: tuple[tuple[str, ...], ...]
+    total: tuple[str, ...] = ()
+    figures: frozenset[int] = frozenset()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class PaymentInstructions:
+    """Hold the « Pour régler » panel: labelled lines (IBAN, holder, reference) and an optional QR code text."""
+
+    title: str
+    lines: tuple[tuple[str, str], ...]
+    code: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LetterLink:
+    """Hold a link and its label. The printed letter also shows the address."""
+
+    label: str
+    address: str
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReplyCoupon:
+    """Hold a form to fill in, cut off and return, with a blank beside each label."""
+
+    title: str
+    labels: tuple[str, ...]
+    return_text: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class NewsItem:
+    """Hold one news item, with an optional date before it and ``detail`` below it.
+
+    ``address`` is the text's link. ``note`` is a personal remark, such as « vous êtes inscrite ». ``actions`` are
+    (label, address) links, such as a prefilled e-mail.
+    """
+
+    text: str = ""
+    day: str = ""
+    address: str = ""
+    note: str = ""
+    detail: str = ""
+    actions: tuple[tuple[str, str], ...] = ()
+
+    @property
+    def pieces(self) -> tuple[tuple[str, str], ...]:
+        """Return the non-empty (label, address) pairs of the item's line; an address may be empty."""
+        return tuple(piece for piece in ((self.text, self.address), (self.note, ""), *self.actions) if piece[0])
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LetterNews:
+    """Hold a titled list of news items. In print, the QR ``code`` opens the first one."""
+
+    title: str = ""
+    items: tuple[NewsItem, ...]
+    code: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LetterImage:
+    """Hold a PNG or JPEG and its alternative text. In an e-mail, ``name`` is the attached file."""
+
+    name: str
+    content: bytes
+    alt_text: str = ""
+
+
+LetterPart = (
+    LetterParagraphs
+    | LetterList
+    | LetterTable
+    | PaymentInstructions
+    | LetterLink
+    | ReplyCoupon
+    | LetterNews
+    | LetterImage
+)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Letter:
+    """Hold one recipient's fully rendered letter, ready to print or send.
+
+    ``parts`` run from the salutation to the closing. ``subject`` is the e-mail subject and the printed title.
+    ``reference_lines`` and ``address_lines`` are only printed; ``sender_lines`` end an e-mail.
+    """
+
+    subject: str
+    parts: tuple[LetterPart, ...]
+    signatories: tuple[DocumentSignatory, ...] = ()
+    place_and_date: str = ""
+    subtitle: str = ""
+    address_lines: tuple[str, ...] = ()
+    reference_lines: tuple[str, ...] = ()
+    sender_lines: tuple[str, ...] = ()
+
+    def split_coupons(self) -> tuple[list[LetterPart], list[ReplyCoupon]]:
+        """Return (body parts, reply coupons), which go above and below the signatures."""
+        coupons = [part for part in self.parts if isinstance(part, ReplyCoupon)]
+        return [part for part in self.parts if part not in coupons], coupons

@@ -1,0 +1,263 @@
+"""Lay out the parts of a letter as blocks of measured lines."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import partial
+
+from secretariat.core.i18n import _
+from secretariat.pdf.accessibility_tags import (
+    CHAPTER,
+    FIRST_ITEM,
+    ITEM_BODY,
+    ITEM_PARAGRAPH,
+    NEXT_ITEM,
+    PARAGRAPH,
+    PART,
+    TITLE,
+    picture_mark,
+)
+from secretariat.pdf.block_layout import (
+    Block,
+    PlacedBox,
+    PlacedPicture,
+    PlacedText,
+    Strip,
+    gap,
+    paragraph,
+    sum_strip_heights,
+)
+from secretariat.pdf.canvas import PdfCanvas, to_link_url
+from secretariat.pdf.fonts import Face, measure_text
+from secretariat.pdf.letter_content import (
+    LetterImage,
+    LetterLink,
+    LetterList,
+    LetterListItem,
+    LetterNews,
+    LetterParagraphs,
+    LetterPart,
+    LetterTable,
+    PaymentInstructions,
+    ReplyCoupon,
+)
+from secretariat.pdf.proxy_form import draw_cut_line
+from secretariat.pdf.qr import qr_code
+from secretariat.pdf.signatures import DocumentSignatory, build_signature_strips
+from secretariat.pdf.styles import BORDER, INK, INK_SOFT, MARGIN, MM, RIGHT, TEXT_WIDTH, WHITE
+from secretariat.pdf.table_layout import Align, PdfColumn, PdfTableLayout, fit_column_widths
+from secretariat.pdf.text_wrapping import break_lines
+from secretariat.pdf.writer import PdfWriter
+
+_PANEL_X = 26.0
+_PANEL_WIDTH = 160.0
+_CODE_SIDE = 24.0
+_MAX_IMAGE_HEIGHT = 50.0
+_CODE_COLUMN_WIDTH = _CODE_SIDE + 8.0
+
+
+def build_title_block(title: str, subtitle: str) -> Block:
+    """Lay out a letter's subject and subtitle."""
+    strips = [
+        Strip(6.5, (PlacedText(MARGIN, 6.0, line, 14.0, INK, None if rank else TITLE),), keeps_with_next=True)
+        for rank, line in enumerate(break_lines(title, 14.0, TEXT_WIDTH, Face.BOLD))
+    ]
+    if subtitle:
+        strips += [Strip(0.9, keeps_with_next=True)]
+        strips += paragraph(subtitle, size=9.5, pitch=5.2, fill=INK_SOFT)
+    return Block(tuple(strips))
+
+
+def build_part_block(part: LetterPart, accent: str, is_first: bool, is_last: bool) -> Block:
+    """Lay out one part of a letter's body.
+
+    The first part starts with the salutation; the end of the last stays on the page of the signatures.
+    """
+    if isinstance(part, LetterParagraphs) and part.is_boxed:
+        return Block(tuple(_lay_out_boxed_paragraphs(part)), accent=accent)
+    if isinstance(part, PaymentInstructions):
+        return Block(tuple(_lay_out_payment_details(part)), accent=accent)
+    if isinstance(part, LetterParagraphs):
+        strips = _lay_out_paragraphs(part, is_first=is_first)
+    elif isinstance(part, LetterList):
+        strips = _lay_out_numbered_list(part, accent)
+    elif isinstance(part, LetterTable):
+        strips = _lay_out_table(part)
+    elif isinstance(part, LetterNews):
+        strips = _lay_out_news(part)
+    else:
+        assert isinstance(part, LetterLink)
+        strips = _lay_out_link(part, accent)
+    if is_last and strips:
+        strips[-1] = strips[-1]._replace(keeps_with_next=True)
+    return Block(tuple(strips))
+
+
+def build_image_block(part: LetterImage, pdf: PdfWriter) -> Block:
+    """Lay out a picture at the text's width, or smaller if it would be too tall."""
+    name, wide, high = pdf.add_image(part.content)
+    scale = min(TEXT_WIDTH / wide, _MAX_IMAGE_HEIGHT / high)
+    picture = PlacedPicture(name, MARGIN, 0.0, wide * scale, high * scale, part.alt_text)
+    return Block((gap(3.6), Strip(high * scale + 1.0, pictures=(picture,))))
+
+
+def build_signature_block(people: tuple[DocumentSignatory, ...], pdf: PdfWriter) -> Block:
+    """Lay out a letter's signatories."""
+    return Block(tuple(build_signature_strips(pdf, people)))
+
+
+def build_coupon_block(part: ReplyCoupon) -> Block:
+    """Lay out a reply coupon, a cut line and fields to fill in by hand, kept on one page."""
+    strips = [
+        gap(4.0),
+        Strip(14.0, draws=lambda canvas, top: draw_cut_line(canvas, top + 3.0)),
+        *paragraph(part.title, size=11.0, pitch=6.4, face=Face.BOLD, mark=CHAPTER),
+    ]
+    for text in part.labels:
+        left = MARGIN + measure_text(text, Face.REGULAR, 9.7) / MM + 3.0
+        line = PlacedText(MARGIN, 6.6, ((Face.REGULAR, text),), 9.7, INK, PARAGRAPH)
+        strips.append(Strip(9.0, (line,), boxes=(PlacedBox(left, 7.0, max(0.0, RIGHT - left), 0.2, fill=BORDER),)))
+    if part.return_text:
+        strips += [Strip(2.0), *paragraph(part.return_text, size=8.5, pitch=4.3, fill=INK_SOFT)]
+    return Block(tuple(strip._replace(keeps_with_next=True) for strip in strips))
+
+
+def _lay_out_paragraphs(part: LetterParagraphs, *, is_first: bool) -> list[Strip]:
+    strips: list[Strip] = []
+    for rank, text in enumerate(part.paragraphs):
+        strips.append(gap(1.8 if rank else 3.8 if is_first else 3.6))
+        strips += paragraph(text, is_markup=True, keeps_with_next=is_first and not rank)
+    return strips
+
+
+def _lay_out_boxed_paragraphs(part: LetterParagraphs) -> list[Strip]:
+    strips = [gap(4.6), Strip(2.4, keeps_with_next=True)]
+    for rank, text in enumerate(part.paragraphs):
+        if rank:
+            strips.append(Strip(1.4))
+        strips += paragraph(text, x=_PANEL_X, wide=_PANEL_WIDTH, size=9.7, pitch=4.9, is_markup=True)
+    strips[-1] = strips[-1]._replace(keeps_with_next=True)
+    return [*strips, Strip(2.6)]
+
+
+def _lay_out_numbered_list(part: LetterList, accent: str) -> list[Strip]:
+    heading = ((Face.BOLD, part.title),)
+    strips = [gap(3.6), Strip(6.6, (PlacedText(MARGIN, 4.3, heading, 11.0, INK, CHAPTER),), keeps_with_next=True)]
+    left = 29.0 if len(part.points) < 100 else 32.0
+    begins = FIRST_ITEM
+    for number, item in enumerate(part.points, start=1):
+        if item.heading:
+            begins = FIRST_ITEM
+            line = ((Face.BOLD, item.heading),)
+            strips.append(gap(1.4))
+            strips.append(Strip(5.4, (PlacedText(MARGIN, 4.0, line, 10.0, INK_SOFT, PART),), keeps_with_next=True))
+        lines = paragraph(
+            item.title, x=left, wide=RIGHT - left, pitch=5.05, keeps_with_next=bool(item.details), mark=ITEM_BODY
+        )
+        mark = PlacedText(22.7, lines[0].texts[0].baseline, ((Face.BOLD, f"{number}."),), 10.0, accent, begins)
+        begins = NEXT_ITEM
+        lines[0] = lines[0]._replace(texts=(mark, *lines[0].texts))
+        strips += [*lines, *_lay_out_item_details(item, left)]
+    if strips[-1].is_gap:
+        strips.pop()
+    return strips
+
+
+def _lay_out_item_details(item: LetterListItem, left: float) -> list[Strip]:
+    strips: list[Strip] = []
+    for text in item.details:
+        strips += paragraph(text, x=left, wide=RIGHT - left, size=9.0, pitch=4.5, fill=INK_SOFT, mark=ITEM_PARAGRAPH)
+        strips.append(gap(1.2))
+    return strips
+
+
+def _lay_out_table(part: LetterTable) -> list[Strip]:
+    rows = [*part.rows, *((part.total,) if part.total else ())]
+    # wider if all the other columns are numbers
+    first = 5.0 if part.figures == set(range(1, len(part.titles))) else 1.0
+    columns: Sequence[PdfColumn] = [
+        PdfColumn(
+            title=title, width=first if not rank else 1.0, align=Align.RIGHT if rank in part.figures else Align.LEFT
+        )
+        for rank, title in enumerate(part.titles)
+    ]
+    columns = fit_column_widths(columns, rows, wide=TEXT_WIDTH, size=9.0)
+    shape = PdfTableLayout(columns, size=9.0, pitch=4.5)
+    heading = paragraph(part.title, size=11.0, pitch=6.6, face=Face.BOLD, mark=CHAPTER) if part.title else []
+    strips = [gap(3.6), *heading, shape.build_header(columns)]
+    strips = [strip._replace(keeps_with_next=True) for strip in strips]
+    for cells in part.rows:
+        strips += shape.build_row(cells)
+    if part.total:
+        strips[-1] = strips[-1]._replace(keeps_with_next=True)
+        strips += shape.build_row([(((Face.SEMIBOLD, text),) if text else (),) for text in part.total])
+    return strips
+
+
+def _lay_out_payment_details(part: PaymentInstructions) -> list[Strip]:
+    """Lay out an unbreakable panel of labelled values, with the QR code on the right."""
+    left = _PANEL_X + max(measure_text(label, Face.REGULAR, 9.0) for label, _value in part.lines) / MM + 4.0
+    right = RIGHT - 4.0 - (_CODE_COLUMN_WIDTH if part.code else 0.0)
+    lines = paragraph(part.title, x=_PANEL_X, wide=right - _PANEL_X, size=9.7, face=Face.SEMIBOLD, mark=CHAPTER)
+    for label, value in part.lines:
+        value_strips = paragraph(value, x=left, wide=right - left, size=9.0, pitch=4.7, face=Face.SEMIBOLD)
+        first = value_strips[0].texts[0]
+        label_text = PlacedText(_PANEL_X, first.baseline, ((Face.REGULAR, f"{label} "),), 9.0, INK_SOFT, PARAGRAPH)
+        lines += [value_strips[0]._replace(texts=(label_text, first._replace(mark=None))), *value_strips[1:]]
+    high = sum_strip_heights(lines)
+    if part.code:
+        alt_text = _("QR code that fills in the transfer")
+        lines.append(Strip(max(0.0, _CODE_SIDE + 1.2 - high), draws=partial(_draw_code, part.code, alt_text, high)))
+    strips = [Strip(2.6), *lines, Strip(2.6)]
+    return [gap(4.0), *(strip._replace(keeps_with_next=True) for strip in strips[:-1]), strips[-1]]
+
+
+def _lay_out_news(part: LetterNews) -> list[Strip]:
+    """Lay out news items after their dates, with the QR code to the right of the first."""
+    days = [measure_text(entry.day, Face.REGULAR, 9.7) / MM for entry in part.items if entry.day]
+    left, right = MARGIN + (max(days) + 4.0 if days else 0.0), RIGHT - (_CODE_COLUMN_WIDTH if part.code else 0.0)
+    strips: list[Strip] = []
+    for item in part.items:
+        text = " · ".join(label for label, _address in item.pieces)
+        face = Face.SEMIBOLD if item.detail else Face.REGULAR
+        lines = paragraph(
+            text, x=left, wide=right - left, size=9.7, pitch=4.9, face=face, keeps_with_next=bool(item.detail)
+        )
+        if item.day:
+            first = lines[0].texts[0]
+            day = PlacedText(MARGIN, first.baseline, ((Face.REGULAR, f"{item.day} "),), 9.7, INK_SOFT, PARAGRAPH)
+            lines[0] = lines[0]._replace(texts=(day, first._replace(mark=None)))
+        strips += lines
+        if item.detail:
+            strips += [*paragraph(item.detail, x=left, wide=right - left, size=9.0, pitch=4.4, fill=INK_SOFT), gap(1.2)]
+    if part.code:
+        draw = partial(_draw_code, part.code, _("QR code that opens the first announcement"), 0.0)
+        strips = [Strip(0.0, draws=draw), *strips, Strip(max(0.0, _CODE_SIDE + 2.0 - sum_strip_heights(strips)))]
+        strips = [*(strip._replace(keeps_with_next=True) for strip in strips[:-1]), strips[-1]]
+    heading = PlacedText(MARGIN, 4.3, ((Face.BOLD, part.title),), 11.0, INK, CHAPTER)
+    return [gap(3.6), *((Strip(6.6, (heading,), keeps_with_next=True),) if part.title else ()), *strips]
+
+
+def _draw_code(text: str, alternative: str, above: float, canvas: PdfCanvas, top: float) -> None:
+    """Draw a QR code beside the preceding lines, on the white background that scanners need."""
+    x, y = RIGHT - 4.0 - _CODE_SIDE, top - above + max(0.6, (above - _CODE_SIDE) / 2)
+    canvas.draw_rect(x - 2.0, y - 2.0, _CODE_SIDE + 4.0, _CODE_SIDE + 4.0, fill=WHITE)
+    canvas.tag(picture_mark(alternative, x, canvas.height - y - _CODE_SIDE, _CODE_SIDE))
+    canvas.add_operators(qr_code(text).operators(x, y, _CODE_SIDE, canvas.height), is_read=True)
+
+
+def _lay_out_link(part: LetterLink, accent: str) -> list[Strip]:
+    """Lay out a link's label with the clickable address below it."""
+    address = to_link_url(part.address)
+    strips = [gap(3.6), *paragraph(part.label, keeps_with_next=True)]
+    lines = break_lines(part.address, 9.5, TEXT_WIDTH)
+    for rank, line in enumerate(lines):
+        text = PlacedText(MARGIN, 3.4, line, 9.5, accent, None if address or rank else PARAGRAPH)
+        strips.append(Strip(4.8, (text,), keeps_with_next=rank < len(lines) - 1))
+    if address:
+        index = len(strips) - len(lines)
+        wide = max(sum(measure_text(text, face, 9.5) for face, text in line) for line in lines) / MM
+        strips[index] = strips[index]._replace(
+            draws=lambda canvas, top: canvas.add_link(MARGIN, top, wide, 4.8 * len(lines), address)
+        )
+    return strips

@@ -1,0 +1,264 @@
+"""Render a letter as an e-mail: plain text, and HTML that suits old mail programs and dark themes."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from functools import lru_cache
+from html import escape
+from textwrap import TextWrapper
+from urllib.parse import unquote
+
+from secretariat.core.file_names import build_content_id
+from secretariat.core.i18n import _, get_language
+from secretariat.pdf.canvas import to_link_url
+from secretariat.pdf.letter_content import (
+    Letter,
+    LetterImage,
+    LetterLink,
+    LetterList,
+    LetterNews,
+    LetterParagraphs,
+    LetterPart,
+    LetterTable,
+    NewsItem,
+    PaymentInstructions,
+)
+from secretariat.pdf.styles import ACCENT
+
+_WRAP_WIDTH = 72
+_MAX_TABLE_WIDTH = 78
+_BLANK = "……………"
+_ADDRESS = re.compile(r"https?://[^\s<>«»\"]+[^\s<>«»\".,;:!?)]|[\w.+-]+@[\w-]+(?:\.[\w-]+)+")
+_PARAGRAPH_STYLE = "margin:0 0 12px"
+_CELL_STYLE = "padding:4px 12px 4px 0;vertical-align:top"
+_PAGE = """<!DOCTYPE html>
+<html lang="{language}">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width">
+<meta name="color-scheme" content="light dark">
+<title>{title}</title>
+</head>
+<body style="margin:0;padding:16px;font-family:Arial,Helvetica,sans-serif;font-size:15px;line-height:1.45">
+<table role="presentation" width="600" cellpadding="0" cellspacing="0" border="0" style="width:100%;max-width:600px">
+<tr><td style="font-family:Arial,Helvetica,sans-serif;font-size:15px;line-height:1.45">
+{body}
+</td></tr>
+</table>
+</body>
+</html>
+"""
+
+
+def render_letter_text(letter: Letter) -> str:
+    """Render a letter as ``format=flowed`` plain text, with each link on its own line."""
+    body, coupons = letter.split_coupons()
+    blocks = [block for part in body for block in _iter_text_blocks(part)]
+    blocks += ["\n".join(filter(None, (signatory.name, signatory.role))) for signatory in letter.signatories]
+    blocks += [block for part in coupons for block in _iter_text_blocks(part)]
+    # "-- " is the signature separator that mail programs recognise.
+    foot = "\n".join(("-- ", *letter.sender_lines)) if letter.sender_lines else ""
+    return "\n\n".join(filter(None, (*blocks, foot))) + "\n"
+
+
+def _iter_text_blocks(part: LetterPart) -> Iterator[str]:
+    if isinstance(part, LetterParagraphs):
+        yield from map(_wrap_flowed, part.paragraphs)
+    elif isinstance(part, LetterList):
+        yield "\n".join([part.title, *_iter_text_points(part)])
+    elif isinstance(part, LetterTable):
+        yield "\n".join(filter(None, (part.title, _render_text_table(part))))
+    elif isinstance(part, PaymentInstructions):
+        yield "\n".join([part.title, *(_format_labelled(label, value) for label, value in part.lines)])
+    elif isinstance(part, LetterLink):
+        yield f"{part.label}\n{part.address}"
+    elif isinstance(part, LetterNews):
+        yield "\n".join(filter(None, (part.title, *map(_render_text_news, part.items))))
+    elif isinstance(part, LetterImage):
+        yield part.alt_text
+    else:
+        yield "\n".join([part.title, *(_format_labelled(label, _BLANK) for label in part.labels)])
+        yield _wrap_flowed(part.return_text)
+
+
+def _iter_text_points(part: LetterList) -> Iterator[str]:
+    for number, item in enumerate(part.points, start=1):
+        if item.heading:
+            yield f"\n{item.heading}"
+        yield _wrap_flowed(f"{number}. {item.title}")
+        yield from map(_wrap_flowed, item.details)
+
+
+def _render_text_table(part: LetterTable) -> str:
+    """Render aligned columns, wrapping a long first one; if still too wide, put each cell on its own line."""
+    rows = [part.titles, *part.rows, *((part.total,) if part.total else ())]
+    widths = [max(len(row[rank]) for row in rows) for rank in range(len(part.titles))]
+    if widths[0] > (available := _WRAP_WIDTH - sum(widths[1:]) - 2 * len(widths)) > _WRAP_WIDTH // 2:
+        widths[0], wrap, nothing = available, TextWrapper(available).wrap, ("",) * (len(widths) - 1)
+        cut = [(wrap(row[0]) or [""], row[1:]) for row in rows]
+        rows = [
+            (line, *(rest if line_number == len(lines) else nothing))
+            for lines, rest in cut
+            for line_number, line in enumerate(lines, 1)
+        ]
+    if sum(widths) + 2 * len(widths) > _MAX_TABLE_WIDTH:
+        return "\n\n".join(
+            "\n".join(_format_labelled(title, cell) for title, cell in zip(part.titles, row, strict=True) if cell)
+            for row in rows[1:]
+        )
+    return "\n".join(
+        "  ".join(
+            cell.rjust(wide) if rank in part.figures else cell.ljust(wide)
+            for rank, (cell, wide) in enumerate(zip(row, widths, strict=True))
+        ).rstrip()
+        for row in rows
+    )
+
+
+def _render_text_news(item: NewsItem) -> str:
+    """Render a news item, showing a web link by its URL and a mailto link by its subject."""
+    labels = [
+        _("{words} (subject “{subject}”)", words=label, subject=unquote(address.partition("?subject=")[2]))
+        if address.startswith("mailto:")
+        else label
+        for label, address in item.pieces
+    ]
+    pages = [address for _label, address in item.pieces if address and not address.startswith("mailto:")]
+    return "\n".join(
+        filter(None, (_wrap_flowed(" ".join(filter(None, (item.day, " · ".join(labels))))), item.detail, *pages))
+    )
+
+
+@lru_cache(maxsize=256)
+def _wrap_flowed(text: str) -> str:
+    """Wrap a paragraph without splitting words, ending each continued line with a space."""
+    wrap = TextWrapper(width=_WRAP_WIDTH, break_long_words=False, break_on_hyphens=False).wrap
+    return "\n".join(" \n".join(wrap(line)) for line in _strip_bold(text).split("\n"))
+
+
+def _format_labelled(label: str, value: str) -> str:
+    return _("{field}: {value}", field=label, value=value)
+
+
+def _strip_bold(text: str) -> str:
+    return text.replace("<b>", "").replace("</b>", "")
+
+
+def render_letter_html(letter: Letter) -> str:
+    """Render a letter as e-mail HTML: simple tables, inline styles, and colours safe for dark themes."""
+    above, coupons = letter.split_coupons()
+    body = [_render_html_part(part) for part in above]
+    body += [
+        _render_paragraph("<br>".join(filter(None, (f"<b>{escape(signatory.name)}</b>", escape(signatory.role)))))
+        for signatory in letter.signatories
+    ]
+    body += [_render_html_part(part) for part in coupons]
+    if letter.sender_lines:
+        body.append(
+            f'<p style="{_PARAGRAPH_STYLE};font-size:13px">'
+            f"{'<br>'.join(map(_render_html_text, letter.sender_lines))}</p>"
+        )
+    return _PAGE.format(language=get_language(), title=escape(letter.subject), body="\n".join(body))
+
+
+def _render_html_part(part: LetterPart) -> str:
+    if isinstance(part, LetterParagraphs):
+        lines = "\n".join(_render_paragraph(_render_html_text(text)) for text in part.paragraphs)
+        return _render_panel(lines) if part.is_boxed else lines
+    if isinstance(part, LetterList):
+        return _render_html_points(part)
+    if isinstance(part, LetterTable):
+        total = [_render_row(part.total, part.figures, "td", "font-weight:bold;")] if part.total else []
+        rows = [_render_row(part.titles, part.figures, "th", "font-weight:bold;border-bottom:1px solid #888888;")]
+        heading = _render_paragraph(f"<b>{escape(part.title)}</b>") if part.title else ""
+        return heading + _render_table([*rows, *(_render_row(row, part.figures, "td") for row in part.rows), *total])
+    if isinstance(part, PaymentInstructions):
+        rows = [_render_row((label, value), (), "td") for label, value in part.lines]
+        return _render_panel(f"{_render_paragraph(f'<b>{escape(part.title)}</b>')}\n{_render_table(rows)}")
+    if isinstance(part, LetterLink):
+        address = escape(to_link_url(part.address) or part.address)
+        return _render_paragraph(f'{escape(part.label)}<br>\n<a href="{address}">{escape(part.address)}</a>')
+    if isinstance(part, LetterNews):
+        return _render_html_news(part)
+    if isinstance(part, LetterImage):
+        image_tag = (
+            f'<img src="cid:{build_content_id(part.name)}" alt="{escape(part.alt_text)}" style="max-width:100%">'
+        )
+        return _render_paragraph(image_tag)
+    rows = [_render_row((label, _BLANK), (), "td") for label in part.labels]
+    return (
+        f"{_render_paragraph(f'<b>{escape(part.title)}</b>')}\n{_render_table(rows)}\n"
+        f"{_render_paragraph(_render_html_text(part.return_text))}"
+    )
+
+
+def _render_html_points(part: LetterList) -> str:
+    rows = []
+    for number, item in enumerate(part.points, start=1):
+        if item.heading:
+            rows.append(f'<tr><td colspan="2" style="{_CELL_STYLE};font-weight:bold">{escape(item.heading)}</td></tr>')
+        text = "<br>".join(map(escape, (item.title, *item.details)))
+        rank = f'<td width="36" style="{_CELL_STYLE};white-space:nowrap">{number}.</td>'
+        rows.append(f'<tr>{rank}<td style="{_CELL_STYLE}">{text}</td></tr>')
+    return f"{_render_paragraph(f'<b>{escape(part.title)}</b>')}\n{_render_table(rows)}"
+
+
+def _render_html_news(part: LetterNews) -> str:
+    """Render news items with their dates in a column. Links keep the mail program's own style."""
+    heading = _render_paragraph(f"<b>{escape(part.title)}</b>") if part.title else ""
+    entries = []
+    for item in part.items:
+        pieces = " · ".join(
+            f'<a href="{escape(_to_href(address))}">{escape(label)}</a>' if address else escape(label)
+            for label, address in item.pieces
+        )
+        entries.append((escape(item.day), "<br>".join(filter(None, (pieces, escape(item.detail))))))
+    if not any(day for day, _text in entries):
+        return heading + "\n".join(_render_paragraph(text) for _day, text in entries)
+    return heading + _render_table(
+        [
+            f'<tr><td style="{_CELL_STYLE};white-space:nowrap">{day}</td><td style="{_CELL_STYLE}">{text}</td></tr>'
+            for day, text in entries
+        ]
+    )
+
+
+def _to_href(address: str) -> str:
+    return address if address.startswith("mailto:") else to_link_url(address) or address
+
+
+@lru_cache(maxsize=256)
+def _render_html_text(text: str) -> str:
+    """Escape text except its bold tags, and turn web and e-mail addresses into links."""
+
+    def make_link(match: re.Match[str]) -> str:
+        address = match[0]
+        return f'<a href="{address if "://" in address else f"mailto:{address}"}">{address}</a>'
+
+    marked = escape(text, quote=False).replace("&lt;b&gt;", "<b>").replace("&lt;/b&gt;", "</b>")
+    return _ADDRESS.sub(make_link, marked.replace("\n", "<br>\n"))
+
+
+def _render_paragraph(content: str) -> str:
+    return f'<p style="{_PARAGRAPH_STYLE}">{content}</p>'
+
+
+def _render_panel(content: str) -> str:
+    """Wrap content in a panel with a bar on the left, as in the printed letter."""
+    cell = f'<td style="border-left:4px solid {ACCENT};padding:4px 0 0 12px">'
+    return _render_table([f"<tr>{cell}\n{content}\n</td></tr>"])
+
+
+def _render_table(rows: Sequence[str]) -> str:
+    start = '<table cellpadding="0" cellspacing="0" border="0" style="border-collapse:collapse;margin:0 0 12px">'
+    return "\n".join([start, *rows, "</table>"])
+
+
+def _render_row(cells: Iterable[str], figures: Iterable[int], tag: str, style: str = "") -> str:
+    cell_tags = (
+        f'<{tag} align="{"right" if rank in figures else "left"}" '
+        f'style="{style}{_CELL_STYLE}">{_render_html_text(cell)}</{tag}>'
+        for rank, cell in enumerate(cells)
+    )
+    return f"<tr>{''.join(cell_tags)}</tr>"

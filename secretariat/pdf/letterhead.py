@@ -1,0 +1,178 @@
+"""Draw the header and footer of letters, and the address block for window envelopes."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from secretariat.core.i18n import _
+from secretariat.pdf.accessibility_tags import PARAGRAPH
+from secretariat.pdf.canvas import FOOTER_ARTIFACT, HEADER_ARTIFACT, PdfCanvas
+from secretariat.pdf.fonts import Face, measure_ascent, measure_descent, measure_text
+from secretariat.pdf.logo import draw_demonstration_tag, draw_emblem
+from secretariat.pdf.styles import (
+    ACCENT,
+    FOLD_MARKS_Y,
+    FOOTER_HEIGHT,
+    HAIRLINE,
+    INK,
+    INK_FAINT,
+    INK_SOFT,
+    MARGIN,
+    MARK,
+    MM,
+    RIGHT,
+    WARNING,
+)
+from secretariat.pdf.text_wrapping import break_lines, fit_line, fit_lines
+from secretariat.pdf.writer import PdfWriter
+
+ADDRESS_X = 110.0
+ADDRESS_WIDTH = 80.0
+ADDRESS_INK_TOP = 55.0
+ADDRESS_INK_BOTTOM = 79.0
+_ADDRESS_FIRST_BASELINE = 58.0
+_SENDER_WIDTH = 65.0
+_SAFETY_MARGIN = 0.08
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Letterhead:
+    """Hold the association's details as printed on its documents.
+
+    ``address_lines`` go under the name; up to two ``footer_lines`` (legal form, RNA, SIRET; address) go in each footer.
+    ``logo`` is a PNG or JPEG; without one the initials are drawn.
+    """
+
+    name: str
+    tagline: str = ""
+    address_lines: tuple[str, ...] = ()
+    footer_lines: tuple[str, ...] = ()
+    logo: bytes | None = None
+    accent: str = ACCENT
+    is_demonstration: bool = False
+
+
+def draw_letterhead(pdf: PdfWriter, canvas: PdfCanvas, head: Letterhead, *, case_line: str = "") -> float:
+    """Draw the sender's block at the top left, and return the baseline for the reference lines (mm).
+
+    Below y = 35 mm everything stays left of x = 85 mm, to keep the address zone free.
+    """
+    used = draw_emblem(pdf, canvas, name=head.name, logo=head.logo, accent=head.accent, x=MARGIN, y=15.0, side=13.0)
+    left = MARGIN + used + 4.0
+    max_width = RIGHT - left - (40.0 if head.is_demonstration else 0.0)
+    name = fit_lines(head.name, Face.BOLD, 14.0, 9.0, max_width, 1 if head.tagline else 2)
+    canvas.tag(PARAGRAPH)
+    for rank, line in enumerate(name.lines):
+        canvas.draw_spans(left, 20.4 + rank * 5.4, line, size=name.size)
+    if head.tagline:
+        tagline = fit_line(head.tagline, Face.REGULAR, (8.5, 8.0, 7.5), RIGHT - left)
+        canvas.tag(PARAGRAPH)
+        canvas.draw_spans(left, 26.2, tagline.lines[0], size=tagline.size, scale=tagline.scale, fill=INK_SOFT)
+    if head.is_demonstration:
+        draw_demonstration_tag(canvas, x=RIGHT, y=15.6, size=8.5, align="right")
+    baseline = 36.0
+    for text in head.address_lines:
+        baseline = _draw_sender_lines(canvas, text, baseline)
+    baseline = max(58.0, baseline + 4.4)
+    if case_line:
+        baseline = _draw_sender_lines(canvas, case_line, baseline)
+    return baseline
+
+
+def draw_reference_lines(canvas: PdfCanvas, lines: Sequence[str], baseline: float) -> None:
+    """Draw a letter's references (member number, votes) under the sender's block."""
+    for text in lines:
+        baseline = _draw_sender_lines(canvas, text, baseline)
+
+
+def _draw_sender_lines(canvas: PdfCanvas, text: str, baseline: float) -> float:
+    canvas.tag(PARAGRAPH)
+    for line in break_lines(text, 8.5, _SENDER_WIDTH):
+        canvas.draw_spans(MARGIN, baseline, line, size=8.5, fill=INK_SOFT)
+        baseline += 4.4
+    return baseline
+
+
+def draw_address(canvas: PdfCanvas, lines: Sequence[str]) -> None:
+    """Draw the recipient's address within x 110–190 and y 55–79 mm (domain 7.3).
+
+    Baselines start at y 58, 4 mm apart (3.5 mm for seven lines), or closer if tall glyphs require it. Lines are 10 pt
+    (9 pt for seven lines), then 9 pt, then condensed to 80 mm. The first is semi-bold.
+    """
+    lines = [line for line in lines if line.strip()]
+    if not lines:
+        return
+    size = 10.0 if len(lines) < 7 else 9.0
+    above = measure_ascent(lines[0], Face.SEMIBOLD, size) / MM
+    below = measure_descent(lines[-1], Face.REGULAR, size) / MM
+    highest = ADDRESS_INK_TOP + above + _SAFETY_MARGIN
+    first = max(_ADDRESS_FIRST_BASELINE, highest) if len(lines) < 7 else highest
+    last = ADDRESS_INK_BOTTOM - below - _SAFETY_MARGIN
+    pitch = min(4.0 if len(lines) < 7 else 3.5, (last - first) / max(1, len(lines) - 1))
+    for rank, text in enumerate(lines):
+        canvas.tag(PARAGRAPH)
+        face = Face.REGULAR if rank else Face.SEMIBOLD
+        # The last glyph's side bearing keeps it inside the zone even when the advance fills the width.
+        fitted = fit_line(text, face, (size, 9.0), ADDRESS_WIDTH)
+        canvas.draw_spans(
+            ADDRESS_X, first + rank * pitch, fitted.lines[0], size=fitted.size, scale=fitted.scale, fill=INK
+        )
+
+
+def draw_fold_marks(canvas: PdfCanvas) -> None:
+    """Draw the marks for folding a letter in three on the page's left edge."""
+    for y in FOLD_MARKS_Y:
+        canvas.draw_rule(3.5, y, 8.2, y, stroke=MARK, weight=0.5)
+
+
+def draw_footer(canvas: PdfCanvas, head: Letterhead, page: int, page_count: int, mark: str = "") -> None:
+    """Draw a page footer: the sender, « Page 1 sur 2 », any demo notice, and ``mark`` (such as a seal)."""
+    with canvas.artifact(FOOTER_ARTIFACT):
+        if mark:
+            fitted = fit_line(mark, Face.REGULAR, (6.5, 6.0, 5.5), canvas.width - 2 * MARGIN)
+            baseline = canvas.height - FOOTER_HEIGHT + 12.5
+            canvas.draw_spans(MARGIN, baseline, fitted.lines[0], size=fitted.size, scale=fitted.scale, fill=INK_SOFT)
+        right, rule_y = canvas.width - MARGIN, canvas.height - FOOTER_HEIGHT
+        canvas.draw_rule(MARGIN, rule_y, right, rule_y, stroke=HAIRLINE, weight=0.5)
+        demonstration = _("Demonstration: not a real document") if head.is_demonstration else ""
+        reserved_widths = (28.0, measure_text(demonstration, Face.SEMIBOLD, 6.5) / MM + 4.0 if demonstration else 0.0)
+        for rank, text in enumerate((head.footer_lines or (head.name,))[:2]):
+            fitted = fit_line(text, Face.REGULAR, (7.5, 7.0, 6.5, 6.0), right - MARGIN - reserved_widths[rank])
+            canvas.draw_spans(
+                MARGIN, rule_y + 5.0 + rank * 4.0, fitted.lines[0], size=fitted.size, scale=fitted.scale, fill=INK_FAINT
+            )
+        canvas.draw_text(
+            right,
+            rule_y + 5.0,
+            _("Page {page} of {count}", page=page, count=page_count),
+            size=7.5,
+            fill=INK_FAINT,
+            align="right",
+        )
+        if demonstration:
+            canvas.draw_text(
+                right,
+                rule_y + 9.0,
+                demonstration,
+                face=Face.SEMIBOLD,
+                size=6.5,
+                fill=WARNING,
+                align="right",
+            )
+
+
+def draw_running_head(canvas: PdfCanvas, head: Letterhead, title: str) -> None:
+    """Draw the header of a continuation page: the sender and the title above a thin rule."""
+    with canvas.artifact(HEADER_ARTIFACT):
+        right = canvas.width - MARGIN
+        max_width = (right - MARGIN) / 2 - 3
+        name = fit_line(head.name, Face.SEMIBOLD, (8.5, 8.0, 7.5), max_width)
+        canvas.draw_spans(MARGIN, 16.5, name.lines[0], size=name.size, scale=name.scale)
+        subject = fit_line(title, Face.REGULAR, (8.5, 8.0, 7.5), max_width)
+        canvas.draw_spans(
+            right, 16.5, subject.lines[0], size=subject.size, scale=subject.scale, fill=INK_SOFT, align="right"
+        )
+        canvas.draw_rule(MARGIN, 19.5, right, 19.5, stroke=HAIRLINE, weight=0.5)
+        if head.is_demonstration:
+            draw_demonstration_tag(canvas, x=right, y=7.5, size=7.0, align="right")

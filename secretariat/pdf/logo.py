@@ -1,0 +1,73 @@
+"""Draw the association's logo or initials, and the demonstration tag."""
+
+from __future__ import annotations
+
+import re
+
+from secretariat.core.i18n import _
+from secretariat.pdf.accessibility_tags import PARAGRAPH
+from secretariat.pdf.canvas import ARTIFACT, PdfCanvas
+from secretariat.pdf.fonts import Face, measure_text
+from secretariat.pdf.styles import MM, WARNING, WHITE
+from secretariat.pdf.writer import PdfWriter
+
+_STOP_WORDS = frozenset(
+    ("a", "à", "au", "aux", "d", "de", "des", "du", "en", "et", "l", "la", "le", "les", "pour", "and", "of", "the")
+)
+MAX_LOGO_ASPECT_RATIO = 2.5
+
+
+def initials(name: str) -> str:
+    """Return up to two initials of a name, skipping minor words: « Cluster d’Aunis » gives CA."""
+    words = [word for word in re.split(r"[\s'’\-–.,·&/()«»\u00a0\u202f]+", name) if word]
+    chosen = [word for word in words if word.casefold() not in _STOP_WORDS] or words
+    return "".join(word[0].upper() for word in chosen[:2])
+
+
+def draw_emblem(
+    pdf: PdfWriter, canvas: PdfCanvas, *, name: str, logo: bytes | None, accent: str, x: float, y: float, side: float
+) -> float:
+    """Draw the logo (``side`` mm high), or the initials in a square, and return the width used in mm."""
+    if logo:
+        picture, wide_px, high_px = pdf.add_image(logo)
+        ratio = wide_px / high_px
+        wide = side * min(ratio, MAX_LOGO_ASPECT_RATIO)
+        high = wide / ratio
+        canvas.draw_image(picture, x, y + (side - high) / 2, wide, high, alternative=_("Logo of {name}", name=name))
+        return max(wide, 0.1)
+    canvas.draw_rect(x, y, side, side, radius=side * 0.22, fill=accent)
+    letters = initials(name)
+    # The initials are not read aloud, because the full name is printed beside them.
+    size = side * MM * (0.46 if len(letters) > 1 else 0.58)
+    # Capitals of Inter are 0.727 of the size high: half of that below the middle centres them.
+    with canvas.artifact(ARTIFACT):
+        canvas.draw_text(
+            x + side / 2,
+            y + side / 2 + size * 0.727 / 2 / MM,
+            letters,
+            face=Face.BOLD,
+            size=size,
+            fill=WHITE,
+            align="center",
+        )
+    return side
+
+
+def draw_demonstration_tag(canvas: PdfCanvas, *, x: float, y: float, size: float = 7.0, align: str = "left") -> None:
+    """Draw an outlined « DÉMONSTRATION » tag from its top left (or right) corner, in mm."""
+    text = _("Demonstration").upper()
+    spacing = size * 0.08
+    wide = (measure_text(text, Face.BOLD, size) + spacing * len(text)) / MM + size * 0.36
+    high = size * 0.6
+    left = x if align == "left" else x - wide
+    canvas.draw_rect(left, y, wide, high, radius=high * 0.2, stroke=WARNING, weight=size / 9)
+    canvas.tag(PARAGRAPH)
+    canvas.draw_text(
+        left + size * 0.18,
+        y + high / 2 + size * 0.727 / 2 / MM,
+        text,
+        face=Face.BOLD,
+        size=size,
+        fill=WARNING,
+        spacing=spacing,
+    )

@@ -1,0 +1,337 @@
+"""Write membership cards on sheets of ten, each with a check-in QR code (domain 9.1)."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sized
+from dataclasses import dataclass
+from itertools import pairwise
+from typing import TypeVar
+
+from secretariat.core.i18n import _
+from secretariat.core.progress import Progress
+from secretariat.pdf.accessibility_tags import PARAGRAPH, StructureMark, picture_mark
+from secretariat.pdf.canvas import PdfCanvas, SharedDrawing
+from secretariat.pdf.fonts import Face, measure_text
+from secretariat.pdf.label_sheets import LabelSheet, check_label_placement, get_label_sheet, locate_cell
+from secretariat.pdf.logo import draw_demonstration_tag, draw_emblem
+from secretariat.pdf.output_file import Target
+from secretariat.pdf.qr import QUIET_MODULES, qr_code
+from secretariat.pdf.styles import ACCENT, HAIRLINE, INK, INK_SOFT, MARK, MM, PAGE_HEIGHT, PAGE_WIDTH
+from secretariat.pdf.text_wrapping import FittedText, fit_line, fit_lines, text_fits
+from secretariat.pdf.writer import MAX_FULLY_TAGGED, NothingToPrintError, PdfWriter, create_pdf
+
+T = TypeVar("T")
+CARD_PADDING = 5.0
+QR_SIDE = 16.0
+_COMPACT_BELOW = 50.0
+_MARK_LENGTH = 6.0
+_MARK_GAP = 3.0
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class CardIssuer:
+    """Hold the association's details for its cards. Without a ``logo`` (PNG or JPEG), initials are drawn."""
+
+    name: str
+    tagline: str = ""
+    logo: bytes | None = None
+    accent: str = ACCENT
+    is_demonstration: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MembershipCard:
+    """Hold one card's translated texts; ``token`` is the text of its QR code."""
+
+    name: str
+    holder: str
+    number: str
+    group_label: str
+    group: str
+    year_label: str
+    valid_until_text: str
+    token: str
+
+
+def write_cards(
+    target: Target,
+    issuer: CardIssuer,
+    cards: Iterable[MembershipCard],
+    *,
+    sheet: str = "C32011",
+    start_cell: int = 1,
+    offset_mm: tuple[float, float] = (0.0, 0.0),
+    outlines: bool = False,
+    progress: Progress | None = None,
+    invariant: bool = False,
+) -> int:
+    """Write a PDF with one membership card per cell, row by row, and return its page count.
+
+    Raises ``UserError`` for an unknown sheet, a bad start cell or offset, or no cards, and ``PdfWriteError``.
+
+    Args:
+        start_cell: First cell to use, from 1.
+        offset_mm: Printer correction (right, down), within ±5 mm.
+        outlines: Draw the cell borders, for a test on plain paper.
+    """
+    label_sheet = get_label_sheet(sheet)
+    check_label_placement(label_sheet, start_cell, offset_mm)
+    with create_pdf(target, title=_("Membership cards"), author=issuer.name, invariant=invariant) as pdf:
+        return fill_card_sheets(
+            pdf,
+            label_sheet,
+            cards,
+            lambda: _CardPainter(pdf, issuer, label_sheet).draw_card,
+            start_cell=start_cell,
+            offset_mm=offset_mm,
+            outlines=outlines,
+            progress=progress,
+        )
+
+
+def fill_card_sheets(
+    pdf: PdfWriter,
+    label_sheet: LabelSheet,
+    cards: Iterable[T],
+    make_painter: Callable[[], Callable[[PdfCanvas, T, float, float], None]],
+    *,
+    start_cell: int,
+    offset_mm: tuple[float, float],
+    outlines: bool,
+    progress: Progress | None,
+) -> int:
+    """Draw each card in its cell, add cut marks, and return the page count.
+
+    Raises ``NothingToPrintError`` without cards.
+
+    Args:
+        make_painter: Returns a function that draws a card from its top left corner (mm). Called again when the PDF
+            switches to brief tagging.
+    """
+    total = len(cards) if isinstance(cards, Sized) else 0
+    draw = make_painter()
+    marks_canvas = pdf.new_canvas()
+    draw_cut_marks(marks_canvas, label_sheet, offset_mm)
+    if outlines:
+        draw_outlines(marks_canvas, label_sheet, offset_mm)
+    marks = pdf.share(marks_canvas)
+    canvas, current = pdf.new_canvas(), 1
+    count = 0
+    for count, card in enumerate(cards, start=1):
+        page, x, y = locate_cell(label_sheet, count, start_cell)
+        if page != current:
+            canvas.draw_shared(marks, is_under=True)
+            pdf.add_page(canvas)
+            pdf.end_section()
+            if page == MAX_FULLY_TAGGED:
+                pdf.is_brief = True
+                draw = make_painter()
+            canvas, current = pdf.new_canvas(), page
+        draw(canvas, card, x + offset_mm[0], y + offset_mm[1])
+        if progress is not None:
+            progress.update(count, total)
+    if not count:
+        raise NothingToPrintError
+    canvas.draw_shared(marks, is_under=True)
+    pdf.add_page(canvas)
+    return pdf.page_count
+
+
+def write_card(target: Target, issuer: CardIssuer, card: MembershipCard) -> None:
+    """Write a PDF with a single card, to print at home or show on a phone. Raises ``PdfWriteError``."""
+    label_sheet = get_label_sheet("C32011")
+    x, y = (PAGE_WIDTH - label_sheet.width) / 2, 30.0
+    with create_pdf(target, title=_("Membership card"), author=issuer.name) as pdf:
+        canvas = pdf.new_canvas()
+        canvas.draw_rect(x, y, label_sheet.width, label_sheet.height, radius=3.18, stroke=MARK, weight=0.4)
+        _CardPainter(pdf, issuer, label_sheet).draw_card(canvas, card, x, y)
+        hint = _("Cut it out, or show it on your telephone at the door.")
+        canvas.tag(PARAGRAPH)
+        left = (PAGE_WIDTH - measure_text(hint, Face.REGULAR, 9.0) / MM) / 2
+        canvas.draw_text(left, y + label_sheet.height + 9.0, hint, size=9.0, fill=INK_SOFT)
+        pdf.add_page(canvas)
+
+
+def draw_outlines(canvas: PdfCanvas, sheet: LabelSheet, offset_mm: tuple[float, float]) -> None:
+    """Draw the border of every cell of a label sheet."""
+    for n in range(1, sheet.cell_count + 1):
+        _page, x, y = locate_cell(sheet, n)
+        left, top = x + offset_mm[0], y + offset_mm[1]
+        canvas.draw_rect(
+            left, top, sheet.width, sheet.height, radius=3.18 if sheet.is_cards else 0, stroke=HAIRLINE, weight=0.4
+        )
+
+
+def draw_cut_marks(canvas: PdfCanvas, sheet: LabelSheet, offset_mm: tuple[float, float]) -> None:
+    """Draw short marks along the cutting lines, outside the cells."""
+    dx, dy = offset_mm
+    lefts = [sheet.x0 + dx + column * sheet.dx for column in range(sheet.columns)]
+    tops = [sheet.y0 + dy + row * sheet.dy for row in range(sheet.rows)]
+    xs = sorted({edge for left in lefts for edge in (left, left + sheet.width)})
+    ys = sorted({round(edge, 4) for top in tops for edge in (top, top + sheet.height)})
+    for start, end in _find_margin_marks(0.0, lefts[0]) + _find_margin_marks(lefts[-1] + sheet.width, PAGE_WIDTH):
+        for y in ys:
+            canvas.draw_rule(start, y, end, y, stroke=MARK, weight=0.4)
+    for left, following in pairwise(lefts):
+        available = following - left - sheet.width
+        if available >= 4:
+            middle, half = following - available / 2, min(_MARK_LENGTH, available - 2) / 2
+            for y in ys:
+                canvas.draw_rule(middle - half, y, middle + half, y, stroke=MARK, weight=0.4)
+    for start, end in _find_margin_marks(0.0, tops[0]) + _find_margin_marks(tops[-1] + sheet.height, PAGE_HEIGHT):
+        for x in xs:
+            canvas.draw_rule(x, start, x, end, stroke=MARK, weight=0.4)
+
+
+def _find_margin_marks(start: float, end: float) -> list[tuple[float, float]]:
+    """Return the (start, end) of the cut mark that fits in a page margin; an empty list for a narrow margin."""
+    is_before = start <= 0
+    length = min(_MARK_LENGTH, end - start - _MARK_GAP - 2)
+    if length < 1.5:
+        return []
+    if is_before:
+        return [(end - _MARK_GAP - length, end - _MARK_GAP)]
+    return [(start + _MARK_GAP, start + _MARK_GAP + length)]
+
+
+class _CardPainter:
+    """Draw cards for one sheet format, sharing the header among all cards of a year."""
+
+    def __init__(self, pdf: PdfWriter, issuer: CardIssuer, sheet: LabelSheet) -> None:
+        self._pdf = pdf
+        self._issuer = issuer
+        self._right = sheet.width - CARD_PADDING
+        self._bottom = sheet.height - CARD_PADDING
+        self._is_compact = sheet.height < _COMPACT_BELOW
+        self._heads: dict[str, SharedDrawing] = {}
+        self._codes: dict[tuple[float, float], StructureMark] = {}
+        self._number_label = _("Member no.") + " "
+
+    def draw_card(self, canvas: PdfCanvas, card: MembershipCard, x: float, y: float) -> None:
+        head = self._heads.get(card.year_label)
+        if head is None:
+            head = self._heads[card.year_label] = self._build_header(card.year_label)
+        canvas.draw_shared(head, dx=x, dy=y, is_under=True)
+        canvas.tag(PARAGRAPH)
+        code = qr_code(card.token)
+        quiet = QR_SIDE / code.size * QUIET_MODULES
+        left_of_code = self._right - QR_SIDE - quiet - CARD_PADDING
+        top_of_code = self._bottom - QR_SIDE - quiet
+        if self._is_compact:
+            self._draw_compact(canvas, card, x + CARD_PADDING, y, left_of_code)
+        else:
+            self._draw_full(canvas, card, x + CARD_PADDING, y, left_of_code, top_of_code)
+        left, top = x + self._right - QR_SIDE, y + self._bottom - QR_SIDE
+        mark = self._codes.get((left, top))
+        if mark is None:
+            alt_text = _("QR code of this card")
+            mark = self._codes[left, top] = picture_mark(alt_text, left, PAGE_HEIGHT - top - QR_SIDE, QR_SIDE)
+        canvas.tag(mark)
+        canvas.add_operators(code.operators(left, top, QR_SIDE, PAGE_HEIGHT), is_read=True)
+
+    def _draw_full(
+        self, canvas: PdfCanvas, card: MembershipCard, x: float, y: float, left_of_code: float, top: float
+    ) -> None:
+        full_width = self._right - CARD_PADDING
+        if text_fits(card.name, Face.BOLD, 11.5, full_width):
+            canvas.draw_text(x, y + 22.6, card.name + " ", face=Face.BOLD, size=11.5)
+            baseline = 27.3
+        else:
+            name = fit_lines(card.name, Face.BOLD, 9.5, 6.5, full_width, 2)
+            baseline = 22.2
+            for rank, line in enumerate(name.lines):
+                baseline += name.size * 0.455 if rank else 0.0
+                canvas.draw_spans(x, y + baseline, line, size=name.size)
+            baseline += 4.6
+            canvas.tag(PARAGRAPH)
+        if card.holder:
+            available = full_width if baseline + 1.0 < top else left_of_code
+            self._draw_fitted(
+                canvas, x, y + baseline, fit_line(card.holder, Face.REGULAR, (9.0, 8.0, 7.0, 6.0), available)
+            )
+        if self._issuer.is_demonstration:
+            draw_demonstration_tag(canvas, x=x, y=y + 33.6, size=5.0)
+            canvas.tag(PARAGRAPH)
+        base = y + self._bottom - 9.6
+        number = fit_line(card.number, Face.SEMIBOLD, (9.0, 8.0, 7.0), left_of_code - 8)
+        group_x = max(19.0, measure_text(card.number, Face.SEMIBOLD, number.size) / MM * number.scale + 4)
+        canvas.draw_text(x, base, self._number_label, size=5.8, fill=INK_SOFT)
+        self._draw_fitted(canvas, x, base + 4.0, number)
+        if card.group:
+            available = left_of_code - group_x
+            self._draw_fitted(
+                canvas, x + group_x, base, fit_line(card.group_label, Face.REGULAR, (5.8,), available), INK_SOFT
+            )
+            self._draw_fitted(
+                canvas, x + group_x, base + 4.0, fit_line(card.group, Face.SEMIBOLD, (8.0, 7.0, 6.0, 5.0), available)
+            )
+        valid = fit_line(card.valid_until_text, Face.REGULAR, (6.5, 6.0, 5.5), left_of_code)
+        self._draw_fitted(canvas, x, y + self._bottom - 0.6, valid, INK_SOFT)
+
+    def _draw_compact(self, canvas: PdfCanvas, card: MembershipCard, x: float, y: float, available: float) -> None:
+        name = fit_lines(card.name, Face.BOLD, 9.0, 6.0, available, 2)
+        baseline = y + 17.6
+        for rank, line in enumerate(name.lines):
+            baseline += name.size * 0.42 if rank else 0.0
+            canvas.draw_spans(x, baseline, line, size=name.size)
+        baseline += 3.6
+        canvas.tag(PARAGRAPH)
+        if card.holder:
+            self._draw_fitted(canvas, x, baseline, fit_line(card.holder, Face.REGULAR, (7.0, 6.0), available))
+        if self._issuer.is_demonstration:
+            draw_demonstration_tag(canvas, x=x - CARD_PADDING + self._right, y=y + 12.3, size=4.0, align="right")
+            canvas.tag(PARAGRAPH)
+        bottom = y + self._bottom
+        group = f"{card.number} · {card.group}" if card.group else card.number
+        self._draw_fitted(canvas, x, bottom - 4.0, fit_line(group, Face.SEMIBOLD, (7.0, 6.0, 5.0), available))
+        valid = fit_line(card.valid_until_text, Face.REGULAR, (6.0, 5.5, 5.0), available)
+        self._draw_fitted(canvas, x, bottom - 0.6, valid, INK_SOFT)
+
+    def _build_header(self, year_label: str) -> SharedDrawing:
+        issuer, canvas = self._issuer, self._pdf.new_canvas()
+        side = 6.0 if self._is_compact else 8.0
+        used = draw_emblem(
+            self._pdf,
+            canvas,
+            name=issuer.name,
+            logo=issuer.logo,
+            accent=issuer.accent,
+            x=CARD_PADDING,
+            y=CARD_PADDING,
+            side=side,
+        )
+        label = _("Membership card")
+        year_size, label_size = (9.0, 5.0) if self._is_compact else (11.5, 5.8)
+        right = max(measure_text(year_label, Face.BOLD, year_size), measure_text(label, Face.REGULAR, label_size)) / MM
+        left = CARD_PADDING + used + 2.0
+        available = self._right - right - 2.5 - left
+        if text_fits(issuer.name, Face.SEMIBOLD, 7.0, available):
+            name = fit_line(issuer.name, Face.SEMIBOLD, (8.5, 8.0, 7.5, 7.0), available)
+            canvas.tag(PARAGRAPH)
+            self._draw_fitted(canvas, left, 8.4, name)
+            if issuer.tagline and not self._is_compact:
+                tagline = fit_line(issuer.tagline, Face.REGULAR, (5.8, 5.4, 5.0), available)
+                self._draw_fitted(canvas, left, 12.0, tagline, INK_SOFT)
+        else:
+            canvas.tag(PARAGRAPH)
+            name = fit_lines(issuer.name, Face.SEMIBOLD, 7.0, 4.0, available, 2)
+            for rank, line in enumerate(name.lines):
+                canvas.draw_spans(left, 7.8 + rank * 3.2, line, size=name.size)
+        canvas.tag(PARAGRAPH)
+        canvas.draw_text(
+            self._right, 8.4, year_label, face=Face.BOLD, size=year_size, fill=issuer.accent, align="right"
+        )
+        label_y = 11.0 if self._is_compact else 12.0
+        canvas.tag(PARAGRAPH)
+        canvas.draw_text(self._right, label_y, label, size=label_size, fill=INK_SOFT, align="right")
+        if not self._is_compact:
+            canvas.draw_rule(
+                CARD_PADDING + 0.25, 16.3, self._right - 0.25, 16.3, stroke=issuer.accent, weight=1.4, dash="1 J [] 0"
+            )
+        return self._pdf.share(canvas)
+
+    @staticmethod
+    def _draw_fitted(canvas: PdfCanvas, x: float, y: float, text: FittedText, fill: str = INK) -> None:
+        # A card's texts are tagged as one paragraph, so each needs a trailing space.
+        ((face, content),) = text.lines[0]
+        canvas.draw_spans(x, y, ((face, content + " "),), size=text.size, scale=text.scale, fill=fill)

@@ -1,0 +1,184 @@
+"""Write the PDF of a meeting's minutes, as approved, signed and archived (AG-34)."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass, replace
+from enum import Enum
+
+from secretariat.core.i18n import N_, _
+from secretariat.core.progress import Progress
+from secretariat.pdf.accessibility_tags import CHAPTER, FIRST_CHOICE, FIRST_ITEM, ITEM_BODY, NEXT_CHOICE, NEXT_ITEM
+from secretariat.pdf.block_layout import Block, PlacedText, Strip, gap, paragraph
+from secretariat.pdf.fonts import Face
+from secretariat.pdf.letterhead import Letterhead
+from secretariat.pdf.markdown import lay_out_markdown
+from secretariat.pdf.metadata import EmbeddedFile
+from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
+from secretariat.pdf.output_file import Target
+from secretariat.pdf.signatures import DocumentSignatory, build_signature_strips
+from secretariat.pdf.styles import INK, INK_SOFT, MARGIN, TEXT_WIDTH
+from secretariat.pdf.text_wrapping import break_lines, break_spans
+from secretariat.pdf.writer import create_pdf
+
+_LABEL_WIDTH = 42.0
+_COLUMN_GAP = 5.0
+_KEPT_LINES = 4
+
+
+class AttendeeGroup(Enum):
+    """List the ways of attending; each value is the heading of that group in the minutes."""
+
+    PRESENT = N_("Attending in the room")
+    REMOTE = N_("Attending remotely")
+    REPRESENTED = N_("Attending by proxy")
+    ADVANCE = N_("Voted online or by post")
+    EXCUSED = N_("Sent apologies")
+    ABSENT = N_("Did not attend")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Attendee:
+    """Hold one name of the attendance list; ``detail`` is the organisation, the office or « par … »."""
+
+    name: str
+    mode: AttendeeGroup
+    detail: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class MinutesContent:
+    """Hold the content of printed minutes.
+
+    Attributes:
+        body: Markdown text.
+        state: Line under the title, such as « Projet soumis à approbation ».
+        facts: (label, text) pairs: date, place, chair, secretary, quorum…
+        mark: Line in each footer, such as a seal's number and fingerprint.
+        votes: Statement of votes, embedded in the PDF.
+    """
+
+    letterhead: Letterhead
+    title: str
+    body: str
+    subtitle: str = ""
+    state: str = ""
+    facts: tuple[tuple[str, str], ...] = ()
+    agenda: tuple[str, ...] = ()
+    attendees: tuple[Attendee, ...] = ()
+    signatories: tuple[DocumentSignatory, ...] = ()
+    mark: str = ""
+    votes: EmbeddedFile | None = None
+    annexes: tuple[EmbeddedFile, ...] = ()  # also embedded
+
+
+def write_minutes(
+    target: Target, minutes: MinutesContent, *, progress: Progress | None = None, invariant: bool = False
+) -> int:
+    """Write the minutes as a PDF and return the page count.
+
+    Raises ``PdfWriteError``; can be cancelled through ``progress``.
+    """
+    with create_pdf(
+        target,
+        title=minutes.title,
+        author=minutes.letterhead.name,
+        invariant=invariant,
+        held=minutes.votes,
+        annexes=minutes.annexes,
+    ) as pdf:
+        lines = tuple(text for text in (minutes.subtitle, minutes.state) if text)
+        start = build_heading_strips(minutes.title, lines, wide=TEXT_WIDTH)
+        start += _lay_out_facts(minutes.facts) + _lay_out_agenda(minutes.agenda)
+        # Without facts, the body describes the opening and comes first, as on screen; the names go last.
+        names = _lay_out_attendance(minutes.attendees)
+        start, names = (start + names, []) if minutes.facts else (start, names)
+        ending = build_signature_strips(pdf, minutes.signatories, signing_height=22.0)
+        body, annexes = map(lay_out_markdown, _split_annexes(minutes.body))
+        if ending and body:
+            body[-1] = _keep_with_signatures(body[-1])
+            ending = [*(strip._replace(keeps_with_next=True) for strip in ending[:-1]), ending[-1]]
+        blocks = [Block(tuple(start)), *body, Block(tuple(ending)), *annexes, *([Block(tuple(names))] if names else ())]
+        return write_block_pages(pdf, minutes.letterhead, minutes.title, blocks, progress=progress, mark=minutes.mark)
+
+
+def _split_annexes(body: str) -> tuple[str, str]:
+    """Split the body into (main text, final list of annexes); the signatures go between the two."""
+    title = re.escape(_("Annexes"))
+    match = re.search(rf"\n#+ {title}(?:\n+- .*)+\n*\Z", body)
+    return (body[: match.start()], match[0]) if match else (body, "")
+
+
+def _keep_with_signatures(block: Block) -> Block:
+    """Keep the block's last lines with the signatures, so that nobody signs a page without text."""
+    strips = block.strips
+    cut = next((index for index in range(len(strips) - 1, 0, -1) if strips[index - 1].is_gap), 0)
+    cut = max(cut, len(strips) - _KEPT_LINES)
+    kept = (strip._replace(keeps_with_next=True) for strip in strips[cut:])
+    return replace(block, strips=(*strips[:cut], *kept))
+
+
+def _lay_out_facts(facts: Sequence[tuple[str, str]]) -> list[Strip]:
+    strips: list[Strip] = []
+    begins = FIRST_ITEM
+    for label, text in facts:
+        wide = TEXT_WIDTH - _LABEL_WIDTH
+        rows = paragraph(text, x=MARGIN + _LABEL_WIDTH, wide=wide, size=9.5, pitch=4.9, mark=ITEM_BODY)
+        names = break_lines(label, 9.5, _LABEL_WIDTH - 3)
+        while len(rows) < len(names):
+            rows.append(Strip(4.9))
+        baseline = 4.9 / 2 + 9.5 * 0.12
+        marks = [
+            PlacedText(MARGIN, baseline + rank * 4.9, name, 9.5, INK_SOFT, None if rank else begins)
+            for rank, name in enumerate(names)
+        ]
+        begins = NEXT_ITEM
+        # Screen readers must get the whole label before its text.
+        rows[0] = Strip(4.9, (*marks, *rows[0].texts), keeps_with_next=rows[0].keeps_with_next or len(names) > 1)
+        strips += [*rows, gap(0.6)]
+    return strips
+
+
+def _lay_out_agenda(items: Sequence[str]) -> list[Strip]:
+    if not items:
+        return []
+    strips = _lay_out_heading(_("Agenda"))
+    for number, text in enumerate(items, start=1):
+        rows = paragraph(text, x=MARGIN + 8.0, wide=TEXT_WIDTH - 8.0, size=9.5, pitch=4.9, mark=ITEM_BODY)
+        begins = NEXT_ITEM if number > 1 else FIRST_ITEM
+        mark = PlacedText(MARGIN, rows[0].texts[0].baseline, ((Face.REGULAR, f"{number}."),), 9.5, INK, begins)
+        rows[0] = Strip(4.9, (mark, *rows[0].texts), keeps_with_next=rows[0].keeps_with_next)
+        strips += rows
+    return strips
+
+
+def _lay_out_attendance(attendees: Sequence[Attendee]) -> list[Strip]:
+    """Lay out each attendee group with its count, and its names in two columns read row by row."""
+    strips: list[Strip] = []
+    wide = (TEXT_WIDTH - _COLUMN_GAP) / 2
+    for mode in AttendeeGroup:
+        group = [person for person in attendees if person.mode is mode]
+        if not group:
+            continue
+        strips += _lay_out_heading(f"{_(mode.value)} ({len(group)})")
+        for start in range(0, len(group), 2):
+            texts: list[PlacedText] = []
+            deepest = 0
+            for column, person in enumerate(group[start : start + 2]):
+                detail = ((Face.REGULAR, f", {person.detail}"),) if person.detail else ()
+                pieces = ((Face.MEDIUM, person.name), *detail)
+                lines = break_spans(pieces, 9.0, wide)
+                deepest = max(deepest, len(lines))
+                x = MARGIN + column * (wide + _COLUMN_GAP)
+                begins = NEXT_CHOICE if start + column else FIRST_CHOICE
+                texts += [
+                    PlacedText(x, 3.4 + rank * 4.5, line, 9.0, INK, None if rank else begins)
+                    for rank, line in enumerate(lines)
+                ]
+            strips.append(Strip(deepest * 4.5 + 0.3, tuple(texts)))
+    return strips
+
+
+def _lay_out_heading(text: str) -> list[Strip]:
+    return [gap(3.0), *paragraph(text, size=11.0, pitch=6.2, face=Face.BOLD, keeps_with_next=True, mark=CHAPTER)]

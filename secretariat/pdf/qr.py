@@ -1,0 +1,35 @@
+"""Encode QR codes with segno and draw each as one small bitmap."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from secretariat.pdf.styles import MM
+
+QUIET_MODULES = 4
+
+
+class QrCode(NamedTuple):
+    """Hold a QR code's side in modules, and its rows padded to whole bytes, first module in the highest bit."""
+
+    size: int
+    bitmap: bytes
+
+    def operators(self, x_mm: float, top_mm: float, side_mm: float, page_height_mm: float) -> str:
+        """Return the PDF operators that draw the code, without its quiet zone, as a 1-bit image mask."""
+        side = side_mm * MM
+        return (
+            f"q 0 g {side:.3f} 0 0 {side:.3f} {x_mm * MM:.3f} {(page_height_mm - top_mm - side_mm) * MM:.3f} cm "
+            f"BI /W {self.size} /H {self.size} /IM true /BPC 1 /D [1 0] /F /AHx ID {self.bitmap.hex()}> EI Q"
+        )
+
+
+def qr_code(text: str) -> QrCode:
+    """Encode a text as a UTF-8 QR code; a dark module is 1."""
+    import segno  # slow to load, and most documents have no code
+
+    # The check-in page (resources/door/codes.js) reads only level M in byte mode. A fixed mask avoids trying eight.
+    matrix = segno.make_qr(text.encode(), error="m", mode="byte", boost_error=False, mask=0).matrix
+    row_bytes = (len(matrix) + 7) // 8
+    rows = ("".join(map(str, row)).ljust(8 * row_bytes, "0") for row in matrix)
+    return QrCode(len(matrix), b"".join(int(bits, 2).to_bytes(row_bytes) for bits in rows))

@@ -1,0 +1,55 @@
+"""Lay out a document's signatories: role, name, and a signature picture or space to sign."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from secretariat.core.i18n import _
+from secretariat.pdf.accessibility_tags import PARAGRAPH
+from secretariat.pdf.block_layout import PlacedPicture, PlacedText, Strip, gap
+from secretariat.pdf.fonts import Face
+from secretariat.pdf.styles import INK, MARGIN, TEXT_WIDTH
+from secretariat.pdf.text_wrapping import break_lines
+from secretariat.pdf.writer import PdfWriter
+
+_PICTURE_HEIGHT = 16.0
+_PICTURE_WIDTH = 40.0
+_PER_ROW = 3
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DocumentSignatory:
+    """Hold a signatory's role, name and optional signature picture (PNG or JPEG)."""
+
+    role: str
+    name: str
+    image: bytes | None = None
+
+
+def build_signature_strips(
+    pdf: PdfWriter, people: Sequence[DocumentSignatory], *, signing_height: float = 0.0
+) -> list[Strip]:
+    """Lay out signatories three per row, leaving ``signing_height`` mm for those without a picture."""
+    strips: list[Strip] = []
+    for start in range(0, len(people), _PER_ROW):
+        row = people[start : start + _PER_ROW]
+        left, wide = (120.0, 70.0) if len(people) == 1 else (MARGIN, TEXT_WIDTH / min(_PER_ROW, len(people)))
+        texts: list[PlacedText] = []
+        pictures: list[PlacedPicture] = []
+        deepest = 0.0
+        for column, person in enumerate(row):
+            x, baseline = left + column * wide, 4.0
+            for text, face in ((person.role, Face.REGULAR), (person.name, Face.SEMIBOLD)):
+                for rank, line in enumerate(break_lines(text, 10.0, wide - 4, face) if text else ()):
+                    texts.append(PlacedText(x, baseline, line, 10.0, INK, None if rank else PARAGRAPH))
+                    baseline += 5.0
+            used = signing_height
+            if person.image:
+                name, wide_px, high_px = pdf.add_image(person.image)
+                used = min(_PICTURE_HEIGHT, _PICTURE_WIDTH * high_px / wide_px)
+                alt_text = _("Signature of {name}", name=person.name or person.role)
+                pictures.append(PlacedPicture(name, x, baseline - 2.5, used * wide_px / high_px, used, alt_text))
+            deepest = max(deepest, baseline - 2.5 + used)
+        strips += [gap(4.0), Strip(deepest + 1.0, tuple(texts), tuple(pictures))]
+    return strips

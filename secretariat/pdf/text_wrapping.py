@@ -1,0 +1,180 @@
+"""Wrap and fit text into measured lines. Words are split only if too wide, and text is never truncated."""
+
+from __future__ import annotations
+
+import re
+from functools import lru_cache, partial
+from typing import NamedTuple
+
+from secretariat.pdf.fonts import Face, measure_text
+from secretariat.pdf.styles import MM
+
+_MARKUP = re.compile(r"(</?b>)")
+
+TextSpan = tuple[Face, str]
+TextLine = tuple[TextSpan, ...]
+# Font size in pt at which shrinking stops, even if the text still does not fit.
+_MIN_FONT_SIZE = 0.01
+# (advance width at 1 pt, spans)
+_Word = tuple[float, TextLine]
+
+
+@lru_cache(maxsize=512)
+def break_lines(text: str, size: float, width_mm: float, face: Face = Face.REGULAR) -> tuple[TextLine, ...]:
+    """Wrap plain text into lines of (face, text) spans. A newline forces a break.
+
+    No-break spaces hold words together; a word wider than the line is split between characters.
+    """
+    return break_spans(((face, text),), size, width_mm, face)
+
+
+@lru_cache(maxsize=512)
+def break_markup(markup: str, size: float, width_mm: float) -> tuple[TextLine, ...]:
+    """Wrap a rendered template into lines, with ``<b>…</b>`` in bold. Use ``break_lines`` for other text."""
+    pieces: list[TextSpan] = []
+    is_bold = False
+    for part in _MARKUP.split(markup):
+        if part in ("<b>", "</b>"):
+            is_bold = part == "<b>"
+        elif part:
+            pieces.append((Face.SEMIBOLD if is_bold else Face.REGULAR, part))
+    return break_spans(tuple(pieces), size, width_mm)
+
+
+def break_spans(pieces: TextLine, size: float, width_mm: float, face: Face = Face.REGULAR) -> tuple[TextLine, ...]:
+    """Wrap (face, text) spans into lines; ``face`` sets the width of the spaces.
+
+    A line ends with a space if more text follows, for screen readers and for copying.
+    """
+    limit = width_mm * MM
+    space = measure_text(" ", face, size)
+    lines: list[TextLine] = []
+    sources = _split_source_lines(pieces)
+    for rank, words in enumerate(sources, start=1):
+        line: list[TextLine] = []
+        used = 0.0
+        for advance, word in words:
+            wide = advance * size
+            if line:
+                if used + space + wide <= limit:
+                    line.append(word)
+                    used += space + wide
+                    continue
+                lines.append(_join_words(line, end=" "))
+            if wide > limit:
+                *full, word = _split_long_word(word, size, limit)
+                lines.extend(full)
+                wide = sum(measure_text(text, part, size) for part, text in word)
+            line, used = [word], wide
+        lines.append(_join_words(line, end=" " if rank < len(sources) else ""))
+    return tuple(lines)
+
+
+def text_fits(text: str, face: Face, size: float, width_mm: float) -> bool:
+    """Return whether the text fits on one line of ``width_mm`` at ``size`` points."""
+    return measure_text(text, face, size) <= width_mm * MM + 1e-6
+
+
+class FittedText(NamedTuple):
+    """Hold text fitted to a box: its lines, size in pt and horizontal scale (1 is natural)."""
+
+    lines: tuple[TextLine, ...]
+    size: float
+    scale: float = 1.0
+
+
+def fit_line(text: str, face: Face, sizes: tuple[float, ...], width_mm: float) -> FittedText:
+    """Fit text on one line at the first size that works, or else condense it at the last size.
+
+    Line breaks become spaces.
+    """
+    text = _remove_line_breaks(text)
+    for size in sizes:
+        if text_fits(text, face, size, width_mm):
+            return FittedText(lines=(((face, text),),), size=size)
+    size = sizes[-1]
+    return FittedText(lines=(((face, text),),), size=size, scale=width_mm * MM / measure_text(text, face, size))
+
+
+def fit_lines(text: str, face: Face, size: float, least: float, width_mm: float, line_count: int) -> FittedText:
+    """Fit text on at most ``line_count`` lines, shrinking from ``size`` to ``least`` in 0.25 pt steps.
+
+    If necessary the text shrinks further rather than being truncated. Explicit line breaks are removed if there are too
+    many.
+    """
+    if text.count("\n") >= line_count:
+        text = _remove_line_breaks(text)
+    while True:
+        lines = break_lines(text, size, width_mm, face)
+        whole_words = all(text_fits(word, face, size, width_mm) for word in text.split(" "))
+        if (len(lines) <= line_count and (whole_words or size <= least)) or size < _MIN_FONT_SIZE:
+            return FittedText(lines=lines, size=size)
+        # Below 1 pt, shrink in proportion to the excess lines so that a very long text needs few steps.
+        size = size - 0.25 if size > 1 else size * min(0.9, 1.2 * line_count / len(lines))
+
+
+def _remove_line_breaks(text: str) -> str:
+    return " ".join(part for part in text.split("\n") if part)
+
+
+def _split_source_lines(pieces: TextLine) -> list[list[_Word]]:
+    """Return the measured words of each source line. A word may span several faces."""
+    lines: list[list[_Word]] = [[]]
+    for face, source in pieces:
+        for row, part in enumerate(source.split("\n")):
+            if row:
+                lines.append([])
+            line, words = lines[-1], _measure_words(part, face)
+            if line:
+                (before, opening), (after, closing) = line[-1], words[0]
+                line[-1] = (before + after, opening + closing)
+                line += words[1:]
+            else:
+                line += words
+    return [[word for word in line if word[1]] for line in lines]
+
+
+# Cached because the same words recur from letter to letter.
+_advance = lru_cache(maxsize=4096)(partial(measure_text, size=1.0))
+
+
+@lru_cache(maxsize=512)
+def _measure_words(text: str, face: Face) -> tuple[_Word, ...]:
+    """Split text into measured words. A leading or trailing space gives an empty word as a separator."""
+    words = text.replace("\t", " ").split(" ")
+    # A word with nothing printable, such as an emoji, takes no space.
+    return tuple((wide, ((face, word),) if wide else ()) for word in words for wide in (_advance(word, face),))
+
+
+def _join_words(words: list[TextLine], space: str = " ", end: str = "") -> TextLine:
+    """Join words into a line, merging spans of the same face. A space takes the face of the word before it."""
+    line: list[TextSpan] = []
+    face, text = None, ""
+    for word in words:
+        if face is not None:
+            text += space
+        for next_face, part in word:
+            if next_face is face:
+                text += part
+                continue
+            if face is not None:
+                line.append((face, text))
+            face, text = next_face, part
+    if face is not None:
+        line.append((face, text + end))
+    return tuple(line)
+
+
+def _split_long_word(word: TextLine, size: float, limit: float) -> list[TextLine]:
+    """Split a word that is wider than the line into lines that fit."""
+    lines: list[list[TextLine]] = [[]]
+    used = 0.0
+    for face, text in word:
+        for character in text:
+            wide = measure_text(character, face, size)
+            if lines[-1] and used + wide > limit:
+                lines.append([])
+                used = 0.0
+            lines[-1].append(((face, character),))
+            used += wide
+    return [_join_words(line, "") for line in lines]

@@ -1,1 +1,0 @@
-"""Charters and manifestos: their versions, and who signed which."""

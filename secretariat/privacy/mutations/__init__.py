@@ -1,0 +1,1 @@
+"""Anonymise people in tables, files and the journal, without leaving an undo copy."""

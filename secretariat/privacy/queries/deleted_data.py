@@ -1,0 +1,58 @@
+"""Read deleted rows and former values from the journal."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from datetime import datetime
+from typing import Any
+
+from sqlalchemy import Table, select
+from sqlalchemy.orm import Session
+
+from secretariat.db.change_journal import journal_change, journal_entry, unpack_row_values
+
+Values = Mapping[str, Any]
+CHUNK_SIZE = 500
+
+
+def load_deleted_rows(session: Session, table: Table) -> dict[int, tuple[Values, datetime]]:
+    """Load from the journal a table's rows that are still deleted: {id: (values, deletion time)}."""
+    change = journal_change.c
+    deleted: dict[int, tuple[Values, datetime]] = {}
+    query = (
+        select(change.first_id, change.operation, change.before, journal_entry.c.at)
+        .join(journal_entry, journal_entry.c.id == change.entry_id)
+        .where(change.table_name == table.name, change.operation.in_(("delete", "block")), change.before.is_not(None))
+        .order_by(change.id)
+    )
+    for row_id, operation, packed, deleted_at in session.execute(query):
+        before = unpack_row_values(packed)
+        rows = [before | {"id": row_id}] if operation == "delete" else unpack_block_rows(before)
+        deleted |= {row["id"]: (row, deleted_at) for row in rows}
+    existing_ids = set(session.scalars(select(table.c.id).where(table.c.id >= min(deleted)))) if deleted else set()
+    return {row_id: entry for row_id, entry in deleted.items() if row_id not in existing_ids}
+
+
+def unpack_block_rows(snapshot: Values) -> list[dict[str, Any]]:
+    """Convert the journal snapshot of a bulk change into one dict per row."""
+    return [dict(zip(snapshot["columns"], row, strict=True)) for row in snapshot["rows"]]
+
+
+def iter_former_values(session: Session, table: Table, ids: Collection[int]) -> Iterator[tuple[int, Values, datetime]]:
+    """Yield (row id, replaced values, time) for each journaled update of these rows, oldest first."""
+    change = journal_change.c
+    query = (
+        select(change.first_id, change.before, journal_entry.c.at)
+        .join(journal_entry, journal_entry.c.id == change.entry_id)
+        .where(change.table_name == table.name, change.operation == "update")
+        .order_by(change.id)
+    )
+    for chunk in chunk_ids(ids):
+        for row_id, packed, changed_at in session.execute(query.where(change.first_id.in_(chunk))).all():
+            yield row_id, unpack_row_values(packed) or {}, changed_at
+
+
+def chunk_ids(ids: Collection[Any]) -> Iterator[list[Any]]:
+    """Split ids into sorted lists small enough for one SQL statement."""
+    ordered = sorted(ids)
+    return (ordered[start : start + CHUNK_SIZE] for start in range(0, len(ordered), CHUNK_SIZE))

@@ -1,0 +1,1 @@
+"""Plan future events and meetings by copying or repeating past ones."""

@@ -1,0 +1,1 @@
+"""Report the relations between voting members to the board before an assembly."""

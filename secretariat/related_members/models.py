@@ -1,0 +1,17 @@
+"""Define the table of report thresholds; the findings themselves are never stored (NET-64)."""
+
+from sqlalchemy.orm import Mapped
+
+from secretariat.db.model_base import Record
+
+
+class RelatedMembersSettings(Record):
+    """Store the association's report thresholds; without a row the defaults apply."""
+
+    __tablename__ = "guard_limits"
+
+    group_percent: Mapped[int]
+    newcomers_percent: Mapped[int]
+    days: Mapped[int]
+    sponsored: Mapped[int]
+    proxies: Mapped[int]

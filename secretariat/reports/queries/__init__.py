@@ -1,0 +1,1 @@
+"""Load the data that the annual report is computed from."""

@@ -1,1 +1,0 @@
-"""Reading what a year is counted from."""

@@ -1,0 +1,82 @@
+"""Split text into search tokens, and generate French word forms and typo variants."""
+
+from __future__ import annotations
+
+import re
+from functools import lru_cache
+from string import ascii_lowercase
+
+from secretariat.core.text_normalization import normalize
+
+# A word, or digit groups that form one number: a phone number, thousands, an amount with cents.
+_TOKEN = re.compile(
+    r"[^\W\d_](?:[^\W_]|[\u0300-\u036f])*"
+    r"|\+\d[\d\s.]{7,}\d|0\d(?:[\s.]\d\d){3,4}(?!\d)"
+    r"|\d{1,3}(?:\s\d{3})+(?!\d)(?:,\d\d(?!\d))?|\d+,\d\d(?!\d)"
+    r"|[^\W_]+"
+)
+_NON_DIGIT, _FRENCH_PREFIX = re.compile(r"\D"), re.compile(r"^330?")
+_ENDINGS = (
+    "ations", "ements", "eraient", "ation", "ement", "erait", "eront", "aient", "entes", "antes", "ente", "ents",
+    "ante", "ants", "ees", "era", "ent", "ant", "ait", "ers", "ons", "er", "ez", "ee", "es", "e", "s", "x",
+)  # fmt: skip
+_MIN_STEM_LENGTH = 3
+MIN_TYPO_LENGTH = 5
+"""Minimum length of a word for a one-letter typo to be corrected."""
+
+
+def tokenize(text: str) -> list[str]:
+    """Split text into normalised tokens: « 4 200,00 € » is ``4200``, « 06 39 98 12 01 » is ``0639981201``."""
+    return [token if token.isalnum() else normalize_number_token(token) for token in _TOKEN.findall(normalize(text))]
+
+
+@lru_cache(512)
+def find_token_spans(text: str) -> tuple[tuple[int, int, str], ...]:
+    """Return (start, end, normalised token) for each token of the original text."""
+    return tuple((match.start(), match.end(), _normalize_token(match[0])) for match in _TOKEN.finditer(text))
+
+
+@lru_cache(4_096)
+def _normalize_token(text: str) -> str:
+    return "".join(tokenize(text))
+
+
+def normalize_number_token(text: str) -> str:
+    """Convert a number to one token, with French phone numbers in national form and cents after a ``c``."""
+    whole, _comma, cents = text.partition(",")
+    digits = _NON_DIGIT.sub("", whole.replace("(0)", ""))
+    if whole.lstrip().startswith("+") or (digits.startswith("00") and len(digits) > 6):
+        digits = _FRENCH_PREFIX.sub("0", digits.removeprefix("00") or digits)
+    cents = _NON_DIGIT.sub("", cents)
+    return f"{digits}c{cents:0<2}" if cents.strip("0") else digits
+
+
+@lru_cache(4_096)
+def generate_word_forms(word: str) -> frozenset[str]:
+    """Return a normalised word with all French endings, real or not: relance, relancer, relances."""
+    if not word.isalpha() or len(word) <= _MIN_STEM_LENGTH:
+        return generate_plural_forms(word)
+    stem = next(
+        (word[: -len(end)] for end in _ENDINGS if word.endswith(end) and len(word) - len(end) >= _MIN_STEM_LENGTH), word
+    )
+    others = {stem + end for end in _ENDINGS} | generate_plural_forms(word)
+    if word.endswith(("al", "aux")):
+        others |= {re.sub(r"a(l|ux)$", end, word) for end in ("al", "aux")}
+    return frozenset(others | {stem} if len(stem) > _MIN_STEM_LENGTH else others)
+
+
+def generate_plural_forms(word: str) -> frozenset[str]:
+    """Return the singular and plural of a normalised word, the only variants used for names."""
+    if not word.isalpha() or len(word) < _MIN_STEM_LENGTH:
+        return frozenset((word,))
+    return frozenset((word, word[:-1] if word[-1] in "sx" and len(word) > _MIN_STEM_LENGTH else f"{word}s"))
+
+
+def generate_typos(word: str) -> set[str]:
+    """Return all strings one edit from a word: a letter deleted, inserted, replaced or transposed."""
+    splits = [(word[:index], word[index:]) for index in range(len(word) + 1)]
+    edits = {
+        left + letter + right[skipped:] for left, right in splits for letter in ascii_lowercase for skipped in (0, 1)
+    }
+    edits |= {left + right[1:] for left, right in splits} | {left + right[1::-1] + right[2:] for left, right in splits}
+    return edits - {word}

@@ -1,1 +1,0 @@
-"""Seasons: the events and meetings to come, made from those that worked."""

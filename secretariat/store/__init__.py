@@ -1,1 +1,0 @@
-"""The database file or server: opening, writing, undoing, migrating, backing up."""

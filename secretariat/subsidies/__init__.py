@@ -1,1 +1,0 @@
-"""Subsidies, from the request to the last euro."""

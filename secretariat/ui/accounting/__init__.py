@@ -1,0 +1,1 @@
+"""Provide the « Comptable » screen for exporting the accounts and locking periods."""

@@ -1,0 +1,172 @@
+"""Run a user action in a worker thread and report its result or error."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable
+from typing import TYPE_CHECKING, Any, Protocol, TypeVar
+
+from PySide6.QtCore import QObject
+from PySide6.QtWidgets import QWidget
+from shiboken6 import isValid
+
+from secretariat.core.errors import DuplicatePaymentError, InfrastructureError, ReopenRequiredError, UserError
+from secretariat.core.i18n import _
+from secretariat.core.progress import Progress
+from secretariat.db.idempotency import Operation
+from secretariat.overview.routes import ReopenFileRoute
+from secretariat.ui.double_click_guard import block_pressed_button
+
+if TYPE_CHECKING:
+    from secretariat.ui.background_jobs import Job, Lane
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.widgets.form_submission import FormSubmission
+
+T = TypeVar("T")
+C = TypeVar("C")
+
+
+class Submittable(Protocol):
+    """Describe a form or other input widget that tracks its own submission."""
+
+    sending: FormSubmission
+
+
+class _RetryableAction:
+    """Run one job to its end. After an infrastructure error it can be retried as the same operation."""
+
+    def __init__(
+        self,
+        context: UiContext,
+        work: Callable[[Progress], Any],
+        on_done: Callable[[Any], Any] | None,
+        on_refused: Callable[[UserError], Any] | None,
+        lane: Lane,
+        title: str,
+        owner: QObject | None,
+        operation: Operation,
+        sending: FormSubmission | None = None,
+    ) -> None:
+        self._operation, self._sending = operation, sending
+        self._context, self._work, self._lane, self._title = context, work, lane, title
+        self._on_done, self._on_refused = on_done, on_refused
+        self._owner, self._app = owner, context.app
+
+    def start(self) -> Job:
+        job = self._context.runner.submit(
+            self._run,
+            lane=self._lane,
+            title=self._title,
+            on_done=self._on_job_done,
+            on_failed=self._on_job_failed,
+        )
+        if self._lane == "database":
+            block_pressed_button(job)
+        if self._sending is not None and isValid(self._sending):
+            self._sending.track(job)
+        return job
+
+    def _run(self, progress: Progress) -> Any:
+        with self._operation.activate():
+            return self._work(progress)
+
+    def _end_submission(self) -> None:
+        if self._sending is not None and isValid(self._sending):
+            self._sending.finish()
+
+    def _has_listener(self) -> bool:
+        return self._owner is None or isValid(self._owner)
+
+    def _on_job_done(self, result: object) -> None:
+        self._end_submission()
+        if not self._has_listener():
+            if self._sending is not None:
+                self._sending.forget_draft()
+        elif self._on_done is not None:
+            self._on_done(result)
+
+    def _on_job_failed(self, error: BaseException) -> None:
+        if isinstance(error, UserError):
+            self._end_submission()
+            if self._on_refused is not None and self._has_listener():
+                self._on_refused(error)
+            else:
+                self._context.notify(str(error), kind="refused")
+        elif isinstance(error, InfrastructureError):
+            self._show_infrastructure_error(error)
+        else:
+            sys.excepthook(type(error), error, error.__traceback__)
+
+    def _show_infrastructure_error(self, error: InfrastructureError) -> None:
+        """Show the error with a button to retry or reopen, unless the database was closed meanwhile."""
+        context, verb = self._context, _("Try again")
+        call: Callable[[], Any] = self.start
+        if isinstance(error, ReopenRequiredError):
+            verb, call = _("Open it again"), lambda: context.go_to(ReopenFileRoute())
+        context.notify(str(error), kind="warning", action=verb if context.app is self._app else "", on_action=call)
+
+
+def act(
+    context: UiContext,
+    work: Callable[[Progress], T],
+    *,
+    on_done: Callable[[T], Any] | None = None,
+    on_refused: Callable[[UserError], Any] | None = None,
+    lane: Lane = "database",
+    title: str = "",
+    owner: QObject | None = None,
+    is_quiet: bool = False,
+) -> Job:
+    """Run ``work(progress)`` in a worker thread, then ``on_done(result)`` in the GUI thread.
+
+    An ``InfrastructureError`` is shown with a retry button; an unexpected error goes to ``sys.excepthook``.
+
+    Args:
+        on_refused: Receives a ``UserError``, which is otherwise shown in the notice bar.
+        lane: Thread pool to use.
+        title: Shown with the progress of a long action.
+        owner: The callbacks are skipped once this object is destroyed.
+        is_quiet: Show no success notice, because the result is visible or the action is automatic.
+    """
+    if owner is None:
+        bound = getattr(on_done, "__self__", None)
+        owner = bound if isinstance(bound, QObject) else None
+    operation = Operation()
+    if is_quiet:
+        context.notices.quiet_operations.add(operation.number)
+    return _RetryableAction(context, work, on_done, on_refused, lane, title, owner, operation).start()
+
+
+def confirm_duplicate_payment(context: UiContext, parent: QWidget, error: DuplicatePaymentError) -> bool:
+    """Ask the user whether to record a payment that looks like a duplicate."""
+    return context.ask(parent, _("Is this another payment?"), str(error), verb=_("Record it too"))
+
+
+def submit_form_command(
+    context: UiContext,
+    form: Submittable,
+    command: C,
+    call: Callable[[C], T],
+    *,
+    on_done: Callable[[T], Any] | None = None,
+    on_refused: Callable[[UserError], Any] | None = None,
+    title: str = "",
+    owner: QObject,
+    is_quiet: bool = False,
+) -> Job:
+    """Run ``call(command)`` for a form in a worker thread, only once however often it is submitted.
+
+    Returns the pending job if there is one. After an infrastructure error, the same command is resubmitted as the same
+    operation, so that it is never recorded twice.
+    """
+    sending = form.sending
+    if sending.job is not None:
+        return sending.job
+    operation = sending.get_operation(command)
+    if is_quiet:
+        context.notices.quiet_operations.add(operation.number)
+
+    def work(_progress: Progress) -> T:
+        return call(command)
+
+    return _RetryableAction(context, work, on_done, on_refused, "database", title, owner, operation, sending).start()

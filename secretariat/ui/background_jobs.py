@@ -1,0 +1,209 @@
+"""Run database and file jobs in separate thread pools, with progress and cancellation."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import cache
+from typing import Any, Literal
+
+from PySide6.QtCore import QCoreApplication, QEventLoop, QObject, Qt, QThreadPool, QTimer, Signal, Slot
+from shiboken6 import isValid
+
+from secretariat.core.errors import OperationCancelledError
+from secretariat.core.progress import Progress
+
+Lane = Literal["database", "files"]
+Work = Callable[[Progress], Any]
+
+SLOW_MS = 600
+
+
+class _GuiDispatcher(QObject):
+    """Deliver calls from any thread to the GUI thread, in order.
+
+    A job cannot use its own signal, because the GUI thread may connect to it or delete it during the emission.
+    """
+
+    sent = Signal(object, object)
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.sent.connect(self._deliver, Qt.ConnectionType.QueuedConnection)
+
+    @Slot(object, object)
+    def _deliver(self, method: Any, args: tuple[object, ...]) -> None:
+        if isValid(method.__self__):
+            method(*args)
+
+
+_get_dispatcher = cache(_GuiDispatcher)
+
+
+class Job(QObject):
+    """Run one background task. All signals are emitted in the GUI thread; ``slow`` after 600 ms."""
+
+    finished = Signal(object)
+    failed = Signal(object)
+    cancelled = Signal()
+    progressed = Signal(int, int, str)
+    slow = Signal()
+    ended = Signal()
+
+    def __init__(self, work: Work, *, lane: Lane = "database", title: str = "", parent: QObject | None = None) -> None:
+        super().__init__(parent)
+        self.title = title
+        self.lane = lane
+        self._work: Work | None = work
+        self._listeners: tuple[object, ...] = ()
+        self._send = _get_dispatcher().sent.emit
+        self._progress = Progress(lambda *args: self._send(self._report, args))
+        self._slow_timer = QTimer(self)
+        self._slow_timer.setSingleShot(True)
+        self._slow_timer.setInterval(SLOW_MS)
+        self._slow_timer.timeout.connect(self.slow)
+
+    def cancel(self) -> None:
+        """Request cancellation. The job emits ``cancelled`` at its next progress report."""
+        self._progress.cancel()
+
+    def hide_progress(self) -> None:
+        """Suppress the ``slow`` signal, for a job that the user is not waiting for."""
+        self._slow_timer.stop()
+
+    def retain_listeners(self, *listeners: object) -> None:
+        """Keep references to callbacks, because Qt does not keep receivers that are not QObjects alive."""
+        self._listeners = listeners
+
+    @property
+    def is_cancelling(self) -> bool:
+        return self._progress.is_cancelled
+
+    def start(self, pool: QThreadPool) -> None:
+        """Queue the job in a thread pool. Called by the runner."""
+        self._slow_timer.start()
+        pool.start(self._run)
+
+    def _run(self) -> None:
+        work = self._work
+        assert work is not None
+        try:
+            if self._progress.is_cancelled:
+                raise OperationCancelledError
+            result: object = work(self._progress)
+        except BaseException as error:
+            # Drop this frame from the traceback, so that a stored error does not keep the deleted job alive.
+            trace = error.__traceback__
+            self._send(self._end, (None, error.with_traceback(trace.tb_next if trace is not None else None)))
+        else:
+            self._send(self._end, (result, None))
+
+    def _report(self, done: int, total: int, text: str) -> None:
+        self.progressed.emit(done, total, text)
+
+    def _end(self, result: object, error: BaseException | None) -> None:
+        self._slow_timer.stop()
+        self._work = None
+        try:
+            if error is None:
+                self.finished.emit(result)
+            elif isinstance(error, OperationCancelledError):
+                self.cancelled.emit()
+            else:
+                self.failed.emit(error)
+        finally:
+            self.ended.emit()
+
+
+class JobRunner(QObject):
+    """Run jobs in two thread pools (lanes): one thread for ``database``, two for ``files``."""
+
+    submitted = Signal(object)
+    idle = Signal()
+
+    def __init__(self, parent: QObject | None = None) -> None:
+        super().__init__(parent)
+        self._jobs: list[Job] = []
+        self._pools: dict[str, QThreadPool] = {}
+        for lane, threads in (("database", 1), ("files", 2)):
+            pool = QThreadPool(self)
+            pool.setMaxThreadCount(threads)
+            self._pools[lane] = pool
+
+    def submit(
+        self,
+        work: Work,
+        *,
+        lane: Lane = "database",
+        title: str = "",
+        on_done: Callable[[Any], Any] | None = None,
+        on_failed: Callable[[Any], Any] | None = None,
+        on_cancelled: Callable[[], Any] | None = None,
+    ) -> Job:
+        """Run ``work(progress)`` in the thread pool ``lane`` and return its job.
+
+        The callbacks run in the GUI thread; pass bound methods of QObjects.
+        """
+        job = Job(work, lane=lane, title=title, parent=self)
+        job.retain_listeners(on_done, on_failed, on_cancelled)
+        if on_done is not None:
+            job.finished.connect(on_done)
+        if on_failed is not None:
+            job.failed.connect(on_failed)
+        if on_cancelled is not None:
+            job.cancelled.connect(on_cancelled)
+        job.ended.connect(self._on_job_ended)
+        self._jobs.append(job)
+        self.submitted.emit(job)
+        job.start(self._pools[lane])
+        return job
+
+    def pending(self) -> int:
+        """Return the number of queued and running jobs."""
+        return len(self._jobs)
+
+    def call_when_database_idle(self, callback: Callable[[], Any]) -> None:
+        """Call ``callback`` once all database jobs have ended, including those that they trigger."""
+        waiting = [job for job in self._jobs if job.lane == "database"]
+        if waiting:
+            waiting[-1].ended.connect(lambda: self.call_when_database_idle(callback))
+        else:
+            callback()
+
+    def jobs(self) -> tuple[Job, ...]:
+        """Return the queued and running jobs."""
+        return tuple(self._jobs)
+
+    def wait_idle(self, timeout_ms: int = 30_000) -> bool:
+        """Process events until all jobs have ended; return False on timeout."""
+        if not self._jobs:
+            return True
+        loop = QEventLoop()
+        self.idle.connect(loop.quit)
+        limit = QTimer()
+        limit.setSingleShot(True)
+        limit.timeout.connect(loop.quit)
+        limit.start(timeout_ms)
+        loop.exec()
+        return not self._jobs
+
+    def cancel_all(self) -> None:
+        """Ask every job to stop."""
+        for job in self._jobs:
+            job.cancel()
+
+    def close(self) -> bool:
+        """Cancel all jobs and wait for them to end; return False on timeout."""
+        self.cancel_all()
+        done = self.wait_idle()
+        for pool in self._pools.values():
+            pool.waitForDone(1000)
+        QCoreApplication.sendPostedEvents()
+        return done
+
+    def _on_job_ended(self) -> None:
+        job = self.sender()
+        if isinstance(job, Job) and job in self._jobs:
+            self._jobs.remove(job)
+            job.deleteLater()
+        if not self._jobs:
+            self.idle.emit()

@@ -1,1 +1,0 @@
-"""Bodies and mandates on screen."""

@@ -1,1 +1,0 @@
-"""« Comptable »: the file for the accountant, and the lock."""

@@ -1,0 +1,1 @@
+"""Show charters, manifestos and their signatories (« Engagements »)."""

@@ -1,0 +1,1 @@
+"""Provide the screens for committees, mandates and volunteer hours."""

@@ -1,0 +1,184 @@
+"""Show a table in a card, with search, filter chips and counts, column chooser, totals and empty state."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from typing import Any
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.i18n import _
+from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.widgets.basic_controls import button, divider_line, icon_button, make_stack, row
+from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.form_fields import SearchField
+from secretariat.ui.widgets.message_bars import StatusFooter
+from secretariat.ui.widgets.panels import CardPanel, EmptyState, make_centred_panel
+from secretariat.ui.widgets.table_checkable import CheckableTableView
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_model import RowTableModel, find_updated_rows
+from secretariat.ui.widgets.table_view import RowTableView
+
+Filter = Callable[[Any], bool]
+
+# Counts and totals of longer lists wait for a pause in typing.
+_IMMEDIATE_COUNT_LIMIT, _RELOAD_COUNT_LIMIT = 4_000, 20_000
+_DEBOUNCE_MS = 150
+
+
+class FilteredListCard(CardPanel):
+    """Show a searchable table in a card.
+
+    ``filters`` are (key, label, predicate); the first one shows everything. With ``is_ticked``, rows have checkboxes
+    whose state the owner keeps.
+    """
+
+    shown_changed = Signal()
+
+    def __init__(
+        self,
+        columns: Sequence[TableColumn],
+        filters: Sequence[tuple[str, str, Filter]],
+        *,
+        hint: str,
+        name: str,
+        nothing: str,
+        many_chips: bool = False,
+        is_ticked: Filter | None = None,
+        parent: QWidget | None = None,
+    ) -> None:
+        super().__init__(margins=(1,), spacing=0, parent=parent)
+        self._filters: Mapping[str, Filter] = {key: predicate for key, _title, predicate in filters}
+        self._empty_text = nothing
+        self._filter_keys: dict[int, tuple[str, ...]] = {}  # keys of the matching filters, by row id
+        self._total_counts = Counter[str]()
+        self._count_timer = make_debounce_timer(self, _DEBOUNCE_MS, self._update_counts)
+        self.search = SearchField(hint, widths=(216, 216))
+        self.chips = ChipBar(wraps=True)
+        for key, title, _predicate in filters:
+            self.chips.add_state(key, title)
+        self.columns = icon_button("columns", _("Choose the columns"), on=self._choose_columns)
+        self.model = RowTableModel(columns)
+        self.table = (
+            RowTableView(self.model, row_height=32, name=name)
+            if is_ticked is None
+            else CheckableTableView(self.model, is_ticked, row_height=32, name=name)
+        )
+        self.footer = StatusFooter()
+        self.empty = EmptyState("search", "")
+        self._stack = make_stack(self.table, make_centred_panel(self.empty))
+        self.bar = row(
+            self.search, 4, None if many_chips else (self.chips, 1), self.columns, margins=(12, 8, 12, 8), spacing=8
+        )
+        self.bar.setAlignment(self.chips, Qt.AlignmentFlag.AlignVCenter)
+        self.add(self.bar)
+        if many_chips:  # the chips get their own line
+            self.add(row(self.chips, margins=(12, 0, 12, 8)))
+        self.add(divider_line(), (self._stack, 1), divider_line(), self.footer)
+        self.footer.setFixedHeight(32)
+        self._connect()
+
+    def _connect(self) -> None:
+        self.search.connect_table(self.table)
+        self.chips.chosen.connect(self.select_filter)
+        self.model.shown_changed.connect(self._on_shown_changed)
+        self.table.selection_count.connect(lambda _count: self._schedule_count())
+
+    def set_rows(self, rows: Sequence[Any]) -> None:
+        """Replace the rows, keeping the search and filter; if few changed, only those are reclassified."""
+        if indexes := find_updated_rows(self.model.rows, rows):
+            changed = [rows[index] for index in indexes]
+            self._total_counts -= self._count_by_filter(changed)
+            self._classify_rows(changed)
+            self.model.update_rows(rows, indexes)
+        else:
+            self._filter_keys, self._total_counts = {}, Counter()
+            self._classify_rows(rows)
+            self.model.replace(rows)
+        if self._count_timer.isActive() and len(rows) < _RELOAD_COUNT_LIMIT:  # nobody is typing
+            self._count_timer.stop()
+            self._update_counts()
+
+    def _classify_rows(self, rows: Sequence[Any]) -> None:
+        filters = self._filters.items()
+        self._filter_keys |= {
+            record.id: tuple(key for key, predicate in filters if predicate(record)) for record in rows
+        }
+        self._total_counts += self._count_by_filter(rows)
+
+    def select_filter(self, key: str) -> None:
+        """Select the filter chip with the given key and show its rows."""
+        if self.chips.current() != key:
+            self.chips.chip(key).setChecked(True)
+        self.model.set_filter("state", self._filters[key])
+
+    def hide_unused_filters(self, keys: Sequence[str]) -> None:
+        """Hide those of the given filter chips that match no row, regardless of the search."""
+        for key in keys:
+            is_used = self._total_counts[key] > 0 or self.chips.current() == key
+            self.chips.chip(key).setVisible(is_used)
+
+    def clear_filters(self) -> None:
+        """Clear the search and select the filter that shows all rows."""
+        self.search.clear()
+        self.select_filter(next(iter(self._filters)))
+
+    def get_total_if_filtered(self) -> int:
+        """Return the total row count if the search or a filter hides some rows, else 0."""
+        everything = self._total_counts[next(iter(self._filters))]
+        return everything if self.model.shown_count() < everything else 0
+
+    def build_print_notes(self, *totals: str) -> tuple[str, ...]:
+        """Build the notes for a printed list: the active filter and search, then the totals."""
+        text, state = self.search.text().strip(), self._get_filter_label()
+        criteria = ", ".join(filter(None, (state, _("“{text}”", text=text) if text else "")))
+        return (_("A filter is in force: {name}.", name=criteria) if criteria else "", " · ".join(totals))
+
+    def _get_filter_label(self) -> str:
+        """Return the label of the selected chip; empty for the first one, which shows everything."""
+        key = self.chips.current()
+        return "" if key == next(iter(self._filters)) else self.chips.chip(key).text().rsplit(" ", 1)[0]
+
+    def _choose_columns(self) -> None:
+        self.table.show_columns_menu(self.columns)
+
+    def _on_shown_changed(self) -> None:
+        is_empty = not self.model.rowCount()
+        self._stack.setCurrentIndex(1 if is_empty else 0)
+        if is_empty:
+            self._show_empty_state()
+        self._schedule_count()
+
+    def _schedule_count(self) -> None:
+        if len(self.model.rows) > _IMMEDIATE_COUNT_LIMIT:
+            self._count_timer.start()
+        else:
+            self._update_counts()
+
+    def _update_counts(self) -> None:
+        counts = (
+            self._count_by_filter(self.model.matching_rows(ignoring="state"))
+            if self.search.text()
+            else self._total_counts
+        )
+        self.chips.set_counts({key: counts[key] for key in self._filters})
+        self.shown_changed.emit()
+
+    def _count_by_filter(self, rows: Iterable[Any]) -> Counter[str]:
+        """Count the rows that match each filter."""
+        counts = Counter[str]()
+        for chips, count in Counter([self._filter_keys[record.id] for record in rows]).items():
+            counts.update(dict.fromkeys(chips, count))
+        return counts
+
+    def _show_empty_state(self) -> None:
+        text = self.search.text().strip()
+        title = _("Nothing matches “{text}”", text=text) if text else self._empty_text
+        state = self._get_filter_label()
+        self.empty.set_texts(title, _("A filter is in force: {name}.", name=state) if state else "")
+        self.empty.suggest_similar_names(
+            text, (record.name for record in self.model.filtered_rows()), self.search.setText
+        )
+        self.empty.set_actions([button(_("Show everything"), icon="x", on=self.clear_filters)] if state or text else [])

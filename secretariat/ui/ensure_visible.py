@@ -1,0 +1,50 @@
+"""Scroll the focused widget into view, whether the keyboard or the program moved the focus."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import QCoreApplication, QEvent, QObject, QPoint, QTimer
+from PySide6.QtGui import QGuiApplication
+from PySide6.QtWidgets import QApplication, QScrollArea, QWidget
+
+_MARGIN = 48  # leaves space for the label above a field
+
+
+class FocusScroller(QObject):
+    """Keep the focused widget visible in every window."""
+
+    def __init__(self, parent: QObject) -> None:
+        super().__init__(parent)
+        app = QApplication.instance()
+        assert isinstance(app, QApplication)
+        app.focusChanged.connect(self._on_focus_changed)
+
+    def _on_focus_changed(self, _previous: QWidget | None, focused: QWidget | None) -> None:
+        # A clicked widget is already visible, and must not move between press and release.
+        if focused is not None and not QGuiApplication.mouseButtons():
+            QTimer.singleShot(0, focused, lambda: _scroll_to(focused, minimal=True))
+
+
+def scroll_into_view(widget: QWidget) -> None:
+    """Scroll to a widget once pending layout changes are applied."""
+    QTimer.singleShot(0, widget, lambda: _scroll_to(widget))
+
+
+def _scroll_to(widget: QWidget, *, minimal: bool = False) -> None:
+    QCoreApplication.sendPostedEvents(None, QEvent.Type.LayoutRequest)
+    holder = widget.parentWidget()
+    # a popup must not scroll the window behind it
+    while holder is not None and holder.window() is widget.window():
+        if isinstance(holder, QScrollArea) and widget.height() < holder.viewport().height():
+            _scroll_area(widget, holder, minimal)
+        holder = holder.parentWidget()
+
+
+def _scroll_area(widget: QWidget, area: QScrollArea, minimal: bool) -> None:
+    # Show the whole field: Qt's ensureWidgetVisible only shows the cursor's line.
+    viewport_height, bar, content = area.viewport().height(), area.verticalScrollBar(), area.widget()
+    assert content is not None
+    margin = min(_MARGIN, (viewport_height - widget.height()) // 2)
+    top = widget.mapTo(content, QPoint()).y()
+    # With ``minimal``, a fully visible widget gets no bottom margin, which could push a title out of view.
+    below = 0 if minimal and top + widget.height() <= bar.value() + viewport_height else margin
+    bar.setValue(min(max(bar.value(), top + widget.height() + below - viewport_height), top - margin))

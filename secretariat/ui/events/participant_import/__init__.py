@@ -1,0 +1,1 @@
+"""Show the dialog that imports participants (« Coller ou importer des inscrits »)."""

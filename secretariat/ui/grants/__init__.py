@@ -1,0 +1,1 @@
+"""Provide the « Financements » screens, which track grants from application to final payment."""

@@ -1,1 +1,0 @@
-"""The text of a letter, edited as it reads."""

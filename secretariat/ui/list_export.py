@@ -1,0 +1,136 @@
+"""Export or print a list with the columns, order and filters shown on screen."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from itertools import chain
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtWidgets import QWidget
+
+from secretariat.association.documents import build_letterhead
+from secretariat.core.file_names import safe_file_name
+from secretariat.core.formatting import format_date
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.progress import Progress
+from secretariat.pdf.printed_list import Align, PrintedList, write_listing
+from secretariat.pdf.printed_list import PdfColumn as PrintedColumn
+from secretariat.ui.context import UiContext
+from secretariat.ui.save_file import get_spreadsheet_file_types, write_file
+from secretariat.ui.widgets.table_column import TableColumn
+from secretariat.ui.widgets.table_view import RowTableView
+
+if TYPE_CHECKING:
+    from secretariat.application import Application
+
+_MIN_LANDSCAPE_COLUMNS = 6
+_ALIGNMENTS = {"left": Align.LEFT, "right": Align.RIGHT, "center": Align.CENTER}
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ExportableList:
+    """Hold a table's visible columns and rows in display order. ``notes`` are printed under the title."""
+
+    title: str
+    columns: Sequence[TableColumn]
+    rows: Sequence[Any]
+    notes: tuple[str, ...] = ()
+
+    def file_name(self, context: UiContext, extension: str) -> str:
+        """Return a file name made of the list's title and today's date."""
+        return safe_file_name(f"{self.title} {context.today().isoformat()}{extension}")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ExtraExportFormat:
+    """Describe an additional export format. ``write`` returns the number of items written."""
+
+    name: str
+    pattern: str
+    write: Callable[[Path], int]
+
+
+def build_exportable_list(view: RowTableView, rows: Sequence[Any] | None = None) -> ExportableList:
+    """Capture a table's visible columns, with its visible rows or the given ones."""
+    rows = view.shown_rows() if rows is None else rows
+    return ExportableList(title=view.accessibleName(), columns=view.shown_columns(), rows=rows, notes=view.notes(rows))
+
+
+def export_list_to_file(
+    context: UiContext, owner: QWidget, table: ExportableList, *extra_formats: ExtraExportFormat
+) -> None:
+    """Ask for a file name, then export a list as XLSX, ODS, CSV or an extra format, by extension."""
+    kinds = (*get_spreadsheet_file_types(), *((extra.name, extra.pattern) for extra in extra_formats))
+    target = context.ask_save(owner, _("Export the list"), table.file_name(context, ".xlsx"), kinds)
+    if target is None:
+        return
+    if not target.suffix:
+        target = target.with_suffix(".xlsx")
+    extra_format = next((extra for extra in extra_formats if target.match(extra.pattern)), None)
+    write_file(
+        context,
+        target,
+        lambda progress: (
+            extra_format.write(target) if extra_format else write_list_spreadsheet(target, table, progress)
+        ),
+        title=_("Exporting the list"),
+        owner=owner,
+        format_message=lambda count: ngettext("{count} line exported", "{count} lines exported", count),
+    )
+
+
+def preview_list_print(context: UiContext, owner: QWidget, table: ExportableList) -> None:
+    """Render a list as a PDF and open the print preview."""
+    from secretariat.ui.printing import preview_print
+
+    app = context.app
+    if app is not None:
+        preview_print(
+            context,
+            owner,
+            lambda target, progress: write_list_pdf(app, target, table, progress),
+            title=_("Print the list"),
+            file_name=table.file_name(context, ".pdf"),
+        )
+
+
+def write_list_spreadsheet(target: Path, table: ExportableList, progress: Progress) -> int:
+    """Write a list to a spreadsheet with typed numbers and dates, and return the row count.
+
+    Runs in a worker thread.
+    """
+    from secretariat.formats.table_writer import write_table
+
+    columns: dict[str, TableColumn] = {}
+    export_columns = (column.written or (column,) for column in table.columns)
+    for export_column in chain(*export_columns, *map(TableColumn.build_detail_columns, table.columns)):
+        if export_column.title():  # an untitled icon column only repeats another column
+            columns.setdefault(export_column.key, export_column)
+    values = [column.value or column.text for column in columns.values()]
+    cells = [[value(row) for value in values] for row in table.rows]
+    write_table(target, [column.title() for column in columns.values()], cells, title=table.title, progress=progress)
+    return len(cells)
+
+
+def write_list_pdf(app: Application, target: Path, table: ExportableList, progress: Progress | None = None) -> int:
+    """Write a list as a PDF with the screen's columns, and return the page count. Runs in a worker thread."""
+    listing = PrintedList(
+        letterhead=build_letterhead(app.association.detail(), app.association.logo()),
+        title=table.title,
+        notes=(format_date(app.clock.today(str(app.zone))), *filter(None, table.notes)),
+        columns=tuple(
+            PrintedColumn(title=column.title(), width=column.width, align=_ALIGNMENTS[column.alignment])
+            for column in table.columns
+        ),
+        rows=[[format_printed_cell(column, row) for column in table.columns] for row in table.rows],
+        is_landscape=len(table.columns) >= _MIN_LANDSCAPE_COLUMNS,
+    )
+    return write_listing(target, listing, progress=progress)
+
+
+def format_printed_cell(column: TableColumn, row: Any) -> str:
+    """Return a cell's text for printing, with its second line appended if it has one."""
+    second = column.second(row) if column.second is not None else ""
+    return f"{column.text(row)} · {second}" if second else column.text(row)

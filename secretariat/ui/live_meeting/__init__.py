@@ -1,0 +1,1 @@
+"""Show the live meeting window: check-in, successive votes and the projector screen."""

@@ -1,0 +1,140 @@
+"""Create the sub-views and editors of the meetings page on first use."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, TypeVar
+
+from PySide6.QtWidgets import QStackedWidget
+
+from secretariat.ui.widgets.record_editor import RecordEditor
+
+if TYPE_CHECKING:
+    from secretariat.ui.committees.view import CommitteesView
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.live_meeting.proxies_view import ProxiesView
+    from secretariat.ui.meetings.attendance import AttendanceView
+    from secretariat.ui.meetings.convocation_log import ConvocationLogView
+    from secretariat.ui.meetings.decisions_view import DecisionsView
+    from secretariat.ui.meetings.editor_controller import MeetingEditorController
+    from secretariat.ui.meetings.editors import AgendaItemEditor, DocumentEditor, MeetingEditor
+    from secretariat.ui.meetings.electoral_roll import RollView
+    from secretariat.ui.meetings.minute_book import MinuteBookView
+    from secretariat.ui.meetings.minutes_view import MinutesView
+    from secretariat.ui.meetings.subview_frame import MeetingSubview
+
+P = TypeVar("P", bound="MeetingSubview | MinutesView")
+E = TypeVar("E", bound=RecordEditor)
+
+
+class MeetingSubviewsMixin:
+    """Add lazily created sub-views to the meetings page, which provides the attributes declared here."""
+
+    context: UiContext
+    editing: MeetingEditorController
+    right: QStackedWidget
+
+    def show_meeting(self) -> None:
+        """Return from a sub-view to the meeting overview."""
+        raise NotImplementedError
+
+    def go_to_step(self, step: str) -> None:
+        """Show the sub-view for a step of the current meeting."""
+        raise NotImplementedError
+
+    def update_list_visibility(self) -> None:
+        """Show the meeting list, or hide it to give its space to the sub-view."""
+        raise NotImplementedError
+
+    def _add_subview(self, view: P) -> P:
+        view.left.connect(self.show_meeting)
+        self.right.addWidget(view)
+        return view
+
+    def _connect_editor(self, editor: E, save: Any) -> E:
+        editor.closed.connect(self.editing.leave_editor)
+        editor.recorded.connect(save)
+        return editor
+
+    @cached_property
+    def roll(self) -> RollView:
+        """Return the view of the electoral roll."""
+        from secretariat.ui.meetings.electoral_roll import RollView
+
+        return self._add_subview(RollView(self.context))
+
+    @cached_property
+    def attendance(self) -> AttendanceView:
+        """Return the attendance view."""
+        from secretariat.ui.meetings.attendance import AttendanceView
+
+        return self._add_subview(AttendanceView(self.context))
+
+    @cached_property
+    def proxies(self) -> ProxiesView:
+        """Return the view in which proxies are recorded."""
+        from secretariat.ui.live_meeting.proxies_view import ProxiesView
+
+        return self._add_subview(ProxiesView(self.context))
+
+    @cached_property
+    def register(self) -> ConvocationLogView:
+        """Return the view of the issued convocations."""
+        from secretariat.ui.meetings.convocation_log import ConvocationLogView
+
+        return self._add_subview(ConvocationLogView(self.context))
+
+    @cached_property
+    def committees(self) -> CommitteesView:
+        """Return the view of the committees and their members."""
+        from secretariat.ui.committees.view import CommitteesView
+
+        view = self._add_subview(CommitteesView(self.context))
+        view.parts.chosen.connect(lambda _key: self.update_list_visibility())
+        return view
+
+    @cached_property
+    def decisions(self) -> DecisionsView:
+        """Return the view that tracks decisions."""
+        from secretariat.ui.meetings.decisions_view import DecisionsView
+
+        return self._add_subview(DecisionsView(self.context))
+
+    @cached_property
+    def seals(self) -> MinuteBookView:
+        """Return the minute book view."""
+        from secretariat.ui.meetings.minute_book import MinuteBookView
+
+        return self._add_subview(MinuteBookView(self.context))
+
+    @cached_property
+    def minutes(self) -> MinutesView:
+        """Return the view in which minutes are edited."""
+        from secretariat.ui.meetings.minutes_view import MinutesView
+
+        view = self._add_subview(MinutesView(self.context))
+        view.step_requested.connect(self.go_to_step)
+        return view
+
+    @cached_property
+    def editor(self) -> MeetingEditor:
+        """Return the meeting editor."""
+        from secretariat.ui.meetings.editors import MeetingEditor
+
+        editor = self._connect_editor(MeetingEditor(self.context.drafts), self.editing.save_meeting)
+        self.right.addWidget(editor)
+        return editor
+
+    @cached_property
+    def item_editor(self) -> AgendaItemEditor:
+        """Return the agenda item editor."""
+        from secretariat.ui.meetings.editors import AgendaItemEditor
+
+        return self._connect_editor(AgendaItemEditor(self.context.drafts), self.editing.save_item)
+
+    @cached_property
+    def document_editor(self) -> DocumentEditor:
+        """Return the editor of document titles."""
+        from secretariat.ui.meetings.editors import DocumentEditor
+
+        return self._connect_editor(DocumentEditor(self.context.drafts), self.editing.save_document)

@@ -1,0 +1,60 @@
+"""Attach files by dragging them onto a member's record."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from pathlib import Path
+
+from PySide6.QtCore import QEvent, QObject, QRect, Qt
+from PySide6.QtGui import QDropEvent, QPainter, QPaintEvent, QPen
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.i18n import _
+from secretariat.ui import theme
+
+
+class FileDropOverlay(QWidget):
+    """Cover a record while files are dragged over it; an empty ``get_name()`` rejects the drop."""
+
+    def __init__(
+        self, target: QWidget, get_name: Callable[[], str], on_drop: Callable[[Sequence[Path]], object]
+    ) -> None:
+        super().__init__(target)
+        self._target, self._get_name, self._on_drop = target, get_name, on_drop
+        self.setAttribute(Qt.WidgetAttribute.WA_TransparentForMouseEvents)
+        self.hide()
+        target.setAcceptDrops(True)
+        target.installEventFilter(self)
+
+    def eventFilter(self, _watched: QObject, event: QEvent) -> bool:
+        if event.type() == QEvent.Type.DragLeave:
+            self.hide()
+        if not isinstance(event, QDropEvent):
+            return False
+        paths = [Path(url.toLocalFile()) for url in event.mimeData().urls() if url.isLocalFile()]
+        if not paths or not (name := self._get_name()):
+            return False
+        event.setDropAction(Qt.DropAction.CopyAction)  # never move the file, whatever modifier key is held
+        event.accept()
+        self.setAccessibleName(_("Keep with {name}", name=name))
+        self.setGeometry(self._target.rect())
+        self.raise_()
+        self.setVisible(event.type() != QEvent.Type.Drop)
+        if event.type() == QEvent.Type.Drop:
+            self._on_drop(paths)
+        return True
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        look, painter = theme.current(), QPainter(self)
+        soft = look.color("accent_soft")
+        soft.setAlphaF(0.93)
+        painter.fillRect(self.rect(), soft)
+        painter.setPen(QPen(look.color("accent"), 4))  # half of the pen width is clipped
+        painter.drawRect(self.rect())
+        painter.setPen(look.color("accent_text"))
+        painter.setFont(look.font("title", 600))
+        text_rect = QRect(24, 0, self.width() - 48, self.height())
+        painter.drawText(
+            text_rect, int(Qt.AlignmentFlag.AlignCenter) | int(Qt.TextFlag.TextWordWrap), self.accessibleName()
+        )
+        painter.end()

@@ -1,1 +1,0 @@
-"""The desk for the files of online voting tools (pictures 30)."""

@@ -1,0 +1,107 @@
+"""Define the base class of the pages shown in the main window."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Protocol
+
+from PySide6.QtWidgets import QMenu, QWidget
+
+if TYPE_CHECKING:
+    from secretariat.overview.routes import Route
+    from secretariat.ui.context import UiContext
+    from secretariat.ui.list_export import ExportableList
+
+
+class SearchInput(Protocol):
+    """Describe a search field that can be focused."""
+
+    def take_focus(self) -> None:
+        """Focus the field and select its text."""
+
+
+class Page(QWidget):
+    """Define the commands that the main window sends to the current page. Most do nothing by default."""
+
+    has_own_frame = False  # shown without the tabs
+    context: UiContext
+
+    def set_origin_label(self, page: str) -> None:
+        """Give a page without tabs the label of the page that it was opened from."""
+
+    def activate(self) -> None:
+        """Focus the page's main control after navigating to the page."""
+
+    def refresh(self) -> None:
+        """Reload all the data shown on the page (F5)."""
+        from secretariat.ui.live_query import LiveQuery
+
+        for query in self.findChildren(LiveQuery):
+            query.refresh()
+
+    def go_to(self, route: Route) -> None:
+        """Navigate to a route within this page, loading its data and setting the focus."""
+
+    def search_field(self) -> SearchInput | None:
+        """Return the field that Ctrl+F focuses, or None."""
+        return None
+
+    def new_record(self) -> None:
+        """Start creating a record (Ctrl+N)."""
+
+    def edit_record(self) -> None:
+        """Edit the current record (F2)."""
+
+    def repeat_record(self) -> None:
+        """Duplicate the current record (Ctrl+D). By default, open the next season's planning."""
+        from secretariat.overview.routes import NextSeasonRoute
+
+        if not self.has_own_frame:
+            self.context.go_to(NextSeasonRoute())
+
+    def note_call(self) -> bool:
+        """Focus the field for logging a phone call (Ctrl+J); return False if no record is shown."""
+        return False
+
+    def build_current_record_menu(self) -> tuple[str, QMenu] | None:
+        """Return (record name, new « ⋯ » menu) for the current record, or None. Used by the global search."""
+        return None
+
+    def get_exportable_list(self) -> ExportableList | None:
+        """Return the content of the visible table for export and printing, or None."""
+        from secretariat.ui.list_export import build_exportable_list
+        from secretariat.ui.widgets.table_view import RowTableView
+
+        return next((build_exportable_list(view) for view in self.findChildren(RowTableView) if view.isVisible()), None)
+
+    def export_rows(self) -> None:
+        """Export the visible list to a spreadsheet file."""
+        from secretariat.ui.list_export import export_list_to_file
+
+        table = self.get_exportable_list()
+        if table is not None:
+            export_list_to_file(self.context, self, table)
+
+    def export_records(self) -> None:
+        """Export the full records of the listed rows. By default, export only the list."""
+        self.export_rows()
+
+    def print_rows(self) -> None:
+        """Print the list shown."""
+        from secretariat.ui.list_export import preview_list_print
+
+        table = self.get_exportable_list()
+        if table is not None:
+            preview_list_print(self.context, self, table)
+
+    def show_pending_drafts(self) -> None:
+        """Offer to resume unsaved drafts. Called after a form dialog is closed."""
+
+    def on_escape(self) -> None:
+        """Handle the Escape key."""
+
+    def focus_areas(self) -> list[QWidget]:
+        """Return the widgets that F6 cycles through."""
+        return [self]
+
+    def save_state(self) -> None:
+        """Save the page's columns and widths in the workstation settings."""

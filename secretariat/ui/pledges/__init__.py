@@ -1,1 +1,0 @@
-"""« Engagements »: charters and manifestos, and who signed them."""

@@ -1,0 +1,1 @@
+"""Provide the « Refaire… » dialog, which repeats an event once, monthly or for a whole season."""

@@ -1,0 +1,277 @@
+"""Paint a card's figures as bars with a comparison mark, as plain values or as a stacked bar."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from PySide6.QtCore import QEvent, QPointF, QRectF, QSize, Qt, Signal
+from PySide6.QtGui import QFontMetrics, QHelpEvent, QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QPen
+from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
+
+from secretariat.ui import draw, theme
+
+_ROW_HEIGHT, _BAR_HEIGHT, _GAP, _EDGE = 27, 10, 8, 6
+_PLACEHOLDER_ROWS = 5
+_SEGMENT_COLORS = ("warn_fill", "neutral_fill", "info_fill", "accent")
+_LEFT = int(Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignLeft)
+_RIGHT = int(Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignRight)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ChartLine:
+    """Hold a figure's texts and bar lengths; ``description`` is its tooltip and accessible text."""
+
+    key: str
+    label: str
+    aside: str = ""
+    value: int
+    before: int | None = None
+    figure: str
+    beside: str = ""
+    description: str
+
+
+class FigureBarChart(QWidget):
+    """Paint one bar per figure, or grey placeholders until lines are set.
+
+    The widget is one tab stop. ``opened`` carries the key of a line on click or Enter, ``reached`` on an arrow key.
+    """
+
+    opened = Signal(str)
+    reached = Signal(str)
+    has_bars = True
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.lines: tuple[ChartLine, ...] = ()
+        self.current_index = 0
+        self._title = self._chosen = ""
+        self._hovered = -1
+        self.setMouseTracking(True)
+        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
+        theme.current().changed.connect(self.updateGeometry)
+
+    def set_lines(self, title: str, lines: tuple[ChartLine, ...]) -> None:
+        """Replace the lines, keeping the cursor on the same figure."""
+        key = self.lines[self.current_index].key if self.lines else ""
+        self._title, self.lines = title, lines
+        self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
+        self._set_current(next((index for index, line in enumerate(lines) if line.key == key), 0))
+        self.updateGeometry()
+
+    def set_chosen(self, key: str) -> None:
+        """Highlight the line with this key, if there is one."""
+        self._chosen = key
+        self.update()
+
+    def sizeHint(self) -> QSize:
+        return QSize(320, theme.current().px(_ROW_HEIGHT) * (len(self.lines) or _PLACEHOLDER_ROWS))
+
+    def minimumSizeHint(self) -> QSize:
+        return QSize(240, self.sizeHint().height())
+
+    def get_line_rect(self, index: int) -> QRectF:
+        """Return the rectangle of the line at an index."""
+        height = theme.current().px(_ROW_HEIGHT)
+        return QRectF(0, index * height, self.width(), height)
+
+    def line_at(self, point: QPointF) -> int:
+        """Return the index of the line under a point, or -1."""
+        return next((index for index in range(len(self.lines)) if self.get_line_rect(index).contains(point)), -1)
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        look, painter = theme.current(), QPainter(self)
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+        for index in range(0 if self.lines else _PLACEHOLDER_ROWS):
+            painter.fillRect(
+                FigureBarChart.get_line_rect(self, index).adjusted(_EDGE, 9, -_EDGE - 30 * index, -8),
+                look.color("sunken"),
+            )
+        for index, line in enumerate(self.lines):
+            is_chosen, has_focus = line.key == self._chosen, self.hasFocus() and index == self.current_index
+            painter.setPen(QPen(look.color("focus"), 2) if has_focus else Qt.PenStyle.NoPen)
+            is_lit = is_chosen or index == self._hovered
+            painter.setBrush(look.color("selected" if is_chosen else "hover") if is_lit else Qt.BrushStyle.NoBrush)
+            painter.drawRoundedRect(self.get_line_rect(index).adjusted(1, 1, -1, -1), 4, 4)
+        if self.lines:
+            self._paint(painter)
+        painter.end()
+
+    def _paint(self, painter: QPainter) -> None:
+        look = theme.current()
+        label, aside, figure, beside = (
+            max(QFontMetrics(look.font(font)).horizontalAdvance(getattr(line, name)) for line in self.lines) + 1
+            for font, name in (("bodyb", "label"), ("small", "aside"), ("bodyb", "figure"), ("small", "beside"))
+        )
+        right = self.width() - _EDGE
+        figure_x = right - beside - (_GAP if self.has_bars else 2 * _GAP) - figure
+        space = figure_x - _GAP - _EDGE
+        label = min(label, int((space - aside) * 0.62)) if self.has_bars else space
+        bar_x = _EDGE + label + _GAP + aside + 12
+        scale = max(0, figure_x - 12 - bar_x) / (max(max(ln.value, ln.before or 0) for ln in self.lines) or 1)
+        for index, line in enumerate(self.lines):
+            box = self.get_line_rect(index)
+            for text, x, width, font, token, alignment in (
+                (line.label, _EDGE, label, "bodyb" if line.key == self._chosen else "body", "text", _LEFT),
+                (line.aside, _EDGE + label + _GAP, aside, "small", "text2", _RIGHT),
+                (line.figure, figure_x, figure, "bodyb", "text", _RIGHT),
+                (line.beside, right - beside, beside, "small", "text2", _RIGHT),
+            ):
+                painter.setFont(look.font(font))
+                painter.setPen(look.color(token))
+                elided = painter.fontMetrics().elidedText(text, Qt.TextElideMode.ElideRight, width + 1)
+                painter.drawText(
+                    QRectF(x - (alignment == _RIGHT), box.top(), width + 1, box.height()), alignment, elided
+                )
+            if self.has_bars:
+                self._paint_bar(painter, line, bar_x, box.center().y(), scale)
+
+    def _paint_bar(self, painter: QPainter, line: ChartLine, left: float, middle: float, scale: float) -> None:
+        look = theme.current()
+        painter.setPen(Qt.PenStyle.NoPen)
+        painter.setBrush(look.color("accent"))
+        if line.value > 0:
+            painter.drawRoundedRect(
+                QRectF(left, middle - _BAR_HEIGHT / 2, max(2.0, line.value * scale), _BAR_HEIGHT), 3, 3
+            )
+        if line.before:
+            mark_x, background = (
+                round(left + line.before * scale),
+                "selected" if line.key == self._chosen else "surface",
+            )
+            painter.fillRect(
+                QRectF(mark_x - 3, middle - _BAR_HEIGHT / 2 - 1, 6, _BAR_HEIGHT + 2), look.color(background)
+            )
+            painter.fillRect(QRectF(mark_x - 1, middle - 9, 2, 18), look.color("text"))
+
+    def _set_current(self, index: int) -> None:
+        self.current_index = index
+        self.setAccessibleName(f"{self._title}. {self.lines[index].description}" if self.lines else self._title)
+        self.update()
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        key, last = Qt.Key(event.key()), len(self.lines) - 1
+        targets = {
+            **dict.fromkeys((Qt.Key.Key_Up, Qt.Key.Key_Left), max(0, self.current_index - 1)),
+            **dict.fromkeys((Qt.Key.Key_Down, Qt.Key.Key_Right), min(last, self.current_index + 1)),
+            Qt.Key.Key_Home: 0,
+            Qt.Key.Key_End: last,
+        }
+        if self.lines and key in targets:
+            self._set_current(targets[key])
+            self.reached.emit(self.lines[self.current_index].key)
+        elif self.lines and key in (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Space):
+            self.opened.emit(self.lines[self.current_index].key)
+        else:
+            super().keyPressEvent(event)
+
+    def mousePressEvent(self, event: QMouseEvent) -> None:
+        if event.button() is Qt.MouseButton.LeftButton and (index := self.line_at(event.position())) >= 0:
+            self._set_current(index)
+            self.opened.emit(self.lines[index].key)
+
+    def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
+        """Ignore the double click: the first click opened the panel and shifted the layout."""
+
+    def mouseMoveEvent(self, event: QMouseEvent) -> None:
+        self._hover(self.line_at(event.position()))
+
+    def leaveEvent(self, event: QEvent) -> None:
+        self._hover(-1)
+
+    def _hover(self, index: int) -> None:
+        if index != self._hovered:
+            self._hovered = index
+            self.setCursor(Qt.CursorShape.PointingHandCursor if index >= 0 else Qt.CursorShape.ArrowCursor)
+            self.update()
+
+    def event(self, event: QEvent) -> bool:
+        if isinstance(event, QHelpEvent) and (index := self.line_at(QPointF(event.pos()))) >= 0:
+            QToolTip.showText(event.globalPos(), self.lines[index].description, self)
+            return True
+        return super().event(event)
+
+
+class FigureValueList(FigureBarChart):
+    """List figures of different units, without bars."""
+
+    has_bars = False
+
+
+class StackedFigureBar(FigureBarChart):
+    """Paint the figures as one stacked bar above a legend; both are clickable."""
+
+    def sizeHint(self) -> QSize:
+        return QSize(320, 24 + theme.current().px(_ROW_HEIGHT) * (1 + self._is_wrapped()))
+
+    def _measure_legend_items(self) -> list[int]:
+        metrics = QFontMetrics(theme.current().font("small"))
+        return [metrics.horizontalAdvance(f"{line.figure} {line.label}") + 24 for line in self.lines]
+
+    def _is_wrapped(self) -> bool:
+        return sum(self._measure_legend_items()) > self.width()
+
+    def resizeEvent(self, event: QEvent) -> None:
+        self.updateGeometry()
+
+    def get_line_rect(self, index: int) -> QRectF:
+        height, widths = theme.current().px(_ROW_HEIGHT), self._measure_legend_items()
+        if self._is_wrapped():
+            return QRectF(index % 2 * self.width() / 2, 24 + index // 2 * height, widths[index], height)
+        return QRectF(sum(widths[:index]), 24, widths[index], height)
+
+    def line_at(self, point: QPointF) -> int:
+        left = (point.x() - _EDGE) / (self.width() - 2 * _EDGE) * sum(line.value for line in self.lines)
+        for index, line in enumerate(self.lines if point.y() < 24 else ()):
+            if line.value and (left := left - line.value) < 0:
+                return index
+        return super().line_at(point)
+
+    def _paint(self, painter: QPainter) -> None:
+        look = theme.current()
+        parts = [
+            draw.BarPart(value=line.value, token=token) for line, token in zip(self.lines, _SEGMENT_COLORS, strict=True)
+        ]
+        draw.draw_stack_bar(painter, QRectF(_EDGE, 6, self.width() - 2 * _EDGE, 12), parts)
+        painter.setFont(look.font("small"))
+        for index, (line, token) in enumerate(zip(self.lines, _SEGMENT_COLORS, strict=True)):
+            box = self.get_line_rect(index)
+            painter.setPen(Qt.PenStyle.NoPen)
+            painter.setBrush(look.color(token))
+            painter.drawRoundedRect(QRectF(box.left() + _EDGE, box.center().y() - 5, 10, 10), 2, 2)
+            painter.setPen(look.color("text"))
+            painter.drawText(box.adjusted(_EDGE + 15, 0, 0, 0), _LEFT, f"{line.figure} {line.label}")
+
+
+class YearsLegend(QWidget):
+    """Show which year the bars and the marks stand for: « ▬ 2026 », then the compared year."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._years = ("", "")
+        self.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
+
+    def set_years(self, this: str, other: str) -> None:
+        self._years = this, other
+        self.updateGeometry()
+        self.update()
+
+    def _measure_text(self, text: str) -> int:
+        return QFontMetrics(theme.current().font("small")).horizontalAdvance(text)
+
+    def sizeHint(self) -> QSize:
+        return QSize(44 + sum(map(self._measure_text, self._years)), 20)
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        look, painter, (this, other) = theme.current(), QPainter(self), self._years
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+        painter.setPen(Qt.PenStyle.NoPen)
+        painter.setBrush(look.color("accent"))
+        painter.drawRoundedRect(QRectF(0, 5, 16, _BAR_HEIGHT), 3, 3)
+        mark = 33 + self._measure_text(this)
+        painter.fillRect(QRectF(mark, 3, 2, 14), look.color("text"))
+        painter.setPen(look.color("text2"))
+        painter.setFont(look.font("small"))
+        painter.drawText(QRectF(22, 0, self.width(), 20), _LEFT, this)
+        painter.drawText(QRectF(mark + 9, 0, self.width(), 20), _LEFT, other)
+        painter.end()

@@ -1,1 +1,0 @@
-"""« Refaire… »: one list for a copy, a series and a whole season."""

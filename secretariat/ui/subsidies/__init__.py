@@ -1,1 +1,0 @@
-"""« Financements »: subsidies from the request to the last euro (picture 40)."""

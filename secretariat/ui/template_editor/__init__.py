@@ -1,0 +1,1 @@
+"""Provide the visual editor of letter templates."""

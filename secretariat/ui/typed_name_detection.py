@@ -1,0 +1,114 @@
+"""Detect when single-letter shortcuts are really a typed name or card code, and undo them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+
+from PySide6.QtCore import QObject, Signal
+
+from secretariat.association.rules.signed_qr_codes import is_code_or_prefix
+from secretariat.core.text_normalization import normalize
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.debounce import make_debounce_timer
+
+GAP_MS = 2_000
+"""A letter typed after this delay starts a new sequence."""
+
+_DEFER_MS = 700
+_SHORTEST_NAME = 3
+_LONGEST_UNKNOWN = 5  # « capro », « perri »: an unknown name up to its first non-shortcut letter
+# « pcpp » is a run of shortcuts, not a name
+_BEGINS_WORD = re.compile(r"(.)(?!\1)[aeiouyhlr]|([aeiouy])(?!\2).")
+
+UndoCallback = Callable[[], object]
+
+
+class TypedNameDetector(QObject):
+    """Track consecutive shortcut letters and their undo callbacks. ``spelled`` emits a detected word.
+
+    ``begins_name(text)`` returns whether an expected person's name, or a code, starts with the text.
+    """
+
+    spelled = Signal(str)
+
+    def __init__(self, begins_name: Callable[[str], bool], parent: QObject) -> None:
+        super().__init__(parent)
+        self._begins_name = begins_name
+        self._typed = ""
+        self._is_counting = False
+        self._undo_callbacks: list[UndoCallback] = []
+        self._deferred: Callable[[], object] | None = None
+        self._timer = make_debounce_timer(self, GAP_MS, self.end)
+
+    def detect_word(self, letter: str, *, is_key: bool, is_roll_call: bool) -> bool:
+        """Return whether this letter turns the previous ones into a word; if so, undo their actions.
+
+        In a roll call, shortcuts follow each other continuously, so only a non-shortcut letter makes a word. In doubt
+        one key too many is undone: it can be pressed again, whereas one too few would leave a wrong answer.
+        """
+        # a card code after a shortcut: words do not switch to capitals
+        if letter.isupper() and self._typed[-1:].islower():
+            self.end()
+        word = self._typed + letter
+        is_long = not (is_roll_call or self._is_counting) and len(word) >= _SHORTEST_NAME
+        is_name = is_long and (_is_pronounceable(word) or self._begins_name(word))
+        if is_key and self._deferred is None and not is_name:
+            return False
+        suffixes = [word[index:] for index in range(len(self._typed))]
+        codes = (end for end in suffixes if end.isupper() and is_code_or_prefix(end))
+        unknown = next((end for end in suffixes[1 - _LONGEST_UNKNOWN :] if _BEGINS_WORD.match(normalize(end))), letter)
+        name = max(next(filter(self._begins_name, suffixes), ""), unknown, key=len)
+        start = len(word) - len(next(codes, name))
+        for undo in reversed(self._undo_callbacks[start:]):
+            undo()
+        self._deferred = None
+        self.end()
+        self.spelled.emit(word[start:])
+        return True
+
+    def record_shortcut(self, letter: str, undo: UndoCallback) -> None:
+        """Record that a letter acted as a shortcut, with the callback that undoes it."""
+        self._typed += letter
+        self._undo_callbacks.append(undo)
+        self._timer.start(GAP_MS)
+
+    def defer_shortcut(self, letter: str, action: Callable[[], object]) -> None:
+        """Delay a shortcut that would move the focus, and run it only if no other letter follows."""
+        self.record_shortcut(letter, lambda: None)
+        self._deferred = action
+        self._timer.start(_DEFER_MS)
+
+    def note_count_typed(self) -> None:
+        """Treat the letters right after a typed number as shortcuts, whatever they spell (« P 6 C A R »)."""
+        self.end()
+        self._is_counting = True
+        self._timer.start(GAP_MS)
+
+    def end(self) -> bool:
+        """Accept the letters as shortcuts and reset; return whether a deferred shortcut was run."""
+        self._timer.stop()
+        self._is_counting = False
+        deferred, self._deferred, self._typed, self._undo_callbacks = self._deferred, None, "", []
+        if deferred is not None:
+            deferred()
+        return deferred is not None
+
+
+def _is_pronounceable(letters: str) -> bool:
+    """Return whether letters could begin a name: « par », but not « prc »."""
+    folded = normalize(letters)
+    return bool(_BEGINS_WORD.match(folded)) and not set(folded).isdisjoint("aeiouy")
+
+
+def make_undo_checkpoint(context: UiContext, owner: QObject) -> UndoCallback:
+    """Return a function that undoes all of this workstation's actions from now on."""
+    app, before = context.opened, list[int]()
+    act(context, lambda _progress: before.append(app.undo_log.next_undo() or 0), owner=owner)
+
+    def undo(_progress: object) -> None:
+        while before and (app.undo_log.next_undo() or 0) > before[0]:
+            app.undo()
+
+    return lambda: act(context, undo, owner=owner)

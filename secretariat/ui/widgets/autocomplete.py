@@ -1,0 +1,90 @@
+"""Suggest completions below a text field while the user types."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from PySide6.QtCore import QEvent, QModelIndex, QObject, QPersistentModelIndex, QStringListModel, Qt
+from PySide6.QtGui import QKeyEvent
+from PySide6.QtWidgets import QApplication, QCompleter, QWidget
+
+from secretariat.core.text_normalization import name_key
+
+_KEY = Qt.ItemDataRole.UserRole
+_ACCEPT_KEYS = (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Tab)
+_MODIFIER_KEYS = (Qt.Key.Key_Control, Qt.Key.Key_Alt, Qt.Key.Key_AltGr, Qt.Key.Key_Shift)
+
+
+def _is_command(event: QKeyEvent) -> bool:
+    has_modifier = bool(event.modifiers() & (Qt.KeyboardModifier.ControlModifier | Qt.KeyboardModifier.AltModifier))
+    return (has_modifier and event.key() not in _MODIFIER_KEYS) or Qt.Key.Key_F1 <= event.key() <= Qt.Key.Key_F12
+
+
+class _CompletionModel(QStringListModel):
+    """Hold the suggestions and their name comparison keys."""
+
+    def __init__(self, choices: list[str], parent: QWidget) -> None:
+        super().__init__(choices, parent)
+        self._keys = [name_key(choice) for choice in choices]
+
+    def data(self, index: QModelIndex | QPersistentModelIndex, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
+        return self._keys[index.row()] if role == _KEY else super().data(index, role)
+
+
+class _Completer(QCompleter):
+    """Close the popup for form and window shortcuts, such as Ctrl+Enter and Ctrl+K."""
+
+    is_closed = False
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        # popup() creates the popup, which must not happen while the field is being destroyed.
+        if not isinstance(event, QKeyEvent) or (popup := self.popup()) is None or watched is not popup:
+            return super().eventFilter(watched, event)
+        # A shortcut arrives as ShortcutOverride, and its KeyPress is then never sent.
+        if event.type() in (QEvent.Type.ShortcutOverride, QEvent.Type.KeyPress) and _is_command(event):
+            popup.hide()
+            return QApplication.sendEvent(self.widget(), event)
+        is_accept_key = event.type() == QEvent.Type.KeyPress and event.key() in _ACCEPT_KEYS
+        if self.is_closed and is_accept_key and not popup.currentIndex().isValid():
+            model, typed = self.completionModel(), name_key(self.completionPrefix())
+            offered = [model.index(row, 0) for row in range(self.completionCount())]
+            matches = [index for index in offered if name_key(index.data()) == typed] or offered
+            if matches:
+                popup.setCurrentIndex(matches[0])
+            if len(matches) > 1:
+                return True
+        return super().eventFilter(watched, event)
+
+
+class _NameCompleter(_Completer):
+    """Match names loosely: « ndiaye » completes to « N’Diaye »."""
+
+    def splitPath(self, path: str) -> list[str]:
+        return [name_key(path)]
+
+    def pathFromIndex(self, index: QModelIndex | QPersistentModelIndex) -> str:
+        return str(index.data())
+
+
+def make_completer(
+    choices: QStringListModel | Sequence[str], parent: QWidget, name: str = "", *, is_closed: bool = False
+) -> QCompleter:
+    """Create a styled completer that matches any part of a choice, ignoring case, accents and punctuation.
+
+    A caller that passes a model controls the suggestions itself. With ``is_closed`` (only listed values are valid),
+    Enter and Tab accept a single match, or highlight the first of several.
+    """
+    if isinstance(choices, QStringListModel):
+        completer = _Completer(choices, parent)
+    else:
+        completer = _NameCompleter(_CompletionModel(list(choices), parent), parent)
+        completer.setCompletionRole(_KEY)
+    completer.is_closed = is_closed
+    completer.setCaseSensitivity(Qt.CaseSensitivity.CaseInsensitive)
+    completer.setFilterMode(Qt.MatchFlag.MatchContains)
+    popup = completer.popup()
+    if popup is not None:
+        popup.setProperty("popup", True)
+        popup.setAccessibleName(name)
+    return completer

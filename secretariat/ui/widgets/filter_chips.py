@@ -1,0 +1,227 @@
+"""Provide the filter chips and segmented controls shown above lists."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from PySide6.QtCore import QRect, Qt, Signal
+from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter, QPaintEvent
+from PySide6.QtWidgets import QButtonGroup, QFrame, QHBoxLayout, QLayout, QMenu, QPushButton, QSizePolicy, QWidget
+
+from secretariat.core.i18n import _
+from secretariat.ui.icons import icon_pixmap, set_icon
+from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.basic_controls import divider_line, row, set_layout_spacing
+from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
+
+
+class Chip(QPushButton):
+    """Show one filter. A ``state`` chip is exclusive and has a count; a ``field`` chip opens a list of values."""
+
+    removed = Signal()
+
+    def __init__(
+        self, text: str, *, key: str = "", count: int | None = None, kind: str = "state", parent: QWidget | None = None
+    ) -> None:
+        super().__init__(parent)
+        self.key = key
+        self._label, self._count, self._kind, self._value = text, count, kind, ""
+        self.setProperty("chip", "state")
+        self.setAutoDefault(False)
+        self.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
+        if kind == "state":
+            self.setCheckable(True)
+        self._update_text()
+
+    def set_count(self, count: int | None) -> None:
+        """Set the count shown after the chip's label."""
+        if count != self._count:
+            self._count = count
+            self._update_text()
+
+    def set_value(self, text: str) -> None:
+        """Show the active value of a field chip, or the field's name again for an empty text."""
+        self._value = text
+        set_prop(self, chip="active" if text else "field")
+        self._update_text()
+
+    def open_menu(self, menu: QMenu) -> None:
+        """Show a menu below the chip."""
+        menu.popup(self.mapToGlobal(self.rect().bottomLeft()))
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        if self._kind != "field":
+            super().paintEvent(event)
+            return
+        super().paintEvent(event)
+        painter = QPainter(self)
+        name, token = ("x", "accent_text") if self._value else ("down", "text2")
+        painter.drawPixmap(self._get_icon_rect().topLeft(), icon_pixmap(name, token, 14, self.devicePixelRatioF()))
+        painter.end()
+
+    def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        if self._value and self._get_icon_rect().adjusted(-6, -8, 10, 8).contains(event.position().toPoint()):
+            self.setDown(False)
+            self.removed.emit()
+            return
+        super().mouseReleaseEvent(event)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        if self._value and event.key() in (Qt.Key.Key_Delete, Qt.Key.Key_Backspace):
+            self.removed.emit()
+            return
+        super().keyPressEvent(event)
+
+    def _get_icon_rect(self) -> QRect:
+        return QRect(self.width() - 25, (self.height() - 14) // 2, 14, 14)
+
+    def _update_text(self) -> None:
+        caption = self._value or self._label
+        if self._count is not None and not self._value:
+            caption = f"{caption} {self._count:,}".replace(",", "\u202f")
+        text = caption.replace("&", "&&")
+        # The spaces leave room for the icon painted at the right.
+        self.setText(text + ("     " if self._kind == "field" else ""))
+        self.setAccessibleName(caption)
+        if self._value:
+            self.setAccessibleDescription(_("Filter in force: {name}", name=self._label))
+        self.updateGeometry()
+
+
+class ChipBar(QWidget):
+    """Show exclusive state chips followed by field chips. ``chosen`` emits the state chip's key.
+
+    With ``wraps``, chips that do not fit continue on the next line.
+    """
+
+    chosen = Signal(str)
+
+    def __init__(self, parent: QWidget | None = None, *, wraps: bool = False) -> None:
+        super().__init__(parent)
+        self._group = QButtonGroup(self)
+        self._group.setExclusive(True)
+        self._chips: dict[str, Chip] = {}
+        self._separator: QWidget | None = None
+        self._layout: QLayout = FlowLayout(self, 8) if wraps else set_layout_spacing(QHBoxLayout(self), spacing=8)
+        self._group.buttonClicked.connect(self._on_chip_clicked)
+
+    def add_state(self, key: str, text: str, count: int | None = None, *, checked: bool = False) -> Chip:
+        """Add a mutually exclusive filter chip. The first one is selected by default."""
+        chip = Chip(text, key=key, count=count)
+        self._group.addButton(chip)
+        self._chips[key] = chip
+        self._layout.addWidget(chip)
+        chip.setChecked(checked or len(self._chips) == 1)
+        return chip
+
+    def add_field(self, key: str, text: str) -> Chip:
+        """Add a chip that opens a list (connect ``clicked``) and shows the value that is chosen there."""
+        if not any(chip._kind == "field" for chip in self._chips.values()) and self._chips:
+            separator = divider_line(vertical=True)
+            separator.setFixedHeight(20)
+            self._layout.addWidget(separator)
+            self._separator = separator
+        chip = Chip(text, key=key, kind="field")
+        self._chips[key] = chip
+        self._layout.addWidget(chip)
+        return chip
+
+    def show_field(self, key: str, is_shown: bool) -> None:
+        """Show or hide a field chip. The separator is hidden when all field chips are."""
+        self._chips[key].setVisible(is_shown)
+        fields = [chip for chip in self._chips.values() if chip._kind == "field"]
+        if self._separator is not None:
+            self._separator.setVisible(not all(chip.isHidden() for chip in fields))
+
+    def chip(self, key: str) -> Chip:
+        return self._chips[key]
+
+    def current(self) -> str:
+        """Return the key of the selected state chip."""
+        checked = self._group.checkedButton()
+        return checked.key if isinstance(checked, Chip) else ""
+
+    def choose(self, key: str) -> None:
+        """Select a state chip and emit ``chosen``."""
+        self._chips[key].setChecked(True)
+        self.chosen.emit(key)
+
+    def set_counts(self, counts: dict[str, int]) -> None:
+        """Set the counts of the chips, by key."""
+        for key, count in counts.items():
+            if key in self._chips:
+                self._chips[key].set_count(count)
+
+    def _on_chip_clicked(self, chip: QPushButton) -> None:
+        self.chosen.emit(self.current())
+
+
+class SegmentedControl(QFrame):
+    """Show two to four exclusive options side by side. ``chosen`` emits the selected key."""
+
+    chosen = Signal(str)
+
+    def __init__(
+        self,
+        options: Sequence[tuple[str, str] | tuple[str, str, str]],
+        *,
+        name: str = "",
+        stretch: bool = False,
+        parent: QWidget | None = None,
+    ) -> None:
+        """Create a button for each (key, text) or (key, text, icon) option."""
+        super().__init__(parent)
+        self.setProperty("segment", True)
+        self.setAccessibleName(name)
+        self._group = QButtonGroup(self)
+        self._buttons: dict[str, QPushButton] = {}
+        layout = row(spacing=0, margins=(2,))
+        self.setLayout(layout)
+        for key, text, *icon in options:
+            part = QPushButton(text.replace("&", "&&"))
+            part.setProperty("kind", "segment")
+            part.setCheckable(True)
+            part.setAutoDefault(False)
+            part.setSizePolicy(
+                QSizePolicy.Policy.Expanding if stretch else QSizePolicy.Policy.Minimum, QSizePolicy.Policy.Fixed
+            )
+            if icon:
+                set_icon(part, icon[0], "text2", on_token="text")
+            self._group.addButton(part)
+            self._buttons[key] = part
+            layout.addWidget(part)
+        next(iter(self._buttons.values())).setChecked(True)
+        self.setSizePolicy(
+            QSizePolicy.Policy.Expanding if stretch else QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed
+        )
+        self._group.buttonClicked.connect(lambda _button: self.chosen.emit(self.current()))
+
+    def current(self) -> str:
+        """Return the key of the selected option."""
+        return next((key for key, part in self._buttons.items() if part.isChecked()), "")
+
+    def choose(self, key: str) -> None:
+        """Select an option, and emit ``chosen`` if the selection changed."""
+        if key in self._buttons and not self._buttons[key].isChecked():
+            self._buttons[key].setChecked(True)
+            self.chosen.emit(key)
+
+    def set_disabled_reason(self, key: str, reason: str = "") -> None:
+        """Disable an option and show ``reason`` as its tooltip. An empty reason enables it."""
+        self._buttons[key].setEnabled(not reason)
+        self._buttons[key].setToolTip(reason)
+
+    def set_text(self, key: str, text: str) -> None:
+        """Set an option's label. An empty label hides the option."""
+        self._buttons[key].setText(text.replace("&", "&&"))
+        self._buttons[key].setVisible(bool(text))
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        keys = [key for key, part in self._buttons.items() if part.isChecked() or (part.isEnabled() and part.text())]
+        step = {Qt.Key.Key_Left: -1, Qt.Key.Key_Right: 1}.get(Qt.Key(event.key()))
+        if step is None:
+            super().keyPressEvent(event)
+            return
+        index = (keys.index(self.current()) + step) % len(keys)
+        self._buttons[keys[index]].setFocus()
+        self.choose(keys[index])

@@ -1,0 +1,305 @@
+"""Provide the painted items of inspector panels: clickable facts, list entries and wrapping badges."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from PySide6.QtCore import QPoint, QRect, QSize, Qt
+from PySide6.QtGui import QFont, QFontMetrics, QPainter, QPaintEvent, QPen
+from PySide6.QtWidgets import QAbstractButton, QSizePolicy, QVBoxLayout, QWidget
+
+from secretariat.ui import draw, theme
+from secretariat.ui.icons import icon_pixmap
+
+_TEXT_LEFT = 26
+_AVATAR_TEXT_LEFT = 42
+_PADDING = 2  # above and below an entry, for its focus ring
+_WRAPPED = int(Qt.TextFlag.TextWordWrap)
+
+
+class FactButton(QAbstractButton):
+    """Show an icon and one or two lines of text as a button, e.g. to copy an address."""
+
+    def __init__(self, icon: str, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self._icon = icon
+        self._second = ""
+        self.setCursor(Qt.CursorShape.PointingHandCursor)
+        self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
+        self.setSizePolicy(QSizePolicy.Policy.Preferred, QSizePolicy.Policy.Fixed)
+        self.setAttribute(Qt.WidgetAttribute.WA_Hover)
+        self.hide()  # while empty, so that Tab skips it
+
+    def set_fact(self, text: str, second: str = "", *, hint: str = "") -> None:
+        """Set the two lines of text and the hint that describes a click. An empty text hides the button."""
+        self._second = second
+        self.setText(text)
+        self.setAccessibleName(", ".join(part for part in (text, second) if part))
+        self.setAccessibleDescription(hint)
+        self.setToolTip("\n".join(part for part in (text, second, hint) if part))
+        self.setVisible(bool(text))
+        self.updateGeometry()
+        self.update()
+
+    def sizeHint(self) -> QSize:
+        look = theme.current()
+        width = QFontMetrics(look.font("body")).horizontalAdvance(self.text())
+        if self._second:
+            width = max(width, QFontMetrics(look.font("small")).horizontalAdvance(self._second))
+        return QSize(_TEXT_LEFT + width + 4, look.px(34 if self._second else 20))
+
+    def minimumSizeHint(self) -> QSize:
+        return QSize(60, self.sizeHint().height())
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        look = theme.current()
+        painter = QPainter(self)
+        _draw_focus_ring(painter, self)
+        painter.translate(inset := 2 * _PADDING if self.hasFocus() else 0, 0)
+        first = look.px(19)
+        painter.drawPixmap(0, (first - 16) // 2 + 1, icon_pixmap(self._icon, "text2", 16, self.devicePixelRatioF()))
+        token = "accent_text" if self.underMouse() else "text"
+        text_width = self.width() - _TEXT_LEFT - inset
+        draw_elided_text(painter, look.font("body"), token, self.text(), QRect(_TEXT_LEFT, 0, text_width, first))
+        if self._second:
+            below = QRect(_TEXT_LEFT, first - 2, text_width, self.height() - first + 2)
+            draw_elided_text(painter, look.font("small"), "text2", self._second, below)
+        painter.end()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ListEntry:
+    """Describe a list entry: a title, a second line, and badges or text at the right.
+
+    ``tip`` describes a click. ``avatar`` draws initials; ``icon`` draws an icon in ``icon_tone``.
+    """
+
+    title: str
+    detail: str = ""
+    pills: tuple[draw.PillSpec, ...] = ()
+    right: str = ""
+    avatar: bool = False
+    icon: str = ""
+    icon_tone: str = "text2"
+    tip: str = ""
+
+
+class ListEntryButton(QAbstractButton):
+    """Paint one :class:`ListEntry` as a button."""
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self._entry = ListEntry(title="")
+        self.setCursor(Qt.CursorShape.PointingHandCursor)
+        self.setFocusPolicy(Qt.FocusPolicy.StrongFocus)
+        self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
+        self.setAttribute(Qt.WidgetAttribute.WA_Hover)
+
+    def set_entry(self, entry: ListEntry) -> None:
+        self._entry = entry
+        pills = ", ".join(pill.text for pill in entry.pills)
+        self.setText(entry.title)
+        self.setAccessibleName(", ".join(part for part in (entry.title, entry.detail, pills, entry.right) if part))
+        self.setAccessibleDescription(entry.tip)
+        self.setToolTip("\n".join(part for part in (entry.title, entry.detail, pills, entry.tip) if part))
+        self.updateGeometry()
+        self.update()
+
+    def sizeHint(self) -> QSize:
+        return QSize(200, theme.current().px(32 if self._entry.detail or self._entry.avatar else 22) + 2 * _PADDING)
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        look, entry, ratio = theme.current(), self._entry, self.devicePixelRatioF()
+        painter = QPainter(self)
+        _draw_focus_ring(painter, self)
+        inset = 3 * _PADDING if self.hasFocus() else 0
+        painter.translate(inset, _PADDING // 2)  # the first line has its own space above the letters
+        left, right, height = 0, self.width() - 2 * inset, self.height() - 2 * _PADDING
+        if entry.avatar:
+            painter.drawPixmap(0, (height - 32) // 2 + 1, draw.avatar_pixmap(entry.title, 32, ratio))
+            left = _AVATAR_TEXT_LEFT
+        elif entry.icon:
+            top = (look.px(19) - 16) // 2 + 1
+            painter.drawPixmap(0, top, icon_pixmap(entry.icon, entry.icon_tone, 16, ratio))
+            left = _TEXT_LEFT
+        pills = list(entry.pills)  # the last ones are dropped to fit the title; the tooltip lists all
+        title_width = QFontMetrics(look.font("bodym")).horizontalAdvance(entry.title) + 8
+        while pills and right - left - _measure_pills(pills) < (title_width if len(pills) > 1 else 90):
+            pills.pop()
+        # Pills that would clip the second line move up beside the first.
+        end, detail = right, QFontMetrics(look.font("small")).horizontalAdvance(entry.detail) + 8
+        are_raised = bool(pills) and not entry.right and right - left - _measure_pills(pills) < detail
+        for pill in reversed(pills):
+            size = draw.pill_size(pill, small=True)
+            right -= size.width()
+            top = -(_PADDING // 2) if are_raised else (height - size.height()) // 2
+            painter.drawPixmap(QPoint(right, top), draw.pill_pixmap(pill, ratio, small=True))
+            right -= 4
+        if entry.right:
+            font = look.font("bodym")
+            width = QFontMetrics(font).horizontalAdvance(entry.right)
+            right -= width
+            draw_elided_text(painter, font, "text", entry.right, QRect(right, 0, width + 2, height))
+            right -= 8
+        first = look.px(19)
+        token = "accent_text" if self.underMouse() else "text"
+        half = first if entry.detail else height
+        draw_elided_text(
+            painter,
+            look.font("bodym" if entry.avatar or entry.detail else "body"),
+            token,
+            entry.title,
+            QRect(left, 0, right - left - 4, half),
+        )
+        if entry.detail:
+            below = QRect(left, first - 2, (end if are_raised else right) - left - 4, height - first + 2)
+            draw_elided_text(painter, look.font("small"), "text2", entry.detail, below)
+        painter.end()
+
+
+class WrappedEntryButton(ListEntryButton):
+    """Paint an entry for a narrow card, wrapping its text instead of eliding it."""
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        policy = QSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
+        policy.setHeightForWidth(True)
+        self.setSizePolicy(policy)
+
+    def heightForWidth(self, width: int) -> int:
+        return max(self.sizeHint().height(), self._compute_text_rects(width)[-1].bottom() + 1 + _PADDING)
+
+    def _compute_text_rects(self, width: int) -> tuple[QRect, QRect]:
+        """Return the rectangles of the title (beside the pills) and of the detail (below), less the focus inset."""
+        look, entry, text_width = theme.current(), self._entry, width - _TEXT_LEFT - 3 * _PADDING
+        title_width = max(40, text_width - _measure_pills(entry.pills) - 4 - 3 * _PADDING)
+
+        def measure_height(role: str, text: str, max_width: int) -> int:
+            return (
+                QFontMetrics(look.font(role)).boundingRect(0, 0, max_width, 0, _WRAPPED, text).height() if text else 0
+            )
+
+        title = QRect(_TEXT_LEFT, 2 * _PADDING, title_width, measure_height("bodym", entry.title, title_width))
+        return title, QRect(
+            _TEXT_LEFT, title.bottom() + 1 + _PADDING, text_width, measure_height("small", entry.detail, text_width)
+        )
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        look, entry, ratio = theme.current(), self._entry, self.devicePixelRatioF()
+        painter = QPainter(self)
+        _draw_focus_ring(painter, self)
+        painter.translate(inset := 3 * _PADDING if self.hasFocus() else 0, 0)
+        painter.drawPixmap(0, 2 * _PADDING, icon_pixmap(entry.icon, entry.icon_tone, 16, ratio))
+        left = self.width() - 2 * inset - _measure_pills(entry.pills)
+        for pill in entry.pills:
+            painter.drawPixmap(QPoint(left, _PADDING), draw.pill_pixmap(pill, ratio, small=True))
+            left += draw.pill_size(pill, small=True).width() + 4
+        title, detail = self._compute_text_rects(self.width())
+        for role, token, text, rect in (
+            ("bodym", "accent_text" if self.underMouse() else "text", entry.title, title),
+            ("small", "text2", entry.detail, detail),
+        ):
+            painter.setFont(look.font(role))
+            painter.setPen(look.color(token))
+            painter.drawText(rect, _WRAPPED, text)
+        painter.end()
+
+
+class EntryList(QWidget):
+    """Show a vertical list of entries, reusing its widgets from one record to the next."""
+
+    def __init__(
+        self, spacing: int = 6, parent: QWidget | None = None, *, line: type[ListEntryButton] = ListEntryButton
+    ) -> None:
+        super().__init__(parent)
+        self._line = line
+        self._lines: list[ListEntryButton] = []
+        self._box = QVBoxLayout(self)
+        self._box.setContentsMargins(0, 0, 0, 0)
+        self._box.setSpacing(spacing - 2 * _PADDING)
+
+    def set_entries(self, entries: Sequence[ListEntry]) -> None:
+        """Replace the entries shown."""
+        while len(self._lines) < len(entries):
+            line = self._line()
+            self._lines.append(line)
+            self._box.addWidget(line)
+        for line, entry in zip(self._lines, entries, strict=False):
+            line.set_entry(entry)
+            line.show()
+        for line in self._lines[len(entries) :]:
+            line.hide()
+
+    def lines(self) -> tuple[ListEntryButton, ...]:
+        """Return all entry buttons created so far, including hidden ones, in order."""
+        return tuple(self._lines)
+
+
+class PillFlow(QWidget):
+    """Show a row of badges that wraps onto further lines."""
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self._pills: tuple[draw.PillSpec, ...] = ()
+        policy = QSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
+        policy.setHeightForWidth(True)
+        self.setSizePolicy(policy)
+
+    def set_pills(self, pills: Sequence[draw.PillSpec]) -> None:
+        """Replace the badges shown. Hides the widget if there are none."""
+        self._pills = tuple(pill for pill in pills if pill.text)
+        self.setAccessibleName(", ".join(pill.text for pill in self._pills))
+        self.setVisible(bool(self._pills))
+        self.updateGeometry()
+        self.update()
+
+    def hasHeightForWidth(self) -> bool:
+        return True
+
+    def heightForWidth(self, width: int) -> int:
+        rects = self._compute_rects(width)
+        return rects[-1].bottom() + 1 if rects else 0
+
+    def sizeHint(self) -> QSize:
+        return QSize(200, self.heightForWidth(max(self.width(), 200)))
+
+    def minimumSizeHint(self) -> QSize:
+        return QSize(100, theme.current().px(22) if self._pills else 0)
+
+    def paintEvent(self, event: QPaintEvent) -> None:
+        painter = QPainter(self)
+        for pill, rect in zip(self._pills, self._compute_rects(self.width()), strict=True):
+            painter.drawPixmap(rect.topLeft(), draw.pill_pixmap(pill, self.devicePixelRatioF()))
+        painter.end()
+
+    def _compute_rects(self, width: int) -> list[QRect]:
+        rects: list[QRect] = []
+        x = y = 0
+        for pill in self._pills:
+            size = draw.pill_size(pill)
+            if x and x + size.width() > width:
+                x, y = 0, y + size.height() + 6
+            rects.append(QRect(QPoint(x, y), size))
+            x += size.width() + 6
+        return rects
+
+
+def _measure_pills(pills: Sequence[draw.PillSpec]) -> int:
+    return sum(draw.pill_size(pill, small=True).width() + 4 for pill in pills) - 4
+
+
+def draw_elided_text(painter: QPainter, font: QFont, token: str, text: str, rect: QRect) -> None:
+    """Paint one line of text in a colour of the theme, shortened where it is too long."""
+    elided = QFontMetrics(font).elidedText(text, Qt.TextElideMode.ElideRight, rect.width())
+    painter.setFont(font)
+    painter.setPen(theme.current().color(token))
+    painter.drawText(rect, int(Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignLeft), elided)
+
+
+def _draw_focus_ring(painter: QPainter, widget: QAbstractButton) -> None:
+    if widget.hasFocus():
+        painter.setRenderHint(QPainter.RenderHint.Antialiasing)
+        painter.setBrush(Qt.BrushStyle.NoBrush)
+        painter.setPen(QPen(theme.current().color("focus"), 2))
+        painter.drawRoundedRect(widget.rect().toRectF().adjusted(1, 1, -1, -1), 4, 4)

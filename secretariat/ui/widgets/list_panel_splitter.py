@@ -1,0 +1,138 @@
+"""Show a list and a side panel: side by side in a wide window, overlapping in a narrow one."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import Qt, Signal
+from PySide6.QtGui import QResizeEvent
+from PySide6.QtWidgets import QSplitter, QWidget
+
+from secretariat.ui.widgets.basic_controls import column, divider_line
+
+NARROW, WIDE = 1200, 1600
+
+
+class PanelSplit(QWidget):
+    """Split a list and its panel. Emits ``layout_changed`` on switching between narrow, plain and wide.
+
+    The panel is hidden until :meth:`show_panel`. A width set by dragging is kept until the page requests another.
+    """
+
+    layout_changed = Signal()
+
+    def __init__(
+        self, left: QWidget, right: QWidget, parent: QWidget | None = None, *, below: QWidget | None = None
+    ) -> None:
+        """Create the splitter. An overlapping panel stays under ``below``, the list's toolbar."""
+        super().__init__(parent)
+        self._left, self._right, self._below = left, right, below
+        self._requested_width = self._width = 0
+        self.list_width = self._min_panel_width = 0  # set while the panel takes the remaining width
+        self._is_narrow = self._is_beside = False
+        self._layout_name = ""
+        self._splitter = QSplitter(Qt.Orientation.Horizontal)
+        self._splitter.setHandleWidth(1)
+        self._splitter.setChildrenCollapsible(False)
+        self._box = column(self._splitter, spacing=0)
+        self.setLayout(self._box)
+        for part in (left, right):
+            part.hide()  # a splitter would measure visible children too early; see add_page()
+            self._splitter.addWidget(part)
+        left.setAttribute(Qt.WidgetAttribute.WA_WState_Hidden, False)
+        self._splitter.setStretchFactor(0, 1)
+        self._splitter.setStretchFactor(1, 0)
+        self._splitter.splitterMoved.connect(self._on_splitter_moved)
+        self._edge = divider_line(vertical=True)
+        self._edge.setParent(self)
+        self._edge.hide()
+
+    @property
+    def is_narrow(self) -> bool:
+        """Return whether the window is so narrow that the panel covers the list."""
+        return self._is_narrow
+
+    @property
+    def is_wide(self) -> bool:
+        """Return whether there is space for a wider panel and more columns."""
+        return self.width() >= WIDE
+
+    @property
+    def is_panel_shown(self) -> bool:
+        return not self._right.isHidden()
+
+    def show_panel(self, width: int, *, is_beside: bool = False) -> None:
+        """Show the panel, ``width`` pixels wide if possible. With ``is_beside`` it never covers the list."""
+        self._is_beside = is_beside
+        is_new = self._requested_width != width or self._right.isHidden() or self.list_width
+        self.list_width = 0
+        if self._requested_width != width:
+            self._requested_width = self._width = width
+        self._right.show()
+        if self._is_narrow:
+            self._lay_out_overlapping()
+        elif is_new:
+            self._lay_out_side_by_side()
+
+    def widen_panel(self, list_width: int, min_width: int) -> None:
+        """Widen the panel to leave the list ``list_width`` pixels, or fewer to keep ``min_width``.
+
+        In a narrow window the panel covers the whole list.
+        """
+        self.list_width, self._min_panel_width = list_width, min_width
+        self._right.show()
+        if self._is_narrow:
+            self._lay_out_overlapping()
+        else:
+            self._lay_out_side_by_side()
+
+    def hide_panel(self) -> None:
+        """Hide the panel and give its space to the list."""
+        self._right.hide()
+        self._set_right_margin(0)
+        self._edge.hide()
+
+    def resizeEvent(self, event: QResizeEvent) -> None:
+        super().resizeEvent(event)
+        is_narrow = self.width() < NARROW
+        if is_narrow != self._is_narrow:
+            self._is_narrow = is_narrow
+            is_shown = self.is_panel_shown
+            if is_narrow:
+                self._right.setParent(self)
+            else:
+                self._splitter.addWidget(self._right)
+                self._splitter.setStretchFactor(1, 0)
+            self._right.setVisible(is_shown)
+        if is_narrow:
+            self._lay_out_overlapping()
+        elif event.oldSize().width() != self.width():
+            self._edge.hide()
+            self._set_right_margin(0)
+            self._lay_out_side_by_side()
+        name = "narrow" if is_narrow else "wide" if self.is_wide else "plain"
+        if name != self._layout_name:
+            self._layout_name = name
+            self.layout_changed.emit()
+
+    def _on_splitter_moved(self) -> None:
+        if self.list_width:
+            self.list_width = self._splitter.sizes()[0]
+        else:
+            self._width = self._splitter.sizes()[1]
+
+    def _lay_out_side_by_side(self) -> None:
+        width = max(self.width() - self.list_width - 1, self._min_panel_width) if self.list_width else self._width
+        if width and self.is_panel_shown:
+            self._splitter.setSizes([max(self.width() - width - 1, 1), width])
+
+    def _lay_out_overlapping(self) -> None:
+        width = self.width() if self.list_width else min(self._requested_width, self.width())
+        top = self._below.height() if self._below is not None else 0
+        self._right.setGeometry(self.width() - width, top, width, self.height() - top)
+        self._edge.setGeometry(self.width() - width - 1, top, 1, self.height() - top)
+        self._right.raise_()
+        self._edge.raise_()
+        self._edge.setVisible(self.is_panel_shown)
+        self._set_right_margin(width + 1 if self._is_beside and self.is_panel_shown and not self.list_width else 0)
+
+    def _set_right_margin(self, width: int) -> None:
+        self._box.setContentsMargins(0, 0, width, 0)

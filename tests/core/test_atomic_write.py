@@ -1,0 +1,178 @@
+"""A file is put in place whole or not at all, and what the disk refuses is said in a sentence."""
+
+from __future__ import annotations
+
+import errno
+import os
+import re
+import sqlite3
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import closing, contextmanager
+from pathlib import Path
+from unittest.mock import Mock
+
+import pytest
+
+import secretariat.pdf.concatenation
+import secretariat.ui
+from secretariat.core import atomic_write
+from secretariat.core.atomic_write import build_write_error, replace_file, write_atomically
+from secretariat.core.errors import InfrastructureError, UserError
+from secretariat.core.i18n import set_language
+from secretariat.core.settings import Settings, load_settings
+from tests.helpers.discovery import (
+    find_modules,
+)
+
+_NOBODY = 65_534
+
+
+@pytest.fixture(autouse=True)
+def french() -> None:
+    set_language("fr")
+
+
+@pytest.fixture
+def protected(tmp_path: Path) -> Iterator[Path]:
+    """Yield a read-only folder."""
+    folder = tmp_path / "Réunion d’été"
+    folder.mkdir()
+    folder.chmod(0o555)
+    yield folder
+    folder.chmod(0o755)
+
+
+@contextmanager
+def without_root() -> Iterator[None]:
+    """Rights count for nothing as long as the tests run as root."""
+    was_root = os.geteuid() == 0
+    if was_root:
+        os.seteuid(_NOBODY)
+    try:
+        yield
+    finally:
+        if was_root:
+            os.seteuid(0)
+
+
+def write(target: Path, text: str = "new") -> None:
+    with write_atomically(target) as partial:
+        partial.write_text(text, encoding="utf-8")
+
+
+def test_a_written_file_takes_the_place_of_the_old_one(tmp_path: Path) -> None:
+    target = tmp_path / "Procès-verbal été.pdf"
+    target.write_text("old")
+    write(target)
+    assert target.read_text() == "new"
+    assert list(tmp_path.iterdir()) == [target]
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows protects folders by lists of rights")
+def test_a_protected_folder_is_named(protected: Path) -> None:
+    with pytest.raises(
+        InfrastructureError, match=r"Rien ne peut être écrit dans le dossier .*Réunion d’été.*liste\.pdf"
+    ):
+        try:
+            with without_root():
+                os.open(protected / "liste.pdf", os.O_CREAT | os.O_WRONLY)
+        except OSError as error:
+            raise build_write_error(error, protected / "liste.pdf") from error
+    assert list(protected.iterdir()) == []
+
+
+def test_a_name_that_is_too_long_is_said(tmp_path: Path) -> None:
+    with pytest.raises(InfrastructureError, match="trop long"):
+        write(tmp_path / ("x" * 300 + ".pdf"))
+    assert list(tmp_path.iterdir()) == []
+
+
+def test_windows_says_of_a_long_path_that_it_does_not_exist(tmp_path: Path) -> None:
+    deep = tmp_path.joinpath(*["dossier assez long"] * 15)
+    deep.mkdir(parents=True)
+    gone = OSError(errno.ENOENT, "No such file or directory")
+    assert "trop long" in str(build_write_error(gone, deep / "liste.pdf"))
+    assert "n’existe pas" in str(build_write_error(gone, tmp_path / "rien" / "liste.pdf"))
+
+
+def test_a_folder_in_the_way_is_left_alone(tmp_path: Path) -> None:
+    (tmp_path / "liste.pdf").mkdir()
+    with pytest.raises(InfrastructureError, match=r"liste\.pdf"):
+        write(tmp_path / "liste.pdf")
+    assert (tmp_path / "liste.pdf").is_dir()
+
+
+def _held(times: int) -> Callable[[object, object], None]:
+    """``os.replace`` as Windows has it for a file that another program holds: Linux cannot hold one."""
+    left = [times]
+    replace = os.replace
+
+    def failing_replace(source: object, target: object) -> None:
+        left[0] -= 1
+        if left[0] >= 0:
+            raise PermissionError(errno.EACCES, "sharing violation")
+        replace(source, target)  # type: ignore[arg-type]
+
+    return failing_replace
+
+
+def test_a_file_open_in_a_reader_is_named_and_untouched(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    target = tmp_path / "cartes.pdf"
+    target.write_text("old")
+    monkeypatch.setattr(os, "replace", _held(100))
+    with pytest.raises(InfrastructureError, match=r"cartes\.pdf.*ouvert ailleurs.*Fermez-le"):
+        write(target)
+    assert target.read_text() == "old"
+    assert list(tmp_path.iterdir()) == [target]
+
+
+def test_a_scanner_that_holds_a_new_file_for_an_instant_is_waited_for(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    waits: list[float] = []
+    monkeypatch.setattr(atomic_write.sys, "platform", "win32")
+    monkeypatch.setattr(atomic_write.time, "sleep", waits.append)
+    monkeypatch.setattr(os, "replace", _held(2))
+    (tmp_path / "a").write_text("new")
+    replace_file(tmp_path / "a", tmp_path / "b")
+    assert (tmp_path / "b").read_text() == "new"
+    assert len(waits) == 2
+
+
+def test_settings_wait_for_whoever_reads_them(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """On Windows the last file was forgotten when another start read the settings at that instant."""
+    monkeypatch.setattr(atomic_write.sys, "platform", "win32")
+    monkeypatch.setattr(atomic_write.time, "sleep", lambda _seconds: None)
+    monkeypatch.setattr(os, "replace", _held(2))
+    Settings(actor="Anne").save(tmp_path / "settings.toml")
+    assert load_settings(tmp_path / "settings.toml").actor == "Anne"
+
+
+def test_settings_that_are_out_of_reach_for_now_are_not_written_over(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    file = tmp_path / "settings.toml"
+    Settings(actor="Anne").save(file)
+    with monkeypatch.context() as patch:
+        patch.setattr(Path, "read_text", Mock(side_effect=PermissionError))
+        assert load_settings(file).actor == ""
+    assert load_settings(file).actor == "Anne"
+
+
+def test_every_file_takes_its_place_in_the_way_that_waits() -> None:
+    # Path.replace takes one argument, unlike str.replace; the screens' table models have such a method too.
+    moving = find_modules(r"\.(replace|rename)\([\w.]+\)") - find_modules(r"\.replace\(", secretariat.ui)
+    assert moving == {secretariat.pdf.concatenation}  # within its own temporary folder
+    assert not find_modules(r"\b(partial|temporary)\w*\.(replace|rename)\(")
+
+
+@pytest.mark.parametrize("name", ["demo.secretariat", "cartes.pdf"])
+def test_a_database_is_never_written_over_whatever_its_name(tmp_path: Path, name: str) -> None:
+    target = tmp_path / name
+    with closing(sqlite3.connect(target)) as database:
+        database.execute("CREATE TABLE party (name)")
+    with pytest.raises(UserError, match=re.escape(f"«\u00a0{name}\u00a0» contient une association")):
+        write(target)
+    assert target.read_bytes().startswith(b"SQLite format 3")
+    assert list(tmp_path.iterdir()) == [target]

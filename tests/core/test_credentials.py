@@ -1,0 +1,88 @@
+"""STORE-09: a server's password lives in the keyring; addresses, settings and the list of processes never show it."""
+
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import keyring
+import pytest
+
+from secretariat.core import credentials
+from secretariat.core.settings import load_settings
+
+
+class MemoryKeyring:
+    """A keyring for one test. It is no ``KeyringBackend``: each of those offers itself to all other tests."""
+
+    def __init__(self) -> None:
+        self.passwords: dict[tuple[str, str], str] = {}
+
+    def get_password(self, service: str, username: str) -> str | None:
+        return self.passwords.get((service, username))
+
+    def set_password(self, service: str, username: str, password: str) -> None:
+        self.passwords[service, username] = password
+
+
+@pytest.fixture(autouse=True)
+def kept(monkeypatch: pytest.MonkeyPatch) -> MemoryKeyring:
+    backend = MemoryKeyring()
+    monkeypatch.setattr(credentials, "_session_passwords", {})
+    monkeypatch.delenv("PGPASSWORD", raising=False)
+    monkeypatch.setattr(keyring, "get_password", backend.get_password)
+    monkeypatch.setattr(keyring, "set_password", backend.set_password)
+    return backend
+
+
+@pytest.mark.parametrize(
+    ("typed", "shown"),
+    [
+        ("postgresql://camille:secret@base.exemple/asso", "postgresql://camille@base.exemple/asso"),
+        (
+            "postgres://camille:se%40cret@base.exemple:5433/asso?sslmode=require",
+            "postgres://camille@base.exemple:5433/asso?sslmode=require",
+        ),
+        (
+            "postgresql://camille@base.exemple/asso?password=secret&sslmode=require",
+            "postgresql://camille@base.exemple/asso?sslmode=require",
+        ),
+        ("/home/camille/asso:2@027.secretariat", "/home/camille/asso:2@027.secretariat"),
+    ],
+)
+def test_an_address_is_kept_and_shown_without_its_password(typed: str, shown: str, kept: MemoryKeyring) -> None:
+    assert credentials.extract_passwords(typed) == shown
+    if typed != shown:
+        assert credentials.get_password(shown) == ("se@cret" if "%40" in typed else "secret")
+        assert list(kept.passwords) == [("secretariat:base.exemple/asso", "camille")]
+
+
+def test_settings_of_before_lose_their_passwords_and_the_keyring_has_them(tmp_path: Path) -> None:
+    file = tmp_path / "settings.toml"
+    address = "postgresql://camille:secret@base.exemple/asso"
+    file.write_text(f'last_file = "{address}"\nrecent_files = ["{address}"]\n[ui]\n"place:{address}" = true\n')
+    settings = load_settings(file)
+    assert settings.recent_files == [settings.last_file] == ["postgresql://camille@base.exemple/asso"]
+    assert "secret@" not in file.read_text()
+    assert credentials.get_password(settings.last_file) == "secret"
+    if os.name == "posix":
+        assert file.stat().st_mode & 0o077 == 0
+
+
+@pytest.mark.skipif(not Path("/proc/self/cmdline").exists(), reason="the list of processes is read from /proc")
+def test_the_list_of_processes_shows_no_password() -> None:
+    program = (
+        "from secretariat.core.credentials import hide_command_line_passwords, get_password;"
+        "hide_command_line_passwords();"
+        "print(open('/proc/self/cmdline').read().replace(chr(0), ' '));"
+        "print(get_password('postgresql://camille@base.exemple/asso'))"
+    )
+    line = [sys.executable, "-c", program, "open", "postgresql://camille:secret@base.exemple/asso"]
+    environment = {**os.environ, "PYTHON_KEYRING_BACKEND": "keyring.backends.null.Keyring"}
+    done = subprocess.run(line, env=environment, capture_output=True, text=True, check=True, timeout=60)
+    shown, password = done.stdout.splitlines()
+    assert "postgresql://camille@base.exemple/asso" in shown
+    assert "secret@" not in shown
+    assert password == "secret"

@@ -1,0 +1,117 @@
+"""Lists of members as real programs and people write them: every cell that has a field arrives in it."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import asdict, is_dataclass
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from secretariat.association.rules import Territory
+from secretariat.core.text_normalization import normalize
+from secretariat.formats.table_reader import read_table
+from secretariat.members.importing.column_mapping import detect_column_mapping, list_skipped_columns
+from secretariat.members.importing.importable_fields import FIELDS
+from secretariat.members.importing.member_draft import MemberImportDraft
+from secretariat.members.importing.row_parser import MemberRowParser
+
+REAL = Path(__file__).resolve().parents[3] / "shared" / "real" / "members"
+TODAY = date(2026, 11, 24)
+NOTED = ("notes", "extra")
+# The words of the expected columns, where a member holds the same under another name.
+SAME = {
+    "organisation": ("name",),
+    "full_name": ("first_name", "last_name", "name"),
+    "last_name": ("name",),
+    "function": ("function", "profession"),
+    "phone": ("phone", "mobile"),
+    "mobile": ("phone", "mobile"),
+    "vat": ("vat_number",),
+    "siren": ("siret",),
+}
+
+
+def _filled(draft: MemberImportDraft) -> Iterator[tuple[str, Any]]:
+    """Every value of a line with the name of its field, contacts and addresses included."""
+    titles = {field.label: field.key for field in FIELDS}
+    for title, value in draft.values.get("extra", {}).items():
+        yield titles.get(title, "extra"), value  # a person's function, the firm she works for
+    for key, value in draft.values.items():
+        for part in value if isinstance(value, tuple) else (value,):
+            yield from asdict(part).items() if is_dataclass(part) and not isinstance(part, type) else ((key, part),)
+    yield "name", draft.name
+
+
+def _plain(value: Any) -> str:
+    text = " ".join(map(str, value.values())) if isinstance(value, dict) else str(value)
+    return re.sub(r"[^a-z0-9@]", "", normalize(text))
+
+
+def _is_cell_imported(cell: str, key: str, value: Any) -> bool:
+    if value in (None, ""):
+        return False
+    if isinstance(value, date):
+        numbers = list(map(int, re.findall(r"\d+", cell)))
+        return {value.year, value.month, value.day} == set(numbers[:3]) if len(numbers) > 1 else value.year in numbers
+    typed, kept = _plain(cell), _plain(value)
+    if key in ("phone", "mobile"):
+        return re.sub(r"\D", "", cell)[-9:] == kept[-9:] or kept[-9:] in re.sub(r"\D", "", cell)
+    if key in ("state", "country", "civility", "kind", "departement"):
+        return True  # told back into a word of the program
+    return typed in kept or kept in typed
+
+
+def _outcome(draft: MemberImportDraft, cell: str, wanted: list[str]) -> str:
+    names = {name for word in wanted for name in (word, *SAME.get(word, ()))}
+    filled = list(_filled(draft))
+    if any(key in names and _is_cell_imported(cell, key, value) for key, value in filled):
+        return "right"
+    if any(key in NOTED and _is_cell_imported(cell, key, value) for key, value in filled):
+        return "kept"
+    if any(_plain(cell) in _plain(text) for text in draft.warnings):
+        return "told"
+    return "lost"
+
+
+def _cells(name: str, expected: dict[str, Any]) -> Iterator[tuple[str, str, str]]:
+    """Header, cell and outcome of every filled cell of a list."""
+    table = read_table(REAL / name)
+    mapping = detect_column_mapping(table)
+    reported = set(list_skipped_columns(table, mapping))
+    for draft, row in zip(
+        MemberRowParser(table, mapping, today=TODAY, territory=Territory.METROPOLE).iter_drafts(),
+        table.rows,
+        strict=True,
+    ):
+        for cell, (header, wanted), title in zip(row.cells, expected["columns"], table.headers, strict=False):
+            if not cell or wanted == ["technical"] or cell in ("0/0/00", "0001-01-01") or not draft.name:
+                continue
+            outcome = "kept" if draft.reasons else _outcome(draft, cell, wanted)
+            if outcome == "lost" and title in reported:
+                outcome = "left out"
+            if outcome != "right" and "kept" in wanted:
+                outcome = "right" if outcome != "lost" else outcome
+            yield header, cell, outcome
+
+
+@pytest.mark.skipif(not REAL.is_dir(), reason="the folder of real files is not beside this checkout")
+def test_the_cells_of_real_lists_arrive_in_their_fields() -> None:
+    """The mean of the lists is 95 % at least, and no cell is lost without a word."""
+    shares, lost = [], []
+    for name, expected in json.loads((REAL / "expected.json").read_text(encoding="utf-8")).items():
+        cells = list(_cells(name, expected))
+        if not cells:
+            continue  # a list of a quarter's streets: nobody in it has a name
+        counts = Counter(outcome for _header, _cell, outcome in cells)
+        shares.append(100 * counts["right"] / len(cells))
+        lost += [(name, header, cell) for header, cell, outcome in cells if outcome == "lost"]
+        print(f"{name:26}{shares[-1]:6.1f} %  {dict(counts)}", *{(h, c, o) for h, c, o in cells if o != "right"})
+    print(f"{'mean':26}{sum(shares) / len(shares):6.1f} %")
+    assert not lost
+    assert sum(shares) / len(shares) >= 95

@@ -1,0 +1,138 @@
+"""Lists of other programs come in through one door, from a process apart."""
+
+from __future__ import annotations
+
+import io
+import re
+import zipfile
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+import secretariat.accounting.documents
+import secretariat.core.disk_backed_map
+import secretariat.formats.bounce_parser
+import secretariat.formats.csv_reader
+import secretariat.formats.eml_reader
+import secretariat.formats.evoting_exports
+import secretariat.formats.facturx
+import secretariat.formats.link_preview
+import secretariat.formats.spreadsheetml
+import secretariat.formats.statements.camt
+import secretariat.formats.table_reader
+import secretariat.formats.text_extraction
+import secretariat.formats.vcards
+import secretariat.formats.workbook_reader
+import secretariat.formats.worksheet_metadata
+import secretariat.grants.documents.dossier_bundle
+import secretariat.mailing.service.enqueueing
+import secretariat.pdf.concatenation
+import secretariat.pdf.fonts
+import secretariat.pdf.image_sanitizing
+import secretariat.pdf.page_rasterizer
+import secretariat.pdf.writer
+import secretariat.selftest
+import secretariat.ui.home.help
+import secretariat.ui.settings.signatories
+import secretariat.ui.theme
+from secretariat.formats.csv_reader import read_delimited
+from secretariat.formats.sandboxed_readers import open_list_file
+from secretariat.formats.table_reader import read_table
+from secretariat.formats.table_types import Row, UnreadableFileError
+from secretariat.formats.vcards import VCardAddress, VCardContactPoint, read_vcards
+from secretariat.formats.workbook_reader import read_workbook
+from secretariat.pdf.concatenation import rewritten
+from secretariat.pdf.image_sanitizing import drawn
+from tests.helpers.discovery import (
+    find_importers,
+    find_modules,
+    name_pattern,
+)
+from tests.helpers.formats.workbook_samples import xlsx
+
+STRAY = b'<row r="1048576"><c s="1" r="XFD1048576" t="inlineStr"><is><t>x</t></is></c></row></sheetData>'
+
+
+def test_a_table_comes_in_as_it_was_read() -> None:
+    data = "Nom;Ville;Ville\nÉcume;Niort\n;\nBis;Saintes;x;y\n".encode()
+    parsed = open_list_file(data, file_name="liste.csv")
+    assert parsed.table == read_table(data)
+    assert parsed.table is not None
+    assert isinstance(parsed.table.rows[0], Row)
+
+
+def test_contact_cards_come_in_whole() -> None:
+    card = b"BEGIN:VCARD\nVERSION:3.0\nFN:Claire\nTEL;TYPE=CELL:06\nADR:;;1 rue;Niort;;79000;\nEND:VCARD\n"
+    (parsed_card,) = open_list_file(card, takes_cards=True).cards
+    assert (parsed_card.full_name, parsed_card.telephones) == (
+        "Claire",
+        (VCardContactPoint(value="06", kinds=("CELL",)),),
+    )
+    assert parsed_card.addresses == (VCardAddress(street="1 rue", city="Niort", postcode="79000"),)
+    with pytest.raises(UnreadableFileError, match="contact"):
+        open_list_file(card, file_name="a.vcf")
+
+
+def test_a_workbook_that_kills_its_reader_is_told_damaged(tmp_path: Path) -> None:
+    """IMPORT-05: a stray cell at the far end of a sheet ended the program."""
+
+    def filled(book: Any) -> None:
+        book.add_worksheet("Liste").write_column(0, 0, ["Nom", "Écume"])
+
+    buffer = io.BytesIO()
+    with zipfile.ZipFile(io.BytesIO(xlsx(filled))) as source, zipfile.ZipFile(buffer, "w") as target:
+        for name in source.namelist():
+            target.writestr(name, source.read(name).replace(b"</sheetData>", STRAY))
+    stray = tmp_path / "liste.xlsx"
+    stray.write_bytes(buffer.getvalue())
+    # The reader dies of it, or says so itself since its version 0.11.
+    with pytest.raises(UnreadableFileError, match=r"abîmé|endommagé"):
+        open_list_file(stray)
+
+
+# What takes the bytes of a file apart; and the modules that do, with where their bytes come from.
+READING = re.compile(
+    rf"{name_pattern(read_table, read_vcards)}\("
+    r"|csv\.reader|calamine|zipfile|tarfile|defusedxml|ElementTree|lxml|Image\.open"
+    r"|ImageReader\(|PdfDocument\(|PdfReader|loadFromData|addApplicationFont|QImageReader|TTFont\(|pickle|marshal\."
+    r"|message_from_|BytesParser|HTMLParser"
+)
+SANDBOXED_MODULES = {
+    secretariat.formats.eml_reader,
+    secretariat.pdf.page_rasterizer,
+    secretariat.pdf.image_sanitizing,
+    secretariat.formats.csv_reader,
+    secretariat.formats.worksheet_metadata,
+    secretariat.formats.statements.camt,
+    secretariat.formats.spreadsheetml,
+    secretariat.formats.table_reader,
+    secretariat.formats.vcards,
+    secretariat.formats.workbook_reader,
+    secretariat.formats.link_preview,
+    secretariat.formats.bounce_parser,
+    secretariat.formats.evoting_exports,
+    secretariat.formats.text_extraction,
+}
+OWN = {
+    secretariat.core.disk_backed_map: "values written here a moment ago, in a file without a name",
+    secretariat.accounting.documents: "writes an archive, and reads none",
+    secretariat.pdf.fonts: "the program's own fonts",
+    secretariat.pdf.concatenation: "counts and binds, unread, pages written here or anew by the process apart",
+    secretariat.pdf.writer: "pictures drawn anew when they were chosen",
+    secretariat.formats.facturx: "writes XML, and reads none",
+    secretariat.mailing.service.enqueueing: "messages written here a moment ago, in a file without a name",
+    secretariat.selftest: "PDFs written here",
+    secretariat.grants.documents.dossier_bundle: "writes an archive, and reads none",
+    secretariat.ui.theme: "the program's own fonts",
+    secretariat.ui.home.help: "names libraries",
+    secretariat.ui.settings.signatories: "pictures drawn anew when they were chosen",
+}
+
+
+def test_files_from_outside_are_read_apart_and_nowhere_else() -> None:
+    """IMPORT-05: its kind. Another module that takes a file apart belongs behind ``core/sandbox.py``."""
+    assert find_modules(READING) == SANDBOXED_MODULES | OWN.keys()
+    callers = find_importers(read_table, read_vcards, read_workbook, read_delimited, drawn, rewritten)
+    assert callers
+    assert callers <= SANDBOXED_MODULES

@@ -1,0 +1,259 @@
+"""Statements of banks: whatever their format, the same movements, each sum as the bank counts it."""
+
+from __future__ import annotations
+
+from datetime import date
+from typing import Any
+
+import pytest
+
+from secretariat.formats.sandboxed_readers import open_statement
+from secretariat.formats.statements.cell_parsing import (
+    detect_date_order,
+    detect_decimal_mark,
+    parse_amount_cell,
+    parse_date_cell,
+)
+from secretariat.formats.statements.statement_reader import stream_statement
+from secretariat.formats.statements.statement_types import StatementFile
+from secretariat.formats.table_types import UnreadableFileError
+from tests.helpers.formats.statement_samples import CFONB, CFONB_FRANCS, HELLOASSO, LINES, LISTS, OFX, camt
+from tests.helpers.formats.statements import read
+
+
+def moves(lines: list[Any]) -> list[tuple[str, int, str]]:
+    return sorted((str(line[1]), line[2], line[3]) for line in lines)
+
+
+@pytest.mark.parametrize("bank", LISTS)
+def test_the_list_of_each_bank_gives_its_movements_without_a_question(bank: str) -> None:
+    about, lines = read(LISTS[bank])
+    assert moves(lines) == sorted(LINES)
+    (section,) = about["sections"]
+    assert (section["total"], section["unread"]) == (165378, [])
+    if section["opening"] is not None:
+        assert (section["opening"], section["closing"]) == (100000, 265378)
+
+
+@pytest.mark.parametrize(
+    ("bank", "number"),
+    [
+        ("Crédit agricole", "04106119371"),
+        ("Caisse d'épargne, ancien", "04123456789"),
+        ("BNP, sans en-têtes", "****1234"),
+        ("Société générale", "0000000012345678"),
+        ("La Banque postale", "5380245H033"),
+        ("BoursoBank", "00040123456"),
+        ("BNP, avec en-têtes", ""),
+    ],
+)
+def test_the_account_is_known_where_the_file_names_it(bank: str, number: str) -> None:
+    (section,) = read(LISTS[bank])[0]["sections"]
+    assert section["number"] == number
+
+
+@pytest.mark.parametrize("text", [OFX, camt("02"), camt("08")])
+def test_messages_between_programs_give_the_same_movements_and_balance(text: str) -> None:
+    about, lines = read(text)
+    assert moves(lines) == sorted(LINES)
+    (section,) = about["sections"]
+    assert (section["closing"], section["closing_on"]) == (265378, date(2026, 3, 16))
+    assert section["pending"] == (1 if "camt" in text else 0)
+
+
+def test_the_payer_is_the_other_side() -> None:
+    _about, lines = read(camt())
+    assert [line[4] for line in lines] == ["Payeur", "Payé", "Payé", "Payeur"]
+
+
+def test_a_cfonb_file_says_who_paid_and_why() -> None:
+    """TV-CFB-02"""
+    about, lines = read(CFONB)
+    (section,) = about["sections"]
+    assert (section["opening"], section["closing"], section["total"]) == (1250000, 1375472, 125472)
+    assert [str(line[1]) for line in lines] == ["2026-09-01", "2026-09-02", "2026-09-02", "2026-09-03"]
+    first = lines[0]
+    assert first[2:5] == (48000, "VIR SEPA RECU ACME NUMERIQUE COTISATION 2026 COT-2026-0042", "ACME NUMERIQUE SAS")
+    assert (first[7], str(lines[1][8])) == ("COT-2026-0042", "2026-09-03")
+
+
+@pytest.mark.parametrize(
+    ("decimals", "written", "hundredths"),
+    [
+        (2, "0000000004800{", 480_00),
+        (2, "0000000000129}", -12_90),
+        (2, "0000000000478Q", -47_88),
+        (2, "0000012345678I", 1_234_567_89),
+        (2, "0000000000000J", -1),
+        (2, "0000000001904}", -190_40),
+        (2, "0000000000322J", -32_21),
+        (2, "0000000166956E", 16_695_65),
+        (2, "0000000000227R", -22_79),
+        (2, "0000000166728F", 16_672_86),
+        (0, "0000000166587J", -1_665_871_00),
+    ],
+)
+def test_the_last_sign_of_a_cfonb_amount_is_a_figure_and_a_sign(decimals: int, written: str, hundredths: int) -> None:
+    """TV-CFB-01"""
+    assert read(CFONB.replace("0000000004800{", written).replace("EUR2", f"EUR{decimals}"))[1][0][2] == hundredths
+
+
+def test_a_cfonb_file_in_francs_has_no_decimals() -> None:
+    """TV-CFB-03"""
+    (section,) = read(CFONB_FRANCS)[0]["sections"]
+    assert (section["currency"], section["total"], section["closing"]) == ("XPF", 5968500, 155968500)
+
+
+def test_a_cfonb_file_without_ends_of_lines_or_with_blank_ones_is_read_the_same() -> None:
+    whole = read(CFONB)[1]
+    assert read(CFONB.replace("\n", ""))[1] == whole
+    assert read(CFONB.replace("\n", "\r\n\r\n"))[1] == whole
+    assert read("\n".join(line.rstrip() for line in CFONB.split("\n")))[1] == whole
+
+
+@pytest.mark.parametrize(
+    ("text", "amount"),
+    [
+        ("-123 456,78", -12345678),
+        ("+30,00", 3000),
+        ("-6,4", -640),
+        (" 45", 4500),
+        ("13561,25", 1356125),
+        ("1.234,56", 123456),
+        ("1,234.56", 123456),
+        ("1\ufffd620,00", 162000),
+        ("(12.50)", -1250),
+        ("12,50-", -1250),
+        ("12,50 €", 1250),
+        ("EUR 12.50", 1250),
+        ("-,109.59", -10959),
+        ("-1,222.33", -122233),
+        ("60 000 F", 6000000),
+        ("12.50 DR", -1250),
+        ("not-a-number", None),
+        ("", None),
+        ("1,2,3.456", None),
+    ],
+)
+def test_amounts_are_read_as_banks_write_them(text: str, amount: int | None) -> None:
+    """TV-CSV-01, TV-QIF-01"""
+    assert parse_amount_cell(text.strip(), detect_decimal_mark([text.strip()])) == amount
+
+
+def test_thousands_are_told_from_decimals_by_the_whole_column() -> None:
+    assert detect_decimal_mark(["60.000", "1.500"]) == ","
+    assert detect_decimal_mark(["60.000", "1.500", "12.5"]) == "."
+    assert detect_decimal_mark(["1,500", "12,345,678"]) == "."
+
+
+@pytest.mark.parametrize(
+    ("text", "day"),
+    [
+        ("2026-01-10 08:00:00", "2026-01-10"),
+        ("15-03-2025 10:00:00", "2025-03-15"),
+        ("20260316", "2026-03-16"),
+        ("16.03.26", "2026-03-16"),
+        ("Mar 16, 2026", "2026-03-16"),
+        ("16-Mar-2026", "2026-03-16"),
+        ("16 mars 2026", "2026-03-16"),
+        ("31/02/2026", "None"),
+        ("12,50", "None"),
+        ("Solde", "None"),
+    ],
+)
+def test_days_are_read_as_banks_write_them(text: str, day: str) -> None:
+    assert str(parse_date_cell(text)) == day
+
+
+def test_the_day_comes_first_unless_the_file_proves_otherwise() -> None:
+    """TV-QIF-01"""
+    assert detect_date_order(["07/15/08", "07/10/08"], is_french=True) == "mdy"
+    assert detect_date_order(["02/03/2026", "05/03/2026", "09/03/2026"], is_french=True) == "dmy"
+    assert detect_date_order(["02/03/2026"], is_french=True) == "dmy"
+    assert detect_date_order(["02/03/2026", "05/03/2026"], is_french=False) == ""
+    assert detect_date_order(["03/02/2026", "03/05/2026", "03/09/2026"], is_french=True) == "", (
+        "a French site used in English"
+    )
+    assert detect_date_order(["03/02/2026", "03/05/2026", "03/09/2026", "04/01/2026"], is_french=False) == "mdy"
+
+
+def test_what_a_list_does_not_tell_is_asked_once_each() -> None:
+    text = "Data,Opis,Kwota A,Kwota B\n01/02/2026,chleb,10,20\n02/02/2026,mleko,11,5\n"
+    about, _lines = read(text)
+    assert about["question"].about == "column"
+    assert [answer for answer, _meaning in about["question"].choices] == ["3", "4"]
+    about, _lines = read(text, column="4")
+    assert about["question"].about == "sign"
+    about, _lines = read(text, column="4", sign="out")
+    assert about["question"].about == "days"
+    about, lines = read(text, column="4", sign="out", days="mdy")
+    assert moves(lines) == [("2026-01-02", -2000, "chleb"), ("2026-02-02", -500, "mleko")]
+    parsed = stream_statement(
+        text.encode(),
+        file_name="x",
+        answers={},
+        remembered={about["layout"]: {"column": "3", "sign": "in", "days": "dmy"}},
+    )
+    assert next(parsed)["sections"][0]["total"] == 2100
+
+
+def test_payments_of_helloasso_are_money_that_came_in() -> None:
+    about, lines = read(HELLOASSO)
+    assert (about["is_online"], about["sections"][0]["pending"]) == (True, 1)
+    assert [(line[2], line[4], line[6]) for line in lines] == [(6000, "Aubert", "claire@abeille.example")]
+
+
+def test_the_same_line_has_the_same_print_in_every_copy() -> None:
+    text = LISTS["Crédit agricole"].replace("3 CHEQUES", "3 CHÈQUES é")
+    prints = [line[0] for line in read(text)[1]]
+    assert len(set(prints)) == 4
+    assert [line[0] for line in read(text.encode("cp1252"))[1]] == prints
+    assert [line[0] for line in read(text.encode("utf-8").decode("cp1252"))[1]] == prints, "accents read wrongly once"
+    longer = text + "16/03/2026;REMISE 3 CHÈQUES é;;1 234,56;;\n"
+    again = [line[0] for line in read(longer)[1]]
+    assert (again[:4], len(set(again))) == (prints, 5), "a second one that is alike is another one"
+
+
+@pytest.mark.parametrize("text", [LISTS["Crédit mutuel"], LISTS["Crédit agricole"], CFONB, OFX])
+def test_a_file_that_holds_itself_twice_has_each_print_once_for_each_copy(text: str) -> None:
+    whole = {line[0] for line in read(text)[1]}
+    assert {line[0] for line in read(text + text)[1]} == whole
+    assert {line[0] for line in read(text + "\n" + text)[1]} == whole
+
+
+def test_an_unreadable_line_is_told_with_its_place() -> None:
+    text = LISTS["Fortuneo"].replace("47,88", "4?,88").replace("02/03", "99/03")
+    (section,) = read(text)[0]["sections"]
+    assert (section["count"], section["unread"]) == (2, [(2, "99/03/2026"), (4, "-4?,88")])
+
+
+@pytest.mark.parametrize(
+    ("data", "message"),
+    [
+        (b"", "est vide"),
+        (b"%PDF-1.7", "est un PDF"),
+        (CFONB[:-130].encode(), "fin manque"),
+        (OFX[:-30].encode(), "fin manque"),
+        (camt()[:-9].encode(), "fin manque"),
+        ("Date;Libellé;Débit;Crédit\n".encode(), "il est vide"),
+        (b"Nom,Email,Naissance,Numero\nA,a@b.fr,01/02/1980,12\nB,b@b.fr,01/02/1990,14\n", "Aucune ligne"),
+        (b"JournalCode;EcritureNum;EcritureDate;CompteNum;Debit;Credit\nVE;1;20260101;411;12,00;0,00\n", "FEC"),
+    ],
+)
+def test_what_is_no_whole_statement_is_refused_in_one_sentence(data: bytes, message: str) -> None:
+    with pytest.raises(UnreadableFileError, match=message):
+        read(data)
+
+
+def test_a_statement_comes_in_from_the_process_apart() -> None:
+    file = open_statement(camt().encode())
+    assert isinstance(file, StatementFile)
+    (section,) = file.sections
+    assert (section.first_on, section.total) == (date(2026, 3, 2), 165378)
+    ((at, lines),) = file.blocks
+    assert (at, [(str(line.booked_on), line.amount, line.text) for line in lines]) == (0, LINES)
+    asked = open_statement(b"Date;Texte;Somme\n02/03/2026;VIR;12,00\n")
+    assert asked.question
+    assert asked.question.choices[0][0] == "in"
+    with pytest.raises(UnreadableFileError, match="fin manque"):
+        open_statement(camt()[:-9].encode())

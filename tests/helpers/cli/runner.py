@@ -1,0 +1,18 @@
+"""Provide shared test setup: runner."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+
+
+@dataclass(frozen=True, slots=True)
+class CliResult:
+    """Hold the exit code and output of a finished command."""
+
+    code: int
+    out: str
+    err: str
+
+
+Run = Callable[..., CliResult]

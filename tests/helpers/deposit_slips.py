@@ -1,0 +1,15 @@
+"""Read back deposit slips."""
+
+from __future__ import annotations
+
+from secretariat.application import Application
+from secretariat.dues.models import Payment
+from secretariat.dues.queries.deposit_slips import load_batch_lines
+from secretariat.dues.rows.payment_batches import PaymentBatchLine
+
+
+def read_deposit_slip_lines(app: Application, slip_id: int) -> tuple[PaymentBatchLine, ...]:
+    """Return the cheques of a slip in the order in which they were entered."""
+    today = app.today
+    with app.store.read() as unit:
+        return load_batch_lines(unit.session, today, Payment.slip_id == slip_id)

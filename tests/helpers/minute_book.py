@@ -1,0 +1,119 @@
+"""Fill, inspect and tamper with the minute book in tests."""
+
+from __future__ import annotations
+
+import io
+from dataclasses import replace
+
+from sqlalchemy import select, text
+
+from secretariat.application import Application
+from secretariat.db.attachments import store_attachment
+from secretariat.mailing.documents import Correspondence
+from secretariat.meetings.commands import SaveMinutes
+from secretariat.meetings.minute_book.models import Seal, SignedDocument
+from secretariat.meetings.minute_book.queries.meeting_snapshot import build_meeting_snapshot
+from secretariat.meetings.minute_book.rows import SealRow
+from secretariat.meetings.minute_book.rules import compute_chain_fingerprint, to_canonical_json
+from secretariat.meetings.minutes.documents import build_full_minutes
+from secretariat.meetings.models import Meeting, MeetingMinutes
+from secretariat.meetings.rules import MinutesState
+from secretariat.members.rules import Channel
+from secretariat.pdf.minutes import write_minutes
+
+
+def seal_minutes(app: Application, meeting_id: int) -> SealRow:
+    """Sign and approve written minutes where needed, then seal them."""
+    if app.minute_book.approval(meeting_id).next_step is MinutesState.SIGNED:
+        app.minute_book.sign(meeting_id)
+    if app.minute_book.approval(meeting_id).next_step is MinutesState.APPROVED:
+        app.minute_book.approve(meeting_id)
+    return app.minute_book.seal(meeting_id)
+
+
+def seal_in_legacy_format(app: Application, meeting_id: int) -> None:
+    """Write the first minute book entry in format 1: the seal holds the facts and the PDF shows its hash."""
+    existing = app.meetings.minutes(meeting_id)
+    app.meetings.save_minutes(
+        SaveMinutes(
+            meeting_id=meeting_id,
+            version=existing.version if existing else None,
+            body="Texte",
+            chaired_by="A",
+            secretary="B",
+        )
+    )
+    draft, facts, today = app.meetings.minutes_draft(meeting_id), app.minutes.facts(meeting_id), app.today
+    with app.store.write("Sealed") as unit:
+        meeting = unit.get(Meeting, meeting_id)
+        minutes = unit.session.scalars(select(MeetingMinutes).where(MeetingMinutes.meeting_id == meeting_id)).one()
+        minutes.submitted_on = minutes.approved_on = minutes.signed_on = today
+        meeting.minutes_state = MinutesState.SEALED
+        content = to_canonical_json(
+            {
+                "format": 1,
+                "number": unit.take_number("register"),
+                "kind": "minutes",
+                "meeting_id": meeting_id,
+                "reference": meeting.reference,
+                "title": meeting.title,
+                "association": draft.association.name,
+                "sealed_on": today.isoformat(),
+                "previous_pdf": "",
+                "facts": build_meeting_snapshot(unit.session, meeting),
+            }
+        )
+        fingerprint, pdf = compute_chain_fingerprint("", content), io.BytesIO()
+        write_minutes(pdf, replace(build_full_minutes(draft, facts), mark=f"Registre n° 1 · SHA-256 {fingerprint}"))
+        digest = store_attachment(unit.session, pdf.getvalue(), file_name="0001.pdf", media_type="application/pdf")
+        unit.add(
+            Seal(
+                number=1,
+                meeting_id=meeting_id,
+                title=meeting.title,
+                content=content,
+                fingerprint=fingerprint,
+                pdf_digest=digest,
+                sealed_at=unit.now,
+            )
+        )
+
+
+def send_minutes(app: Application, text: Correspondence, count: int | None = None) -> int:
+    """Draft e-mails with the default enclosures to the first ``count`` pending addressees.
+
+    Returns the mailing id.
+    """
+    recipients = [
+        addressee.party_id for addressee in text.addressees if addressee.email and addressee.exclusion_reason is None
+    ][:count]
+    ticked = [enclosure.key for enclosure in text.enclosures if enclosure.is_selected]
+    mailing: int = app.queue_mailing(text, dict.fromkeys(recipients, (Channel.EMAIL,)), enclosures=ticked)
+    return mailing
+
+
+def forge_minute_book(app: Application, meeting_id: int) -> None:
+    """Reverse a vote in the database, then sign and seal all minutes again in the same order and on the same dates."""
+    with app.store.read() as unit:
+        documents = unit.session.scalars(select(SignedDocument).order_by(SignedDocument.id))
+        order = [(document.meeting_id, document.signed_on) for document in documents]
+    sealed = [row.meeting_id for row in app.minute_book.entries()]
+    with app.store.engine.execution_options(secretariat_write=True).begin() as connection:
+        for statement in (
+            "DELETE FROM seal",
+            "DELETE FROM signed_paper",
+            "UPDATE counter SET next = 1 WHERE series = 'register'",
+            "UPDATE meeting SET minutes_state = 'draft' WHERE minutes_state IN ('signed', 'approved', 'sealed')",
+            "UPDATE resolution SET state = 'rejected' WHERE meeting_id = :id AND number = 2",
+            "UPDATE minutes SET body = replace(body, 'adoptée** par 15', 'rejetée** par 15') WHERE meeting_id = :id",
+        ):
+            connection.execute(text(statement), {"id": meeting_id})
+    for signed_meeting_id, signed_on in order:
+        app.minute_book.sign(signed_meeting_id, signed_on)
+        if signed_meeting_id in sealed:
+            app.minute_book.seal(signed_meeting_id)
+
+
+def sealed_pdf(app: Application, meeting_id: int) -> bytes:
+    """Return the archived PDF of a meeting's minutes."""
+    return app.minute_book.archived_pdf(app.minute_book.entries(meeting_id)[0].id)

@@ -1,0 +1,54 @@
+"""Check printed and e-mailed letters for missing values, leftover markup and wrong elisions."""
+
+from __future__ import annotations
+
+import html
+import io
+import re
+
+import pypdfium2
+
+from secretariat.mailing.documents import Correspondence
+from secretariat.mailing.rows import Addressee
+from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
+
+_FAULTS = {
+    "code": r"[{}]|%\S|\*\*|\bNone\b|</?b>",
+    "gap": r"  |\(\s*\)|[ \u00a0][,.)]|«[\s\u00a0]*»|[,:;]\s*[.,;:]|\.\.(?!\.)",
+    "elision": r"\b(?:[ldsnmjt]e|la|que)[ \u00a0](?!onze|huit|hu[mn]|haut|hors|un\b(?= peu))[aeiouyàâéèêëîïôùûœh]",
+    "article": r"\b(?:de|à) les? (?!\w+(?:er|ir|re)\b)|\bde du\b|association association",
+}
+_COLUMNS = re.compile(r"(?<=\S) {2,}")  # between the columns of a table
+
+
+def extract_pdf_text(data: bytes, count: int | None = None) -> str:
+    """Return the text of a PDF, or of its first ``count`` pages."""
+    with pypdfium2.PdfDocument(data) as document:
+        return "\n".join(page.get_textpage().get_text_bounded() for page in list(document)[:count])
+
+
+def proofread_letter(text: Correspondence, addressee: Addressee, page_count: int | None = None) -> tuple[str, str]:
+    """Check a letter's PDF, plain text and HTML for faults and return ``(subject, body)``.
+
+    Pages after ``page_count`` are blank forms and are not checked.
+    """
+    email, pages = text.build_letter(addressee, by_email=True), io.BytesIO()
+    text.write_pages(pages, (addressee,), ())
+    printed = extract_pdf_text(pages.getvalue(), page_count)
+    plain, web = (
+        render_letter_text(email),
+        html.unescape(re.sub(r"<style.*?</style>|<[^>]+>", " ", render_letter_html(email))),
+    )
+    lines = [
+        _COLUMNS.sub(" ", line) if len(_COLUMNS.findall(line)) > 1 or " " * 4 in line else line
+        for line in plain.partition("\n-- \n")[0].split("\n")
+    ]
+    body = re.sub(r" ?\n(?!\n)", " ", "\n".join(lines))
+    for rendered in (email.subject, body, " ".join(printed.split())):
+        for fault, pattern in _FAULTS.items():
+            match = re.search(pattern, rendered, re.IGNORECASE)
+            assert match is None, (fault, rendered[max(0, match.start() - 40) : match.end() + 40])
+    for paragraph in (email.subject, *(part for part in body.split("  ") if part)):
+        # Ignore punctuation: plain text has a colon after a label where HTML has a column.
+        assert re.sub(r"\W", "", paragraph) in re.sub(r"\W", "", web), paragraph
+    return email.subject, body

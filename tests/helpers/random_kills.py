@@ -1,0 +1,154 @@
+"""Kill a process at random moments while it works on a file.
+
+The worker reports the start of each stage. A stage is picked at random, then a moment within its normal duration, so
+that short stages, which could leave partial data, are hit as often as long ones.
+"""
+
+from __future__ import annotations
+
+import random
+import shutil
+from collections import Counter
+from collections.abc import Callable, Sequence
+from concurrent.futures import ProcessPoolExecutor
+from contextlib import suppress
+from datetime import UTC, datetime
+from itertools import pairwise
+from multiprocessing import get_all_start_methods, get_context
+from multiprocessing.connection import Connection
+from pathlib import Path
+from time import monotonic, sleep
+
+from sqlalchemy import event
+from sqlalchemy.engine import Engine
+
+from secretariat.application import Application
+from secretariat.core import sandbox
+from secretariat.core.clock import FixedClock
+from secretariat.db.store import Store
+from tests.helpers.sql_cache import share_compiled_statements
+from tests.helpers.tables import dump_tables
+from tests.helpers.writer_process import PROCESSES
+
+Step = Callable[[Application], object]
+BEFORE, READING, WRITING, COMMITTING, AFTER = "before", "reading", "writing", "committing", "after"
+_DURING = (READING, WRITING, COMMITTING)
+_CHILDREN = get_context("fork") if "fork" in get_all_start_methods() else PROCESSES
+
+
+def open_with_fixed_clock(file: Path) -> Application:
+    """Open the file with the clock fixed on 1 June 2028, so that the same steps give the same rows."""
+    clock = FixedClock(datetime(2028, 6, 1, 10, tzinfo=UTC))
+    return Application(Store.open(file, clock=clock, actor="Camille Morel", workstation="seat-1"))
+
+
+def _take_snapshot(app: Application) -> object:
+    return dump_tables(app.store), [row.message for row in app.history(limit=1_000)]
+
+
+def kill_during(steps: Sequence[Step], model: Path, times: int, look: Step = _take_snapshot) -> str:
+    """Run ``steps`` (one action each) on copies of ``model`` until ``times`` kills have hit a step.
+
+    After each kill, the snapshot taken by ``look`` (by default all rows and the history) must match that of the
+    finished steps, and the remaining steps must give the same result as an uninterrupted run. Returns a summary of the
+    stages hit.
+    """
+    with ProcessPoolExecutor(1, PROCESSES) as pool:
+        return pool.submit(_run_kill_rounds, steps, model, times, look).result()
+
+
+@sandbox.reuse_sandbox_processes()
+def _run_kill_rounds(steps: Sequence[Step], model: Path, times: int, look: Step) -> str:
+    """Run the kills from a windowless process, after one normal run so that its forks start warm."""
+    share_compiled_statements()
+    rng, kill_counts, snapshots = random.Random(13), Counter[str](), list[object]()
+    app = open_with_fixed_clock(_copy(model))
+    for step in steps:
+        snapshots.append(look(app))
+        step(app)
+    snapshots.append(look(app))
+    app.close_without_backup()
+    assert all(earlier != later for earlier, later in pairwise(snapshots)), "a step changes nothing"
+    durations = _measure_stages(_copy(model), steps)
+    while sum(kill_counts[stage] for stage in _DURING) < times:
+        assert kill_counts.total() < 10 * times + 50, f"the ends miss the work: {kill_counts}"
+        file, rank = _copy(model), rng.randrange(len(durations))
+        finished, stage = _run_and_kill(file, steps, rank, durations[rank] * rng.random())
+        app = open_with_fixed_clock(file)
+        assert (app.store.check_integrity(), app.store.is_altered) == ("ok", False)
+        snapshot = look(app)
+        finished += stage == COMMITTING and snapshot != snapshots[finished]
+        assert snapshot == snapshots[finished], f"a half: killed {stage}, {finished} steps finished"
+        for step in steps[finished:]:
+            step(app)
+        assert look(app) == snapshots[-1], f"a gap or a double: killed {stage}, {finished} steps finished"
+        app.close_without_backup()
+        kill_counts[stage] += 1
+    during = ", ".join(f"{kill_counts[stage]} {stage}" for stage in _DURING)
+    return f"killed {times} times during the work ({during}), {kill_counts[BEFORE]} before, {kill_counts[AFTER]} after"
+
+
+def _copy(model: Path) -> Path:
+    folder = model.parent / "killed"
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.mkdir()
+    return Path(shutil.copy(model, folder))
+
+
+def _measure_stages(file: Path, steps: Sequence[Step]) -> list[float]:
+    """Return the duration of each stage in seconds."""
+    pipe, child_pipe = _CHILDREN.Pipe()
+    process = _CHILDREN.Process(target=_work, args=(file, steps, child_pipe), daemon=True)
+    process.start()
+    child_pipe.close()
+    reports = [pipe.recv() for _stage in range(len(steps) * len(_DURING) + 2)]
+    process.kill()
+    process.join()
+    assert [stage for _finished, stage, _moment in reports] == [BEFORE, *_DURING * len(steps), AFTER]
+    return [later[2] - earlier[2] for earlier, later in pairwise(reports)]
+
+
+def _run_and_kill(file: Path, steps: Sequence[Step], rank: int, seconds: float) -> tuple[int, str]:
+    """Kill the worker ``seconds`` into stage number ``rank``; return ``(finished steps, last stage)``."""
+    pipe, child_pipe = _CHILDREN.Pipe()
+    process = _CHILDREN.Process(target=_work, args=(file, steps, child_pipe), daemon=True)
+    process.start()
+    child_pipe.close()
+    reports = [pipe.recv() for _stage in range(rank + 1)]
+    sleep(seconds)
+    assert process.is_alive(), "it ended by itself"
+    process.kill()
+    process.join()
+    with suppress(EOFError, OSError):
+        while pipe.poll():
+            reports.append(pipe.recv())
+    return reports[-1][0], reports[-1][1]
+
+
+def _work(file: Path, steps: Sequence[Step], pipe: Connection) -> None:
+    finished, current_stage = 0, BEFORE
+
+    def begin(stage: str) -> None:
+        nonlocal current_stage
+        current_stage = stage
+        pipe.send((finished, stage, monotonic()))
+
+    @event.listens_for(Engine, "before_cursor_execute")
+    def on_execute(_connection: object, _cursor: object, statement: str, *_more: object) -> None:
+        if current_stage == READING and statement.startswith(("INSERT", "UPDATE", "DELETE")):
+            begin(WRITING)
+
+    @event.listens_for(Engine, "commit")
+    def on_commit(_connection: object) -> None:
+        if current_stage == WRITING:
+            begin(COMMITTING)
+
+    sandbox._idle_processes.clear()  # the inherited sandbox belongs to the parent process
+    begin(BEFORE)
+    app = open_with_fixed_clock(file)
+    for step in steps:
+        begin(READING)
+        step(app)
+        finished += 1
+    begin(AFTER)
+    pipe.recv()

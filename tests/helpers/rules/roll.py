@@ -1,0 +1,25 @@
+"""Provide shared test setup: roll."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from secretariat.meetings.rules import (
+    Voter,
+)
+
+DAY = date(2027, 6, 17)
+
+
+def voter(rank: int = 1, **changes: object) -> Voter:
+    values: dict[str, object] = {
+        "membership_id": rank,
+        "party_id": rank,
+        "number": f"{rank:04d}",
+        "name": f"Société {rank}",
+        "sort_key": f"societe {rank:04d}",
+        "category": "Entreprises",
+        "is_voting_category": True,
+        **changes,
+    }
+    return Voter(**values)  # type: ignore[arg-type]

@@ -1,0 +1,8 @@
+"""Provide shared test setup: template passages."""
+
+from __future__ import annotations
+
+from secretariat.application.letter_templates import TEMPLATES
+from secretariat.association.text import load_default_template
+
+TEXTS = {kind.name: load_default_template(kind.name) for kind in TEMPLATES}

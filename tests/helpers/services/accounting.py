@@ -1,0 +1,20 @@
+"""Provide shared test setup: accounting."""
+
+from __future__ import annotations
+
+from secretariat.accounting.rows import ClosingIssueKind
+from secretariat.accounting.rules.periods import AccountingPeriod
+from secretariat.application import Application
+from secretariat.dues.rules import PaymentMethod
+from tests.helpers.services.accounting_sample import (
+    YEAR,
+    pay,
+)
+
+
+def lacking(app: Application, span: AccountingPeriod = YEAR) -> dict[ClosingIssueKind, tuple[int, object]]:
+    return {gap.lack: (gap.count, gap.amount or gap.days) for gap in app.accounting.accounts(span).gaps}
+
+
+def cheque(app: Application, party_id: int, amount: int) -> int:
+    return pay(app, party_id, amount, method=PaymentMethod.CHEQUE, deposit_from=app.today)

@@ -1,0 +1,41 @@
+"""Provide shared test setup: committee terms."""
+
+from __future__ import annotations
+
+from secretariat.application import Application
+from secretariat.association.commands import CreateAssociation
+from secretariat.committees.commands import SaveCommittee
+from secretariat.committees.rules import CommitteeKind
+from secretariat.core.text_normalization import normalize, sort_name
+from secretariat.members.models import Party
+from secretariat.members.rules import PartyKind
+from tests.helpers.statutes import record_usual_statutes
+
+
+def create_board(app: Application) -> int:
+    """Create an association with a seven-seat board renewed by thirds; return the board's id."""
+    app.association.create_association(CreateAssociation(name="Arvenne", city="Clermont-Ferrand"))
+    record_usual_statutes(app)
+    return app.committees.save_committee(
+        SaveCommittee(name="Conseil", kind=CommitteeKind.BOARD, seats=7, min_seats=3, term_months=36, lots=3)
+    )
+
+
+def person(app: Application, name: str, **more: object) -> int:
+    with app.store.write("Person") as unit:
+        first, _space, last = name.partition(" ")
+        values = {
+            "kind": PartyKind.PERSON,
+            "name": name,
+            "sort_key": sort_name(name),
+            "folded_name": normalize(name),
+            "first_name": first,
+            "last_name": last,
+            **more,
+        }
+        return unit.add(Party(**values)).id
+
+
+def company(app: Application, name: str, parent_id: int | None = None) -> int:
+    with app.store.write("Company") as unit:
+        return unit.add(Party(name=name, sort_key=sort_name(name), folded_name=normalize(name), parent_id=parent_id)).id

@@ -1,0 +1,13 @@
+"""Provide shared test setup: decisions."""
+
+from __future__ import annotations
+
+from datetime import date, time
+
+from secretariat.application import Application
+from secretariat.association.rules import MeetingKind
+from secretariat.meetings.commands import SaveMeeting
+
+
+def board(app: Application, held_on: date) -> int:
+    return app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BOARD, held_on=held_on, starts=time(15)))

@@ -1,0 +1,104 @@
+"""Provide shared test setup: employer change."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from datetime import date, time
+from decimal import Decimal
+from typing import Any
+
+from secretariat.application import Application
+from secretariat.association.rules import MeetingKind
+from secretariat.committees.commands import SaveCommittee, SaveMandate
+from secretariat.committees.models import Mandate
+from secretariat.committees.rules import CommitteeKind
+from secretariat.dues.rules import PaymentMethod
+from secretariat.events.commands import CreateEvent, RegisterParticipant
+from secretariat.events.models import RegistrationPayment
+from secretariat.members.commands import AddContact, NewContact
+from secretariat.members.rules import ContactRoleKind
+from secretariat.merge.commands import ChangeFirm
+from secretariat.notes.models import Task
+from tests.helpers.services.meetings_sample import build_assembly, prepare
+from tests.helpers.setup_cache import cached_setup
+
+OLD_MAIL, NEW_MAIL = "marc@abeille.example.org", "marc@brume.example.org"
+JUNE_10 = date(2027, 6, 10)
+
+
+@dataclass(frozen=True)
+class Marc:
+    """He represents Abeille beside an alternate, sits on the board and in a club, and is registered three times."""
+
+    contact: int
+    person: int
+    alternate: int
+    members: dict[str, int]
+    assembly: int
+    board: int
+    events: tuple[int, ...]
+
+
+@cached_setup
+def marc(app: Application) -> Marc:
+    sample = prepare(app)
+    firm, since = sample.members["Abeille"], date(2024, 1, 1)
+    contact, alternate = (
+        app.members.add_contact(AddContact(organisation_id=firm, contact=NewContact(since=since, **values)))
+        for values in (
+            {
+                "first_name": "Marc",
+                "last_name": "Fontanel",
+                "email": OLD_MAIL,
+                "roles": (ContactRoleKind.REPRESENTATIVE,),
+            },
+            {
+                "first_name": "Lucas",
+                "last_name": "Perrin",
+                "roles": (ContactRoleKind.ALTERNATE, ContactRoleKind.INVOICING),
+            },
+        )
+    )
+    person = next(row.person_id for row in app.members.member(firm).contacts if row.id == contact)
+    board = app.meetings.save_meeting(
+        build_assembly(kind=MeetingKind.BOARD, held_on=date(2027, 6, 29), proxies_due_on=None, proxies_due_at=None)
+    )
+    club = app.committees.save_committee(SaveCommittee(name="Club Cyber", kind=CommitteeKind.CLUB))
+    for body in (
+        club,
+        next(committee.id for committee in app.committees.committees() if committee.kind is CommitteeKind.BOARD),
+    ):
+        app.committees.save_mandate(SaveMandate(body_id=body, person_id=person, organisation_id=firm, starts_on=since))
+    events = []
+    for title, day in (("Avant", date(2027, 6, 3)), ("Formation", date(2027, 6, 24)), ("Visite", date(2027, 7, 1))):
+        hours = {"starts_on": day, "starts": time(9), "ends_on": day, "ends": time(12)}
+        events.append(app.events.create_event(CreateEvent(title=title, **hours)))
+        app.events.register(RegisterParticipant(event_id=events[-1], person_id=person, organisation_id=firm))
+    paid = app.events.detail(events[1]).registrations[0].id
+    with app.store.write("Paid") as unit:
+        unit.add(
+            RegistrationPayment(registration_id=paid, amount=Decimal(45), paid_on=since, method=PaymentMethod.CARD)
+        )
+    return Marc(contact, person, alternate, sample.members, sample.meeting_id, board, tuple(events))
+
+
+def move(app: Application, he: Marc, **changes: Any) -> None:
+    """To Brume on 10 June, with what is proposed."""
+    values = {"organisation_id": he.members["Brume"], "since": JUNE_10, "email": NEW_MAIL} | changes
+    had = app.merge.preview_departure(he.contact, values["since"], values["organisation_id"])
+    proposed = {
+        "successor_id": he.alternate,
+        "clubs": frozenset(club.id for club in had.clubs if club.follows),
+        "registrations": frozenset(registration.id for registration in had.registrations if registration.follows),
+    }
+    app.merge.change_firm(ChangeFirm(contact_id=he.contact, **proposed | values))
+
+
+def tasks(app: Application) -> list[str]:
+    with app.store.read() as unit:
+        return [text for (text,) in unit.session.query(Task.text).order_by(Task.id)]
+
+
+def mandates(app: Application) -> list[tuple[Any, ...]]:
+    with app.store.read() as unit:
+        return [*map(tuple, unit.session.query(Mandate.organisation_id, Mandate.ended_on).order_by(Mandate.id))]

@@ -1,0 +1,26 @@
+"""Provide shared test setup: invoices."""
+
+from __future__ import annotations
+
+from secretariat.application import Application
+from secretariat.association.commands import UpdateAssociation
+from secretariat.association.rules import Territory
+from secretariat.dues.commands import IssueInvoices
+from secretariat.dues.rows import DueRow
+from secretariat.dues.rules.invoice_tax import Taxation
+
+SIRET = "75143787200029"
+
+
+def settle(app: Application, territory: Territory = Territory.METROPOLE, **settings: str) -> None:
+    version = app.association.detail().version
+    app.association.update_association(UpdateAssociation(version=version, territory=territory, **settings))
+
+
+def due_of(app: Application, party_id: int) -> DueRow:
+    return app.dues.member_dues(party_id)[0]
+
+
+def issue(app: Application, *party_ids: int, taxation: Taxation = Taxation.OUTSIDE, **more: str) -> tuple[int, ...]:
+    due_ids = tuple(due_of(app, party_id).id for party_id in party_ids)
+    return app.dues.issue_invoices(IssueInvoices(due_ids=due_ids, taxation=taxation, **more))

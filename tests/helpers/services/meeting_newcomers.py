@@ -1,0 +1,13 @@
+"""Provide shared test setup: meeting newcomers."""
+
+from __future__ import annotations
+
+from datetime import date
+
+from secretariat.application import Application
+from secretariat.members.commands import AddMember
+from tests.helpers.services.meetings_sample import HONORARY
+
+
+def join(app: Application, name: str, on: date) -> int:
+    return app.members.add_member(AddMember(name=name, category_id=HONORARY, joined_on=on))

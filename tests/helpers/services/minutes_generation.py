@@ -1,0 +1,34 @@
+"""Provide shared test setup: minutes generation."""
+
+from __future__ import annotations
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.meetings.commands import RecordPresence
+from secretariat.meetings.decisions.commands import SaveDecision
+from secretariat.meetings.live_meeting.commands import TakeNote
+from secretariat.meetings.rules import AttendanceStatus
+from tests.helpers.services.board_meeting_scenario import play
+from tests.helpers.services.board_sample import at
+from tests.helpers.setup_cache import cached_setup
+
+
+def flat(text: str) -> str:
+    """Collapse all whitespace to single ordinary spaces."""
+    return " ".join(text.replace("\u00a0", " ").replace("\u202f", " ").split())
+
+
+@cached_setup
+def held(app: Application, clock: FixedClock) -> int:
+    """Run the board meeting, add a note, a guest and a decision, and close it at 17:00."""
+    meeting, _people, _figures = play(app, clock)
+    app.live_meeting.take_note(TakeNote(meeting_id=meeting, text="Le trésorier présente le budget."))
+    app.meetings.record_presence(
+        RecordPresence(
+            meeting_id=meeting, presence=AttendanceStatus.PRESENT, name="Zoé Tanguy", title="expert-comptable"
+        )
+    )
+    app.decisions.save_decision(SaveDecision(meeting_id=meeting, text="Envoyer le barème", responsible="Léa Guérin"))
+    clock.instant = at(17, 0)
+    app.live_meeting.close_meeting(meeting)
+    return meeting

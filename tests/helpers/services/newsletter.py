@@ -1,0 +1,23 @@
+"""Provide shared test setup: newsletter."""
+
+from __future__ import annotations
+
+from datetime import date, time
+
+from secretariat.application import Application
+from secretariat.events.commands import CreateEvent
+from secretariat.newsletter.commands import SaveTender
+from tests.helpers.services.newsletter_sample import SAFETY
+
+
+def event(app: Application, title: str, on: date, **hours: time) -> int:
+    values = {"starts": time(8, 30), "ends": time(10), **hours}
+    return app.events.create_event(CreateEvent(title=title, starts_on=on, ends_on=on, **values))
+
+
+def tender(app: Application, domains: tuple[str, ...] = (SAFETY,)) -> int:
+    return app.newsletter.save_tender(
+        SaveTender(
+            title="Audit du CHU", link="https://marches.example/audit", answer_by=date(2027, 6, 15), domains=domains
+        )
+    )

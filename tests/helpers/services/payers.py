@@ -1,0 +1,16 @@
+"""Provide shared test setup: payers."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+from zoneinfo import ZoneInfo
+
+from secretariat.application import Application
+from secretariat.dues.rows import DueRow
+
+TODAY, KEPT_UNTIL = date(2027, 6, 1), date(2027, 6, 30)
+JULY = datetime(2027, 7, 5, 9, tzinfo=ZoneInfo("Europe/Paris"))
+
+
+def due_of(app: Application, party_id: int) -> DueRow:
+    return app.dues.member_dues(party_id)[0]

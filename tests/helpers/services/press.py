@@ -1,0 +1,22 @@
+"""Provide shared test setup: press."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from secretariat.application import Application
+from secretariat.press.commands import SavePressContact, SaveRelease
+from tests.helpers.services.clock import NOON
+
+TODAY = NOON.date()
+
+
+def contact(app: Application, medium: str, **overrides: Any) -> int:
+    return app.press.save_contact(
+        SavePressContact(medium=medium, **{"email": f"desk@{medium.lower()}.example"} | overrides)
+    )
+
+
+def release(app: Application, **overrides: Any) -> int:
+    usual = {"title": "Quarante entreprises testent", "lead": "Du 9 au 12 juin.", "dated_on": TODAY}
+    return app.press.save_release(SaveRelease(**usual | overrides))

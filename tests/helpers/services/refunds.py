@@ -1,0 +1,35 @@
+"""Provide shared test setup: refunds."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from secretariat.accounting.rules.chart_of_accounts import LedgerAccount
+from secretariat.application import Application
+from secretariat.dues.commands import (
+    RefundCredit,
+)
+from tests.helpers.services.accounting_sample import YEAR, pay
+from tests.helpers.services.dues_sample import prepare_with_dues
+
+MARCH, APRIL, MAY = date(2027, 3, 1), date(2027, 4, 1), date(2027, 5, 1)
+
+
+def overpaid(app: Application, currency: str = "EUR", **more: Any) -> dict[str, int]:
+    """Caillou owes 300 and paid 580 in March."""
+    members = prepare_with_dues(app, currency=currency)
+    pay(app, members["Caillou"], 580, MARCH, keep_credit=True, **more)
+    return members
+
+
+def refund(app: Application, amount: object, on: date = APRIL, **more: Any) -> RefundCredit:
+    row = app.dues.payments()[0]
+    return RefundCredit(id=row.id, version=row.version, amount=Decimal(str(amount)), refunded_on=on, **more)
+
+
+def moves(app: Application, account: LedgerAccount) -> list[tuple[date, Decimal]]:
+    accounts = app.accounting.accounts(YEAR)
+    assert not any(total.difference for total in accounts.totals)
+    return [(entry.on, amount) for entry in accounts.entries if (amount := entry.net_amount(account))]

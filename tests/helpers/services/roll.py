@@ -1,0 +1,14 @@
+"""Provide shared test setup: roll."""
+
+from __future__ import annotations
+
+from secretariat.application import Application
+from secretariat.meetings.text import format_no_vote
+
+
+def lines(app: Application, meeting_id: int) -> dict[str, str]:
+    """« 1 voix » or the reason, by name."""
+    return {
+        entry.name: "votes" if entry.may_vote else format_no_vote(entry.reasons)
+        for entry in app.meetings.roll(meeting_id).entries
+    }

@@ -1,0 +1,172 @@
+"""Sample workshop at 45 € and 90 €, company contacts, and exports of ticketing sites."""
+
+from __future__ import annotations
+
+from datetime import date
+from decimal import Decimal
+from pathlib import Path
+from typing import Any
+
+from secretariat.application import Application
+from secretariat.dues.commands import RecordPayment
+from secretariat.events.commands.tickets import ImportParticipants, ParticipantFile
+from secretariat.events.rows import RegistrationRow
+from secretariat.events.rules.participant_import import step_labels
+from secretariat.events.rules.participant_import.column_detection import detect_participant_columns
+from secretariat.events.rules.participant_import.import_plan import ParticipantImportPlan
+from secretariat.events.rules.participant_import.import_planner import plan_participant_import
+from secretariat.formats.table_reader import read_table
+from secretariat.members.models import Contact, Party
+from secretariat.members.rules import PartyKind
+from tests.helpers.services.dues_sample import add_member, prepare_with_dues
+from tests.helpers.services.events import draft
+from tests.helpers.setup_cache import cached_setup
+
+HELLOASSO = (
+    "Référence commande;Date de la commande;Statut de la commande;Nom participant;Prénom participant;Nom payeur;"
+    "Prénom payeur;Email payeur;Raison sociale;Moyen de paiement;Billet;Numéro de billet;Tarif;Montant tarif;"
+    "Code Promo;Montant code promo;Repas  ;Déjeuner;Montant Déjeuner"
+)
+EVENTBRITE = (
+    "Order #,Order Date,First Name,Last Name,Email,Quantity,Price Tier,Ticket Type,Attendee #,Group,Order Type,"
+    "Currency,Total Paid,Fees Paid,Eventbrite Fees,Eventbrite Payment Processing,Attendee Status,Home City,Company"
+)
+NEW_EVENTBRITE = (
+    "Order ID,Order date,Attendee first name,Attendee last name,Attendee email,Purchaser city,Event name,Event ID,"
+    "Event start date,Ticket quantity,Ticket tier,Ticket type,Currency,Ticket price,Buyer first name,Buyer last name,"
+    "Buyer email,Seating location 1,Barcode number"
+)
+_PEOPLE = (
+    ("Cobalt Sécurité", "M.", "Julien", "Marchand", "jm@cobalt.example"),
+    ("Cobalt Sécurité", "Mme", "Nadia", "Nasri", "nadia@cobalt.example"),
+    ("Cobalt Sécurité", "Mme", "Céline", "Weber", "celine@cobalt.example"),
+    ("Corail Interactive", "M.", "Julien", "Marchand", "julien@corail.example"),
+    ("Caillou", "M.", "Karim", "Khelifi", ""),
+    ("Caillou", "Mme", "Sophie", "Évrard", "sophie@caillou.example"),
+    ("Brume", "Mme", "Pauline", "Quéré", "pauline@brume.example"),
+)
+
+
+def ticket(order: int, name: str, email: str, amount: str = "45,00", **overrides: Any) -> str:
+    """Build a HelloAsso CSV line; the ticket number defaults to the order number."""
+    values = {
+        "status": "Validé",
+        "payer": name,
+        "firm": "",
+        "number": order,
+        "tariff": "Adhérent",
+        "promo": "",
+        "meal": "",
+        "lunch": "",
+        "day": "27/05/2027",
+    } | overrides
+    (first, last), (payer_first, payer_last) = name.split(" ", 1), values["payer"].split(" ", 1)
+    return ";".join(
+        map(
+            str,
+            (
+                order,
+                f"{values['day']} 14:25",
+                values["status"],
+                last.upper(),
+                first,
+                payer_last.upper(),
+                payer_first,
+                email,
+                values["firm"],
+                "Carte bancaire",
+                "https://billets.example/1",
+                values["number"],
+                values["tariff"],
+                amount,
+                "AMI" if values["promo"] else "",
+                values["promo"],
+                values["meal"],
+                "Oui" if values["lunch"] else "",
+                values["lunch"],
+            ),
+        )
+    )
+
+
+TWELVE_TICKETS = (
+    ticket(1, "Julien Marchand", "j.marchand@courriel.example", meal="végétarien"),
+    ticket(2, "Sophie Évrard", "sophie@caillou.example", "90,00", tariff="Invité"),
+    ticket(3, "Pauline Quéré", "pauline@brume.example"),
+    ticket(4, "Lucas Perrin", "lucas@ailleurs.example", firm="NACELLE SAS", day="20/01/2027"),
+    ticket(5, "Olivier Perrot", "o.perrot@mairie.example", "90,00", firm="Mairie de Clairvent", tariff="Invité"),
+    ticket(6, "Nadia Nasri", "nadia@cobalt.example", number=61, lunch="18,00"),
+    ticket(6, "Céline Weber", "nadia@cobalt.example", number=62, payer="Nadia Nasri"),
+    ticket(7, "Karim Khelifi", "karim@courriel.example", firm="Caillou et Fils SARL", promo="15,00"),
+    ticket(8, "Zoé Lenoir", "zoe@courriel.example", "10,00", tariff="Étudiant"),
+    ticket(9, "Yves Lebrun", "yves@courriel.example", "90,00", status="Remboursé"),
+    ticket(10, "Anne Petit", "anne@courriel.example", "90,00", status="Annulé"),
+    ticket(5, "Olivier Perrot", "o.perrot@mairie.example", "90,00", firm="Mairie de Clairvent", tariff="Invité"),
+)
+
+
+@cached_setup
+def prepare_workshop(app: Application, *, capacity: int | None = 24) -> int:
+    """Create the workshop of 15 June with the sample members, and return the event id.
+
+    Caillou has paid its dues; Brume and Nacelle have been overdue since the end of February.
+    """
+    firms = prepare_with_dues(app) | {name: add_member(app, name) for name in ("Cobalt Sécurité", "Corail Interactive")}
+    app.dues.record_payment(RecordPayment(party_id=firms["Caillou"], paid_on=date(2027, 2, 1), amount=Decimal(300)))
+    with app.store.write("People") as unit:
+        for firm, civility, first, last, email in _PEOPLE:
+            name = f"{first} {last}"
+            person = unit.add(
+                Party(
+                    kind=PartyKind.PERSON,
+                    name=name,
+                    sort_key=last,
+                    folded_name=name,
+                    civility=civility,
+                    first_name=first,
+                    last_name=last,
+                )
+            )
+            unit.add(Contact(organisation_id=firms[firm], person_id=person.id, email=email, function="Direction"))
+    prices = {"member_price": Decimal(45), "guest_price": Decimal(90), "capacity": capacity}
+    return app.events.create_event(draft("Atelier Facture électronique", date(2027, 6, 15), **prices))
+
+
+def encode_lines(*lines: str) -> bytes:
+    return "\r\n".join((*lines, "")).encode("utf-8-sig")
+
+
+def write_ticket_file(folder: Path, *lines: str, name: str = "helloasso-atelier.csv") -> Path:
+    (folder / name).write_bytes(encode_lines(*lines))
+    return folder / name
+
+
+def build_list_import(event_id: int, *lines: str, **more: Any) -> ImportParticipants:
+    """Build the command that imports these CSV lines, parsed without the sandbox to save time."""
+    table = read_table(encode_lines(*lines))
+    column_roles, is_recognised = detect_participant_columns(table)
+    return ImportParticipants(
+        event_id=event_id,
+        file=ParticipantFile(name="a.csv", table=table, held=column_roles, has_known_headers=is_recognised),
+        **more,
+    )
+
+
+def plan_list_import(app: Application, command: ImportParticipants) -> ParticipantImportPlan:
+    return plan_participant_import(app.tickets.preview_import(command).context, command.answers)
+
+
+def describe_steps(import_plan: ParticipantImportPlan) -> list[tuple[str, str, str]]:
+    """Return ``(name, matched by, action)`` for each import step, as the window shows it."""
+    return [
+        (
+            step.name,
+            step_labels.format_match_reason(step),
+            " ".join(step_labels.format_step_action(step, "EUR").split()),
+        )
+        for step in import_plan.steps
+    ]
+
+
+def registrations_by_name(app: Application, event_id: int) -> dict[str, RegistrationRow]:
+    return {row.name: row for row in app.events.registrations(event_id)}

@@ -1,0 +1,11 @@
+"""Provide shared test setup: undo."""
+
+from __future__ import annotations
+
+from secretariat.application import Application
+from secretariat.members.models import Category
+
+
+def add_category(app: Application, name: str) -> int:
+    with app.store.write("Category {name} added", name=name) as unit:
+        return unit.add(Category(name=name)).id

@@ -1,0 +1,51 @@
+"""Provide shared test setup: undo used."""
+
+from __future__ import annotations
+
+from datetime import UTC, date, datetime, time
+from decimal import Decimal
+from itertools import count
+from typing import Any
+
+from sqlalchemy import Column, inspect
+
+from secretariat.db.column_types import EnumType, Json
+from secretariat.db.model_base import Base, Record
+from secretariat.db.unit_of_work import WriteUnit
+
+DAY = date(2027, 6, 1)
+_PLAIN = {
+    datetime: datetime(2027, 6, 1, tzinfo=UTC),
+    date: DAY,
+    time: time(9),
+    Decimal: Decimal(1),
+    bytes: b"x",
+    bool: False,
+}
+_numbers = count(1)  # many a name or year is there once
+KINDS: dict[str, type[Record]] = {mapper.class_.__tablename__: mapper.class_ for mapper in Base.registry.mappers}
+
+
+def value(column: Column[Any]) -> Any:
+    if isinstance(column.type, EnumType):
+        return next(iter(column.type.enum_class))
+    if isinstance(column.type, Json):
+        return {}
+    kind = column.type.python_type
+    return next(_numbers) if kind is int else _PLAIN.get(kind, f"x{next(_numbers)}")
+
+
+def make(unit: WriteUnit, kind: type[Record], **given: int) -> int:
+    """Insert a row, filling required columns and creating required parents; return its id."""
+    values: dict[str, Any] = {}
+    for column in kind.__table__.columns:
+        key = inspect(kind).get_property_by_column(column).key
+        if column.name in given:
+            values[key] = given[column.name]
+        elif column.nullable or column.primary_key or column.default is not None or column.name == "version":
+            continue
+        elif column.foreign_keys:
+            values[key] = make(unit, KINDS[next(iter(column.foreign_keys)).column.table.name])
+        else:
+            values[key] = value(column)
+    return unit.add(kind(**values)).id

@@ -1,0 +1,16 @@
+"""Provide shared test setup: voting chronology."""
+
+from __future__ import annotations
+
+from datetime import datetime
+
+from secretariat.core.clock import FixedClock
+from tests.helpers.meetings import vote_all_for
+from tests.helpers.services.voting_sample import VotingSample
+
+
+def decide(board: VotingSample, clock: FixedClock, hour: datetime, resolution: int | None = None) -> None:
+    clock.instant = hour
+    board.app.voting.open_vote(resolution or board.resolution)
+    vote_all_for(board.app, resolution or board.resolution)
+    board.app.voting.proclaim(resolution or board.resolution)

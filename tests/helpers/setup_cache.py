@@ -1,0 +1,121 @@
+"""Run common test setups once and restore their database snapshots afterwards."""
+
+from __future__ import annotations
+
+import copy
+import os
+import sqlite3
+from collections.abc import Callable
+from contextlib import closing
+from functools import wraps
+from pathlib import Path
+from typing import Any, ParamSpec, TypeVar
+
+import pytest
+from sqlalchemy import Engine, inspect
+
+from secretariat.core.clock import FixedClock
+from secretariat.db import migrate
+from tests.helpers.reusable_database import NAME, get_reusable_database
+
+P = ParamSpec("P")
+R = TypeVar("R")
+RestoreSnapshot = Callable[[Engine], None]
+
+
+def cached_setup(prepare: Callable[P, R]) -> Callable[P, R]:
+    """Cache the result of ``prepare(app, …)`` per kind of database and set of arguments.
+
+    The cache is bypassed if the store was already written to. The return value is deep-copied, so it must not refer to
+    ``app``.
+    """
+    snapshots: dict[object, tuple[RestoreSnapshot, dict[str, Any], Any, R]] = {}
+
+    @wraps(prepare)
+    def run_or_restore(*arguments: P.args, **named: P.kwargs) -> R:
+        app: Any = arguments[0]
+        store, clock = app.store, app.store.clock
+        is_own_server = store.is_server and store.engine.url.database != NAME
+        if store.has_written or is_own_server or not isinstance(clock, FixedClock):
+            return prepare(*arguments, **named)
+        others = [argument for argument in arguments[1:] if argument is not clock]
+        key = (store.is_server, clock.instant, store.actor, store.workstation, repr(others), repr(named))
+        if key in snapshots:
+            restore, state, clock.instant, returned = snapshots[key]
+            restore(store.engine)
+            vars(store).update(copy.deepcopy(state))
+        else:
+            returned = prepare(*arguments, **named)
+            state = {name: value for name, value in vars(store).items() if isinstance(value, bool | int | set)}
+            snapshots[key] = (
+                snapshot_database(store.engine),
+                copy.deepcopy(state),
+                clock.instant,
+                copy.deepcopy(returned),
+            )
+        return copy.deepcopy(returned)
+
+    return run_or_restore
+
+
+def build_file_once(folders: pytest.TempPathFactory, name: str, make: Callable[[Path], None]) -> Path:
+    """Return a file that ``make`` writes once for all workers of a run and for nested runs."""
+    base_folder = folders.getbasetemp()
+    shared = os.environ.setdefault(
+        "SECRETARIAT_MADE", str(base_folder.parent if "PYTEST_XDIST_WORKER" in os.environ else base_folder)
+    )
+    folder = Path(shared, f"made-{name}")
+    folder.mkdir(exist_ok=True)
+    file, done_marker = folder / "demo.secretariat", folder / "whole"
+    with closing(sqlite3.connect(folder / "lock", timeout=600)) as lock:
+        lock.execute("BEGIN EXCLUSIVE")
+        if not done_marker.exists():
+            file.unlink(missing_ok=True)
+            make(file)
+            done_marker.touch()
+    return file
+
+
+def cache_migrated_schema() -> None:
+    """Patch migration so that only the first new file is migrated and later ones are copied from it."""
+    real_migrate, real_scripts = migrate.migrate, migrate.get_migrations_folder
+    snapshots: list[RestoreSnapshot] = []
+
+    def migrate_or_restore(engine: Engine, before: Callable[[], None] | None = None, *, name: str = "") -> None:
+        is_new = engine.dialect.name == "sqlite" and not inspect(engine).get_table_names()
+        if (
+            not is_new or migrate.get_migrations_folder is not real_scripts
+        ):  # tests of migrations have scripts of their own
+            real_migrate(engine, before, name=name)
+        elif snapshots:
+            snapshots[0](engine)
+        else:
+            real_migrate(engine, before, name=name)
+            snapshots.append(snapshot_database(engine))
+
+    migrate.migrate = migrate_or_restore
+
+
+def snapshot_database(engine: Engine) -> RestoreSnapshot:
+    """Take a snapshot of a database and return a function that restores it into another."""
+    if engine.dialect.name == "sqlite":
+        memory = sqlite3.connect(":memory:", check_same_thread=False)
+        _copy_file(_get_driver_connection(engine), memory)
+        return lambda other: _copy_file(memory, _get_driver_connection(other))
+    database = get_reusable_database(str(engine.url.query["host"]))
+    contents = database.take_snapshot()
+    return lambda _other: database.restore(contents)
+
+
+def _get_driver_connection(engine: Engine) -> sqlite3.Connection:
+    connection = engine.raw_connection()
+    try:
+        driver = connection.driver_connection
+        assert isinstance(driver, sqlite3.Connection)
+        return driver
+    finally:
+        connection.close()  # back to the pool, still open
+
+
+def _copy_file(source: sqlite3.Connection, target: sqlite3.Connection) -> None:
+    source.backup(target)

@@ -1,0 +1,354 @@
+"""Drive a whole assembly by keyboard and mouse, from the statutes to the sealed minutes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from datetime import date, datetime
+from pathlib import Path
+from typing import Any
+from zoneinfo import ZoneInfo
+
+import pypdfium2
+import pytest
+from PySide6.QtCore import QPoint
+from PySide6.QtWidgets import QApplication, QCheckBox, QComboBox, QMenu, QScrollArea, QWidget
+from pytestqt.qtbot import QtBot
+
+from secretariat import bootstrap
+from secretariat.application import Application
+from secretariat.association.commands import CreateAssociation, SaveSignatory
+from secretariat.core.clock import FixedClock
+from secretariat.core.i18n import _
+from secretariat.core.settings import Settings
+from secretariat.db.store import Store
+from secretariat.meetings.rules import MeetingState, MinutesState
+from secretariat.members.commands import NewContact, NewMemberData, SaveCategory
+from secretariat.members.rules import Channel, ContactRoleKind, PartyKind
+from secretariat.overview.routes import LiveMeetingRoute, MeetingRoute, MeetingStep
+from secretariat.ui.app import make_window
+from secretariat.ui.live_meeting.page import LiveMeetingPage
+from secretariat.ui.mailing import composer_sending
+from secretariat.ui.mailing.composer import MailComposerPage
+from secretariat.ui.main_window import POLL_INTERVAL_MS, MainWindow
+from secretariat.ui.meetings.candidates_dialog import CandidatesDialog
+from secretariat.ui.meetings.minutes_signing_dialogs import ApproveDialog, SignDialog
+from secretariat.ui.meetings.page import MeetingsPage
+from secretariat.ui.statutes.sentence_editor import BlankField
+from secretariat.ui.widgets.form import FormWidget
+from secretariat.ui.widgets.record_editor import RecordEditor
+from tests.helpers.minute_book import sealed_pdf
+from tests.helpers.real_statutes import parse_answers
+from tests.helpers.ui.signing_steps import dialog, header_of, panel_of, visible_text
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.statutes_interview import open_statutes
+from tests.helpers.ui.voting_steps import count_keys
+
+PARIS = ZoneInfo("Europe/Paris")
+_FOOT, _HEAD = 56, 785  # in points; headers and footers lie outside and could split a sentence
+
+
+def read_pdf_body(pdf: bytes) -> str:
+    """Return a PDF's text without headers and footers, with whitespace collapsed."""
+    document = pypdfium2.PdfDocument(pdf)
+    text = " ".join(page.get_textpage().get_text_bounded(bottom=_FOOT, top=_HEAD) for page in document)
+    document.close()
+    return " ".join(text.split())
+
+
+def find_missing_facts(text: str, *facts: str) -> list[str]:
+    """Return the ``facts`` that do not appear in ``text`` in the given order."""
+    missing, index = [], 0
+    for fact in facts:
+        if fact in text[index:]:
+            index = text.index(fact, index) + len(fact)
+        else:
+            missing.append(fact)
+    return missing
+
+
+class AssemblyDriver:
+    """Drive the main window. Members are designated by number, from 1; confirmations are answered yes."""
+
+    def __init__(self, window: MainWindow, clock: FixedClock, hands: SimulatedUser) -> None:
+        self.window, self.clock, self.hands = window, clock, hands
+        self.app: Application = window.context.opened
+        self.meeting = 0
+        window.context.ask = lambda *_args, **_more: True
+        window.settings.ui["sender"] = "drafts"
+
+    @property
+    def page(self) -> MeetingsPage:
+        page = self.window.current_page()
+        assert isinstance(page, MeetingsPage)
+        return page
+
+    @property
+    def sitting(self) -> LiveMeetingPage:
+        page = self.window.current_page()
+        assert isinstance(page, LiveMeetingPage)
+        return page
+
+    def advance_to(self, hour: int, minute: int, day: date | None = None) -> None:
+        """Set the clock to a time on ``day``, by default the current date."""
+        on = day or self.clock.now().astimezone(PARIS).date()
+        self.clock.instant = datetime(on.year, on.month, on.day, hour, minute, tzinfo=PARIS)
+        if day is not None:
+            self.hands.wait(POLL_INTERVAL_MS)  # let the window notice the new date
+
+    # Input
+
+    def click(self, widget: QWidget) -> None:
+        """Scroll a widget into view and click it."""
+        ancestor = widget.parentWidget()
+        while ancestor is not None:
+            if isinstance(ancestor, QScrollArea):
+                ancestor.ensureWidgetVisible(widget)
+            ancestor = ancestor.parentWidget()
+        assert widget.isEnabled()
+        self.hands.click(widget)
+
+    def enter_value(self, control: QWidget, value: Any) -> None:
+        """Enter ``value`` by keyboard in a text field, combo box or check box."""
+        assert control.isVisible()
+        control.setFocus()
+        if isinstance(control, QComboBox):
+            lines = [" ".join(control.itemText(index).split()) for index in range(control.count())]
+            if (index := lines.index(" ".join(value.split()))) != control.currentIndex():
+                self.hands.press("Space")
+                control.view().setCurrentIndex(control.model().index(index, 0))
+                self.hands.press("Return")
+                assert control.currentIndex() == index
+        elif isinstance(control, QCheckBox):
+            self.hands.press(*["Space"] * (control.isChecked() != value))
+        else:
+            self.hands.press("Ctrl+A")
+            self.hands.type(value)
+
+    def fill(self, form: FormWidget, **values: Any) -> None:
+        for key, value in values.items():
+            self.enter_value(form.fields[key].control, value)
+
+    def record(self, editor: RecordEditor, **values: Any) -> None:
+        self.fill(editor.form, **values)
+        self.click(editor.record)
+        assert not editor.isVisible(), visible_text(editor)
+
+    def pick(self, text: str) -> None:
+        """Click an item of the open menu."""
+        menu = QApplication.activePopupWidget()
+        assert isinstance(menu, QMenu)
+        lines = {" ".join(action.text().split()): action for action in menu.actions()}
+        self.hands.click(menu, menu.actionGeometry(lines[text]).center())
+
+    # Before the meeting
+
+    def admit(self, *members: str) -> None:
+        """Add members: « Madame Léa Roux » for a person, « Madame Léa Roux, Cobalt » for an organisation.
+
+        The first person becomes the signatory.
+        """
+        category, new_members = self.app.members.save_category(SaveCategory(name="Adhérents")), []
+        for rank, member in enumerate(members, 1):
+            person, _comma, name = member.partition(", ")
+            civility, first_name, last_name = person.split(" ", 2)
+            name_fields: dict[str, Any] = {"civility": civility, "first_name": first_name, "last_name": last_name}
+            contact = NewContact(**name_fields, roles=(ContactRoleKind.REPRESENTATIVE, ContactRoleKind.CONVOCATIONS))
+            party_fields = {"name": name, "contacts": (contact,)} if name else name_fields | {"kind": PartyKind.PERSON}
+            new_members.append(
+                NewMemberData(
+                    category_id=category,
+                    channel=Channel.EMAIL,
+                    email=f"membre{rank}@example.org",
+                    joined_on=date(2026, 3, 1),
+                    **party_fields,
+                )
+            )
+        self.app.members.add_members_in_bulk(new_members)
+        first = members[0].partition(", ")[0].removeprefix("Madame ")
+        self.app.association.save_signatory(SaveSignatory(name=first, title="La présidente"))
+        self.hands.wait()
+
+    def enter_statutes(self, text: str) -> None:
+        """Answer the interview from a ``real_statutes`` text, pressing Alt+N where it is silent."""
+        interview, by_question = (
+            open_statutes(self.window),
+            {command.question: command for command in parse_answers(text)},
+        )
+        self.hands.wait()
+        self.enter_value(interview.since, "01/03/2026")
+        self.hands.press("Return")
+        while (card := interview.card) is not None:
+            answer = by_question.pop(card.question.key)
+            self.hands.wait(1000)  # time to read the question
+            for key, filled in answer.lines.items():
+                line = card.question.line(key)
+                if key not in card.sentences:
+                    self.click(card.more)
+                    self.pick(" ".join(_(line.add_label).split()))
+                for name, value in filled.items():
+                    if (field := card.sentences[key].blanks[name]).isVisible():
+                        self.enter_value(
+                            field, line.blanks[name].format_value(value) if isinstance(field, BlankField) else value[0]
+                        )
+                self.enter_value(card.articles[key], answer.articles[key])
+            self.hands.press("Return" if card.question.main.key in answer.lines else "Alt+N")
+        self.click(interview.close_button)
+        assert QApplication.activeModalWidget() is None
+
+    def make_meeting(self, *, is_usual: bool, **values: str) -> None:
+        """Create a meeting with Ctrl+N in the meetings tab."""
+        self.window.show_tab("meetings")
+        self.hands.wait()
+        self.hands.press("Ctrl+N")
+        form: Any = self.page.editor.form
+        self.enter_value(form.typical_agenda_checkbox, is_usual)
+        self.record(self.page.editor, **values)
+        self.use_displayed_meeting()
+
+    def use_displayed_meeting(self) -> None:
+        """Make the displayed meeting the one that the driver works on."""
+        assert self.page.view.detail is not None
+        self.meeting = self.page.view.detail.id
+
+    def add_item(self, title: str, **values: str) -> None:
+        link = self.page.view.agenda.heading.link
+        assert link is not None
+        self.click(link)
+        self.record(self.page.item_editor, title=title, **values)
+
+    def pick_from_item_menu(self, position: int, text: str) -> None:
+        """Choose ``text`` in the menu of an agenda item."""
+        items = self.page.view.agenda.items
+        line = items.visualRect(items.model().index(position - 1, 0))
+        self.hands.click(items.viewport(), QPoint(line.right() - 20, line.center().y()))
+        self.pick(text)
+
+    def enter_candidates(self, *names: str, **values: Any) -> None:
+        """Fill in and save the open candidates dialog."""
+        candidates_dialog = dialog(CandidatesDialog)
+        self.fill(candidates_dialog.form, **values)
+        self.click(candidates_dialog.person)
+        for name in names:
+            self.hands.type(name)
+            self.hands.press("Return")
+        self.click(candidates_dialog.record)
+
+    def convene(self) -> str:
+        """Draft the convocation e-mails, mark them as sent and return the text of the first member's PDFs."""
+        self.click(self.page.view.main)
+        composer = self.window.current_page()
+        assert isinstance(composer, MailComposerPage)
+        self.click(composer.foot.send)
+        self.click(self.page.view.main)
+        self.click(self.page.register.sent)
+        assert self.app.meetings.detail(self.meeting).state is MeetingState.CONVENED
+        outbox = self.app.outbox
+        sent = outbox.message_content(outbox.messages(max(mailing.id for mailing in outbox.mailings()))[0].id)
+        return " ".join(read_pdf_body(file.content) for file in sent.files if file.content.startswith(b"%PDF"))
+
+    def go(self, step: MeetingStep) -> None:
+        self.window.go_to(MeetingRoute(self.meeting, step))
+        self.hands.wait()
+
+    def enter_proxies(self, holders: dict[int, int]) -> None:
+        """Enter proxies given as ``{giver number: holder number}``."""
+        self.go(MeetingStep.PROXIES)
+        for pair in holders.items():
+            self.click(self.page.proxies.giver.field)
+            for member in pair:
+                self._enter_member_number(member)
+            self.hands.press("Return")
+        assert len(self.app.proxies.detail(self.meeting).rows) == len(holders)
+
+    # During the meeting
+
+    def _enter_member_number(self, member: int) -> None:
+        self.hands.type(f"{member:04}")
+        self.hands.press("Return")
+
+    def go_to_sitting(self) -> None:
+        self.window.go_to(LiveMeetingRoute(self.meeting))
+        self.hands.wait()
+
+    def arrive(self, members: Sequence[int]) -> None:
+        """Check members in with F2 and their numbers."""
+        self.hands.press("F2")
+        for member in members:
+            self._enter_member_number(member)
+        if self.sitting.live is not None and self.sitting.live.is_open:
+            self.hands.press("Esc")
+
+    def leave(self, member: int) -> None:
+        """Check a member out with F3, without a proxy."""
+        self.hands.press("F3")
+        self._enter_member_number(member)
+        self.hands.press("Return", "Esc")
+
+    def open_sitting(self, chair: str, secretary: str, tellers: str = "") -> None:
+        """Enter the officers, then open the meeting or record the lack of a quorum."""
+        self.enter_value(self.sitting.opening.chair.field, chair)
+        for name in (secretary, tellers):
+            self.hands.press("Return")
+            self.hands.type(name)
+        self.hands.press("Return")
+        self.hands.wait(1000)
+        self.hands.press("Return")
+        self.hands.wait(1000)
+
+    def vote(self, keys: str) -> None:
+        """Enter the counts in ``count_keys`` notation and proclaim the result."""
+        count_keys(self.hands, keys)
+        self.hands.press("Return")
+        self.hands.wait(1000)
+
+    # The minutes
+
+    def sign(self, lacks: str = "") -> None:
+        """Sign the minutes, checking that the dialog reports exactly ``lacks`` as missing."""
+        self.click(header_of(self.page).sign)
+        sign_dialog = dialog(SignDialog)
+        assert visible_text(sign_dialog).partition("Il manque ")[2] == lacks, visible_text(sign_dialog)
+        assert sign_dialog.submit_button.text() == ("Signer quand même" if lacks else "Signer")
+        self.click(sign_dialog.submit_button)
+        assert self.app.meetings.detail(self.meeting).minutes_state is MinutesState.SIGNED
+
+    def note_approval(self) -> None:
+        """Record the approval of the minutes with the default meeting and date."""
+        self.go(MeetingStep.MINUTES)
+        self.click(panel_of(self.page).buttons["approve"])
+        self.click(dialog(ApproveDialog).submit_button)
+
+    def seal(self) -> str:
+        """Seal the approved minutes, verify the minute book and return the archived PDF's text."""
+        self.go(MeetingStep.MINUTES)
+        self.click(header_of(self.page).seal)
+        assert self.app.meetings.detail(self.meeting).minutes_state is MinutesState.SEALED
+        assert self.app.minute_book.verify() is None
+        return read_pdf_body(sealed_pdf(self.app, self.meeting))
+
+
+def open_assembly_driver(
+    association: CreateAssociation, home: Path, qtbot: QtBot, hands: SimulatedUser
+) -> Iterator[AssemblyDriver]:
+    """Yield a driver on a new, empty association, on 1 March 2027."""
+    clock, file = FixedClock(datetime(2027, 3, 1, 10, 0, tzinfo=PARIS)), home / "lived.secretariat"
+    app = Application(Store.create(file, clock=clock, actor="Camille Morel", workstation="other"))
+    app.association.create_association(association)
+    app.store.close()
+    window = make_window(
+        Settings(actor="Camille Morel", theme="light"),
+        open_association=lambda target, settings, **more: bootstrap.open_association(
+            target, settings, **{**more, "clock": clock}
+        ),
+        new_association=bootstrap.new_association,
+    )
+    window.resize(1366, 768)
+    window.show()
+    window.open_target(str(file))
+    hands.wait()
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(composer_sending, "ask_folder", lambda *_args: home)
+        yield AssemblyDriver(window, clock, hands)
+    window.close()
+    qtbot.waitUntil(lambda: not window.isVisible())
+    window.deleteLater()

@@ -1,0 +1,534 @@
+"""Provide shared test setup: every form."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import replace
+from datetime import date, time
+from decimal import Decimal
+from typing import Any
+
+from PySide6.QtWidgets import (
+    QComboBox,
+    QLineEdit,
+    QPlainTextEdit,
+    QPushButton,
+    QWidget,
+)
+
+import secretariat.ui
+import secretariat.ui.bank.split_editor
+import secretariat.ui.events.registration_forms
+import secretariat.ui.meetings.minutes_signing_dialogs
+import secretariat.ui.members.contact_lifecycle_dialogs
+from secretariat.association.rules import MeetingKind
+from secretariat.mailing.rules import MessageState
+from secretariat.meetings.live_meeting.commands import OpenLiveMeeting
+from secretariat.meetings.models import Meeting
+from secretariat.meetings.rules import MeetingState, MinutesState
+from secretariat.meetings.voting.commands import SaveResolution
+from secretariat.meetings.voting.rules import enums as question_enums
+from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
+from secretariat.members.rules import Channel, State
+from secretariat.overview.routes import (
+    AccountingRoute,
+    DataRequestsRoute,
+    DuesRoute,
+    FailedDeliveriesRoute,
+    HeadcountsRoute,
+    LateDuesRoute,
+    LiveMeetingRoute,
+    NewCampaignRoute,
+    NewsletterRoute,
+    PersonalDataRoute,
+    RelatedVotersRoute,
+)
+from secretariat.overview.rows import MemberRow
+from secretariat.ui.accounting.forms import open_unlock_dialog
+from secretariat.ui.charters.forms import build_approach_form, build_signature_form, open_charter_dialog
+from secretariat.ui.committees.editors import CommitteeEditor, MandateEditor
+from secretariat.ui.committees.person_field import CommitteePersonField
+from secretariat.ui.committees.volunteer_hours_page import HoursEditor
+from secretariat.ui.committees.volunteer_hours_tools import RateEditor
+from secretariat.ui.dues.call_dues_dialog import CallDuesDialog
+from secretariat.ui.dues.headcounts_entry import HeadcountEntryForm
+from secretariat.ui.dues.invoice_actions import build_invoice_form
+from secretariat.ui.dues.member_search_field import PayerEdit
+from secretariat.ui.dues.page import DuesPage
+from secretariat.ui.dues.payment_panel import PaymentPanel
+from secretariat.ui.dues.scale_editor import ScaleView
+from secretariat.ui.dues.side_form import build_adjust_due_form, build_debtor_note_form, build_instalments_form
+from secretariat.ui.events.editor import EventForm
+from secretariat.ui.events.half_days_dialog import open_half_day_form
+from secretariat.ui.events.registration_forms import open_ticket_payment_form, open_ticket_types_form
+from secretariat.ui.grants.answer_forms import open_grant_answers_form
+from secretariat.ui.grants.expense_form import open_expense_form
+from secretariat.ui.grants.forms import open_grant_form, open_grant_step_form
+from secretariat.ui.live_meeting.new_resolution_editor import NewResolutionEditor
+from secretariat.ui.live_meeting.page import LiveMeetingPage
+from secretariat.ui.mailing.failed_deliveries import FailedDeliveryRow
+from secretariat.ui.mailing.page import MailPage
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.meetings.candidates_dialog import CandidatesDialog
+from secretariat.ui.meetings.decision_editors import DecisionEditor
+from secretariat.ui.meetings.editors import AgendaItemEditor, DocumentEditor, MeetingForm
+from secretariat.ui.meetings.minutes_fact_form import FactDialog
+from secretariat.ui.meetings.minutes_workflow import MinutesWorkflow
+from secretariat.ui.meetings.related_voters_dialog import RelatedVotersDialog
+from secretariat.ui.meetings.resolution_editor import ResolutionEditor
+from secretariat.ui.meetings.second_meeting_dialog import SecondCallDialog
+from secretariat.ui.meetings.voting_method_form import QuestionEditor
+from secretariat.ui.members import membership_dialogs
+from secretariat.ui.members.admission_dialog import AdmissionDialog
+from secretariat.ui.members.bulk_edit_dialog import BulkEditDialog
+from secretariat.ui.members.consents import open_consent_dialog
+from secretariat.ui.members.contact_dialog import open_contact_dialog
+from secretariat.ui.members.contact_lifecycle_dialogs import open_death_dialog, open_employer_change_dialog
+from secretariat.ui.members.editor_form import MemberForm
+from secretariat.ui.members.form_widgets import MemberField
+from secretariat.ui.members.membership_dialogs import open_headcount_dialog
+from secretariat.ui.members.saved_list_dialog import open_saved_list_dialog
+from secretariat.ui.newsletter.tenders_block import TenderForm
+from secretariat.ui.notes.edit_dialogs import open_note_dialog, open_task_dialog
+from secretariat.ui.notes.task_list import open_task_editor
+from secretariat.ui.objectives.forms import edit_action, edit_objective
+from secretariat.ui.press.forms import build_coverage_form, build_press_contact_form, open_release_dialog
+from secretariat.ui.privacy.dialog import open_privacy
+from secretariat.ui.privacy.request_form import open_data_request_dialog
+from secretariat.ui.settings.dialog import open_settings
+from secretariat.ui.settings.record_cards import RecordEditCard
+from secretariat.ui.settings.section_base import FormSection
+from secretariat.ui.settings.statutes import StatuteRuleCard
+from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.form import FormWidget, set_control_value
+from secretariat.ui.widgets.value_fields import CountEdit, MoneyEdit
+from tests.helpers.ui import project_forms as projects
+from tests.helpers.ui import registration_forms
+from tests.helpers.ui.forms import (
+    FormBuilder,
+    WindowAction,
+    call_on_committees_view,
+    call_on_last_agenda_item,
+    get_meetings_page,
+    get_members_page,
+    open_charters_page,
+    open_press_page,
+)
+from tests.helpers.ui.grants import grants
+from tests.helpers.ui.mail_page import SENDER, write_to
+from tests.helpers.ui.rare_forms import RARE
+from tests.helpers.ui.signing_steps import header_of
+from tests.helpers.ui.trainings import open_first_half_day
+from tests.helpers.ui.windows import settle
+
+
+def the_limits(window: MainWindow) -> None:
+    window.go_to(RelatedVotersRoute())
+    settle(window)
+    next(widget for widget in window.findChildren(RelatedVotersDialog) if widget.isVisible()).edit_limits()
+
+
+def company(window: MainWindow) -> MemberRow:
+    page = get_members_page(window)
+    row = next(row for row in page.view.shown_rows() if row.kind == "organisation" and row.state == "active")
+    assert page.view.select_id(row.id)
+    return row  # type: ignore[no-any-return]
+
+
+def in_settings(section: str, button: str) -> WindowAction:
+    def opener(window: MainWindow) -> None:
+        dialog = open_settings(window, window.context, section)
+        settle(window)
+        add = next(
+            widget for widget in dialog.findChildren(QPushButton) if widget.isVisible() and widget.text() == button
+        )
+        add.click()
+
+    return opener
+
+
+def in_decisions(window: MainWindow) -> None:
+    page = get_meetings_page(window)
+    page.go_to_step("decisions")
+    settle(window)
+    page.decisions.new_decision()
+
+
+def in_scales(window: MainWindow) -> None:
+    page = window.current_page()
+    assert isinstance(page, DuesPage)
+    page.tabs.choose("scale")
+    settle(window)
+    page.scale.new_record()
+
+
+def in_headcounts(window: MainWindow) -> None:
+    window.go_to(HeadcountsRoute())
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, DuesPage)
+    entry, rows = page.headcounts.entry, page.headcounts.list.model.rows
+    if not entry.member.text():  # one for whom what is typed here is no surprise
+        entry.begin_entry(next(replace(row, declared=None) for row in rows if 12 < row.known < 60))
+
+
+def in_campaign(step: Callable[[Any], object]) -> WindowAction:
+    def opener(window: MainWindow) -> None:
+        window.go_to(DuesRoute())
+        settle(window)
+        step(window.current_page())
+
+    return opener
+
+
+def instalments(window: MainWindow) -> None:
+    window.go_to(LateDuesRoute())
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, DuesPage)
+    menu = page.debts.build_row_menu(page.debts.list.table.current_row())
+    next(action for action in menu.actions() if action.text() == "Échéancier…").trigger()
+
+
+def a_note(window: MainWindow) -> None:
+    page = get_members_page(window)
+    note = page.app.notes.notes_of(next(task.party_id for task in page.app.notes.tasks() if task.party_id))[0]
+    form = open_note_dialog(page, page.app.members.member(note.party_id), note).form
+    if not form.build_draft():  # left as it is, it records nothing
+        set_control_value(form.fields["text"].control, f"{note.text}.")
+
+
+def an_exchange(window: MainWindow) -> None:
+    window.go_to(LateDuesRoute())
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, DuesPage)
+    page.debts.inspector.note_requested.emit()
+
+
+def an_invoice(window: MainWindow) -> None:
+    window.go_to(DuesRoute())
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, DuesPage)
+    menu = page.campaign.build_row_menu((page.campaign.list.table.current_row(),))
+    next(action for action in menu.actions() if action.text() == "Émettre la facture…").trigger()
+
+
+def unlocking(window: MainWindow) -> None:
+    accounting = window.context.opened.accounting
+    if accounting.locked_until() != (year := accounting.accounts().years[1]).last_on:
+        accounting.lock(year.last_on)
+    window.go_to(AccountingRoute())
+    page = window.current_page()
+    assert isinstance(page, DuesPage)
+    page.accountant.show_period(year)
+    settle(window)
+    page.accountant.build_more_menu().actions()[0].trigger()
+
+
+def admission(window: MainWindow) -> None:
+    page = get_members_page(window)
+    dialog = AdmissionDialog(page, [row for row in page.view.shown_rows() if row.state == "candidate"]).begin()
+    settle(window)
+    if not dialog.form.value("admitted_by"):
+        fill(dialog.form.fields["admitted_by"].control, date.today(), 0)
+    dialog.refresh_preview()
+
+
+def of_many(window: MainWindow) -> None:
+    page = get_members_page(window)
+    dialog = BulkEditDialog(page, page.view.shown_rows()[:4], "add_domains").begin()
+    dialog.form.set_values({"add_domains": ("Apiculture",), "state": State.SUSPENDED})
+    dialog.refresh_preview()
+
+
+def a_change_of_firm(window: MainWindow) -> None:
+    page = get_members_page(window)
+    left, joined = [row for row in page.view.shown_rows() if row.kind == "organisation" and row.representative][:2]
+    open_employer_change_dialog(page, page.app.members.member(left.id).contacts[0].id, {"organisation_id": joined.id})
+
+
+def a_death(window: MainWindow) -> None:
+    page = get_members_page(window)
+    firm = next(row for row in page.view.shown_rows() if row.kind == "organisation" and row.representative)
+    open_death_dialog(page, page.app.members.member(firm.id).contacts[0].id)
+
+
+def a_list(window: MainWindow) -> None:
+    get_members_page(window).toolbar.chips.choose("late")
+    open_saved_list_dialog(get_members_page(window))
+
+
+def an_election(window: MainWindow) -> None:
+    call_on_last_agenda_item(window, lambda page, item: page.outbox_actions.edit_election(item))
+
+
+def minutes(reference: str, step: Callable[[MinutesWorkflow], Any]) -> WindowAction:
+    """Build an action that opens a meeting's minutes and calls ``step`` on their workflow."""
+
+    def opener(window: MainWindow) -> None:
+        page = get_meetings_page(window)
+        page.show_record(next(row.id for row in page.app.meetings.meetings() if row.reference.endswith(reference)))
+        settle(window)
+        page.go_to_step("minutes")
+        settle(window)
+        step(header_of(page).workflow)
+
+    return opener
+
+
+def a_fact(window: MainWindow) -> None:
+    page = get_meetings_page(window)
+    page.show_record(next(row.id for row in page.app.meetings.meetings() if row.reference.endswith("CA-04")))
+    settle(window)
+    page.go_to_step("minutes")
+    settle(window)
+    page.minutes.missing.additions.suggestions[-1].take()
+
+
+def a_second_call(window: MainWindow) -> None:
+    page = get_meetings_page(window)
+    with page.app.store.write("No quorum") as unit:
+        coming = unit.session.query(Meeting).filter_by(kind=MeetingKind.ORDINARY)
+        meeting = coming.filter(Meeting.state != MeetingState.CLOSED).one()
+        meeting.state = MeetingState.QUORUM_FAILED
+        meeting_id = meeting.id
+    page.load()
+    settle(window)
+    page.show_record(meeting_id)
+    settle(window)
+    page.outbox_actions.call_second_meeting()
+
+
+def a_refused_address(window: MainWindow) -> None:
+    page = window.current_page()
+    assert isinstance(page, MailPage)
+    app = page.context.opened
+    if not app.outbox.mailings():
+        write_to(app, Channel.EMAIL)
+        due = app.outbox.claim_next_email(SENDER)
+        assert due is not None
+        app.outbox.record_outcome(due.number, MessageState.REFUSED, "550 5.1.1 User unknown")
+        app.outbox.finish_delivery_run()
+        settle(window)
+    window.go_to(FailedDeliveriesRoute())
+    settle(window)
+    line = page.panel.failed_deliveries.findChildren(FailedDeliveryRow)[0]
+    if line.form is None:
+        line.fix_button.click()
+        settle(window)
+    assert line.form is not None
+    if line.form.value("email") == line.message.address:
+        set_control_value(line.form.fields["email"].control, "contact@nouveau.example")
+
+
+def a_tender(window: MainWindow) -> None:
+    window.go_to(NewsletterRoute())
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, MailPage)
+    tenders = page.newsletter.parts.tenders
+    tenders.start_new_tender("Audit")
+    assert tenders.form is not None
+    set_control_value(tenders.form.form.fields["domains"].control, ("Audit",))
+
+
+def in_identity(window: MainWindow) -> None:
+    form: FormWidget = open_settings(window, window.context, "association").section("association").form  # type: ignore[attr-defined]
+    settle(window)
+    form.focus("tagline")
+    fill(form.fields["tagline"].control, date.today(), 0)
+
+
+def a_sitting(window: MainWindow) -> LiveMeetingPage:
+    app = window.context.app
+    assert app is not None
+    meeting = next(row for row in app.meetings.meetings() if row.kind == "bureau")
+    if app.live_meeting.detail(meeting.id).opened_at is None:
+        app.live_meeting.open_meeting(OpenLiveMeeting(meeting_id=meeting.id))
+    window.go_to(LiveMeetingRoute(meeting.id))
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, LiveMeetingPage)
+    return page
+
+
+def the_versions(window: MainWindow) -> None:
+    page = a_sitting(window)
+    if not any(point.resolution for point in page.points):
+        page.app.voting.save_resolution(SaveResolution(meeting_id=page.meeting_id, title="Horaires"))
+        settle(window)
+    point = next(point for point in page.points if point.resolution)
+    assert point.resolution is not None
+    page.method_actions.edit_proposals(
+        point.resolution, VoteQuestion(way=question_enums.VotingMethod.VERSIONS, proposals=("Ici", "Là"))
+    )
+
+
+def in_personal_data(step: Callable[[Any], object], make_route: Callable[[MainWindow], Any]) -> WindowAction:
+    def opener(window: MainWindow) -> None:
+        dialog = open_privacy(window, window.context, make_route(window))
+        settle(window)
+        step(dialog.stack.currentWidget())
+
+    return opener
+
+
+# By tab: what builds each form, and how to open it.
+OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
+    "members": [
+        (MemberForm, lambda window: window.new_record()),
+        (
+            open_contact_dialog,
+            lambda window: open_contact_dialog(get_members_page(window), company(window).id, "", None),
+        ),
+        (
+            open_headcount_dialog,
+            lambda window: membership_dialogs.open_headcount_dialog(get_members_page(window), company(window)),
+        ),
+        (AdmissionDialog, admission),
+        (BulkEditDialog._build_form, of_many),
+    ],
+    "members, notes": [
+        (open_task_dialog, lambda window: open_task_editor(get_members_page(window), party=(company(window).id, ""))),
+        (open_note_dialog, a_note),
+    ],
+    "members, lives": [
+        (secretariat.ui.members.contact_lifecycle_dialogs._show_employer_change_dialog, a_change_of_firm),
+        (open_saved_list_dialog, a_list),
+    ],
+    "members, death": [(secretariat.ui.members.contact_lifecycle_dialogs._show_death_dialog, a_death)],
+    "dues": [
+        (PaymentPanel._build_form, lambda window: window.current_page().debts.enter_payment()),
+    ],
+    "dues, campaign": [
+        (PaymentPanel._build_form, in_campaign(lambda page: page.new_record())),
+        (build_adjust_due_form, in_campaign(lambda page: page.edit_record())),
+    ],
+    "dues, subsidies": [
+        (open_grant_form, lambda window: grants(window).new_record()),
+        (open_grant_step_form, lambda window: grants(window, 5).open_sent_date_form()),
+        (open_expense_form, lambda window: grants(window, 5).edit_expense(None)),
+        (open_grant_answers_form, lambda window: grants(window, 5).dossier_card.entries.lines()[0].click()),
+    ],
+    "dues, instalments": [(build_instalments_form, instalments)],
+    "dues, exchange": [(build_debtor_note_form, an_exchange)],
+    "dues, invoice": [(build_invoice_form, an_invoice)],
+    "dues, call": [(CallDuesDialog, lambda window: window.go_to(NewCampaignRoute()))],
+    "dues, headcounts": [(HeadcountEntryForm, in_headcounts)],
+    "dues, scale": [(ScaleView, in_scales)],
+    "dues, unlocking": [(open_unlock_dialog, unlocking)],
+    "events": [(EventForm, lambda window: window.new_record())],
+    "events, half-day": [(open_half_day_form, open_first_half_day)],
+    "events, places": [
+        (secretariat.ui.events.registration_forms._RegistrationForm, registration_forms.open_registration_correction),
+        (open_ticket_payment_form, registration_forms.open_ticket_payment),
+        (open_ticket_types_form, registration_forms.open_ticket_options),
+    ],
+    "meetings": [
+        (MeetingForm, lambda window: window.new_record()),
+        (
+            AgendaItemEditor,
+            lambda window: call_on_last_agenda_item(window, lambda page, _item: page.editing.edit_item(None)),
+        ),
+        (
+            DocumentEditor,
+            lambda window: call_on_last_agenda_item(window, lambda page, _item: page.editing.edit_document(None)),
+        ),
+        (
+            ResolutionEditor,
+            lambda window: call_on_last_agenda_item(
+                window, lambda page, item: page.outbox_actions.edit_resolution(item)
+            ),
+        ),
+        (DecisionEditor, in_decisions),
+        (CommitteeEditor, lambda window: call_on_committees_view(window, lambda view: view._open_committee(None))),
+        (MandateEditor, lambda window: call_on_committees_view(window, lambda view: view.new_mandate())),
+        (HoursEditor, lambda window: call_on_committees_view(window, lambda view: view._open_hours(None))),
+    ],
+    "meetings, rate": [(RateEditor, lambda window: call_on_committees_view(window, lambda view: view._open_rate()))],
+    "meetings, ties": [(RelatedVotersDialog.edit_limits, the_limits)],
+    "projects": list(projects.FORMS.items()),
+    "objectives": [
+        (edit_objective, projects.open_new_objective),
+        (edit_action, lambda window: window.new_record()),
+    ],
+    "meetings, election": [(CandidatesDialog, an_election)],
+    "meetings, minutes": [
+        (
+            secretariat.ui.meetings.minutes_signing_dialogs._StepDialog,
+            minutes("CA-04", lambda course: course.advance_to(MinutesState.SIGNED)),
+        ),
+        (
+            secretariat.ui.meetings.minutes_signing_dialogs._StepDialog,
+            minutes("CA-04", lambda course: course.advance_to(MinutesState.APPROVED)),
+        ),
+        (
+            secretariat.ui.meetings.minutes_signing_dialogs._StepDialog,
+            minutes("CA-02", lambda course: course.add_erratum()),
+        ),
+    ],
+    "meetings, fact": [(FactDialog, a_fact)],
+    "meetings, second": [(SecondCallDialog, a_second_call)],
+    "meetings, sitting": [(NewResolutionEditor, lambda window: a_sitting(window).meeting_actions.begin_resolution())],
+    "meetings, versions": [(QuestionEditor, the_versions)],
+    "home, personal data": [
+        (
+            open_data_request_dialog,
+            in_personal_data(lambda part: part.new_request(), lambda _window: DataRequestsRoute()),
+        ),
+        (
+            open_consent_dialog,
+            in_personal_data(
+                lambda part: part.note_consent("image", False),
+                lambda window: PersonalDataRoute(window.context.opened.overview.rows()[0].id),
+            ),
+        ),
+    ],
+    "mail": [(FailedDeliveryRow._open_form, a_refused_address)],
+    "pledges": [
+        (open_charter_dialog, lambda window: open_charters_page(window).create_charter()),
+        (
+            build_signature_form,
+            lambda window: (page := open_charters_page(window)).open_signature_form(page.detail.to_ask[0]),
+        ),
+        (build_approach_form, lambda window: open_charters_page(window, 2).open_approach_form()),
+    ],
+    "mail, press": [
+        (open_release_dialog, lambda window: open_press_page(window, "releases").new_record()),
+        (build_press_contact_form, lambda window: open_press_page(window, "contacts").new_record()),
+        (build_coverage_form, lambda window: open_press_page(window, "coverage").new_record()),
+    ],
+    "mail, letter": [(TenderForm, a_tender)],
+    "home": [
+        (RecordEditCard, in_settings("categories", "Ajouter une catégorie")),
+        (RecordEditCard, in_settings("signatories", "Ajouter un signataire")),
+        (RecordEditCard, in_settings("events", "Ajouter un type")),
+        (FormSection, in_identity),
+        (StatuteRuleCard._show_form, lambda window: open_settings(window, window.context, "statutes")),
+    ],
+}
+ALL_OPENERS = OPENERS | RARE
+
+
+def fill(control: QWidget, today: date, member: int) -> None:
+    """Something that anybody might type."""
+    if isinstance(control, MoneyEdit):
+        control.set_value(Decimal(5000))  # not less than what was received
+    elif isinstance(control, DateEdit):
+        control.set_value(today)
+    elif isinstance(control, TimeEdit):
+        control.set_value(time(18))
+    elif isinstance(control, CountEdit):
+        control.set_value(12)
+    elif isinstance(control, CommitteePersonField):
+        control.setText(next(iter(control._choices)))
+    elif isinstance(control, MemberField | PayerEdit):
+        control.set_value(member)
+    elif isinstance(control, QComboBox):
+        control.setCurrentIndex(next(at for at in range(control.count()) if control.itemData(at) is not None))
+    elif isinstance(control, QPlainTextEdit):
+        control.setPlainText("Essai")
+    elif isinstance(control, QLineEdit):
+        control.setText("2" if control.text() == "Essai" else "Essai")  # a name, else a number

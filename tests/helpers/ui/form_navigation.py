@@ -1,0 +1,30 @@
+"""Provide shared test setup: form navigation."""
+
+from __future__ import annotations
+
+from PySide6.QtWidgets import QApplication, QDialog, QWidget
+
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.widgets.form import FormWidget
+from tests.helpers.ui import forms
+from tests.helpers.ui.forms import WindowAction
+from tests.helpers.ui.windows import settle
+
+
+def open_form(window: MainWindow, tab: str, opener: WindowAction) -> FormWidget:
+    window.show_tab(tab.partition(",")[0])
+    settle(window)
+    opener(window)
+    settle(window)
+    return forms.find_open_form(window)
+
+
+def fronts(window: MainWindow) -> list[QWidget]:
+    return [window, *(widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QDialog))]
+
+
+def put_away(window: MainWindow) -> None:
+    for widget in fronts(window)[1:]:
+        if widget.isVisible():
+            widget.reject()  # type: ignore[attr-defined]
+    settle(window)

@@ -1,0 +1,110 @@
+"""Helpers that open pages, find the open form and its submit button, and inspect the UI sources."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from PySide6.QtWidgets import QApplication, QDialog, QPushButton, QScrollArea
+
+from secretariat.overview.routes import ChartersRoute, PressRoute
+from secretariat.ui.charters.page import ChartersPage
+from secretariat.ui.committees.view import CommitteesView
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.meetings.page import MeetingsPage
+from secretariat.ui.members.page import MembersPage
+from secretariat.ui.press.page import PressPage
+from secretariat.ui.widgets.form import FormWidget
+from tests.helpers.ui.windows import settle
+
+WindowAction = Callable[[MainWindow], Any]
+FormBuilder = Callable[..., Any]  # the function, method or class that builds a form
+
+
+# Navigation
+
+
+def get_members_page(window: MainWindow) -> MembersPage:
+    page = window.current_page()
+    assert isinstance(page, MembersPage)
+    return page
+
+
+def get_meetings_page(window: MainWindow) -> MeetingsPage:
+    page = window.current_page()
+    assert isinstance(page, MeetingsPage)
+    return page
+
+
+def open_charters_page(window: MainWindow, pledge_id: int | None = None) -> ChartersPage:
+    window.go_to(ChartersRoute(pledge_id))
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, ChartersPage)
+    return page
+
+
+def open_press_page(window: MainWindow, part: str) -> PressPage:
+    window.go_to(PressRoute(part))
+    settle(window)
+    page = window.findChild(PressPage)
+    assert page is not None
+    return page
+
+
+def call_on_last_agenda_item(window: MainWindow, call: Callable[[MeetingsPage, Any], Any]) -> None:
+    page = get_meetings_page(window)
+    page.show_meeting()
+    assert page.view.detail is not None
+    call(page, page.view.detail.agenda[-1])
+
+
+def call_on_committees_view(window: MainWindow, call: Callable[[CommitteesView], Any]) -> None:
+    page = get_meetings_page(window)
+    page.right.setCurrentWidget(page.committees)
+    page.committees.load()
+    settle(window)
+    call(page.committees)
+
+
+# The form that is open
+
+
+def find_open_form(window: MainWindow) -> FormWidget:
+    """Return the visible form that has the focus, or else the last visible form."""
+    roots = [window, *(widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QDialog))]
+    forms = [form for root in roots for form in root.findChildren(FormWidget) if form.isVisible() and form.fields]
+    return next((form for form in reversed(forms) if _has_focus(form)), forms[-1])
+
+
+def find_submit_button(form: FormWidget) -> QPushButton:
+    """Return the primary button nearest to a form, after scrolling it into view."""
+    ancestor = form.parentWidget()
+    while ancestor is not None:
+        buttons = [
+            button
+            for button in ancestor.findChildren(QPushButton)
+            if button.property("kind") == "primary" and button.isVisible()
+        ]
+        if buttons:
+            scroller = ancestor.parentWidget()
+            while scroller is not None and not isinstance(scroller, QScrollArea):
+                scroller = scroller.parentWidget()
+            if scroller is not None:
+                scroller.ensureWidgetVisible(buttons[-1])
+            return buttons[-1]
+        ancestor = ancestor.parentWidget()
+    raise AssertionError("no button sends this form")
+
+
+def close_dialogs(window: MainWindow) -> None:
+    """Reject every visible dialog, as Escape does."""
+    for widget in QApplication.topLevelWidgets():
+        if isinstance(widget, QDialog) and widget.isVisible():
+            widget.reject()
+    settle(window)
+
+
+def _has_focus(form: FormWidget) -> bool:
+    focused = form.window().focusWidget()
+    return focused is not None and form.isAncestorOf(focused)

@@ -1,0 +1,126 @@
+"""Provide shared test setup: live meeting."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import Qt
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QWidget
+
+from secretariat.application import Application
+from secretariat.core.clock import FixedClock
+from secretariat.core.i18n import set_language
+from secretariat.db.store import Store
+from secretariat.meetings.commands import SaveAgendaItem
+from secretariat.meetings.live_meeting.commands import MeetingCheckIn
+from secretariat.meetings.rules import Ballot
+from secretariat.meetings.voting.rules.enums import ResolutionState
+from secretariat.ui.background_jobs import JobRunner
+from secretariat.ui.context import Notice, UiChangeFeed, UiContext
+from secretariat.ui.live_meeting.page import LiveMeetingPage
+from secretariat.ui.theme import Theme
+from tests.helpers.services.board_sample import at, prepare_board
+
+Settle = Callable[[], None]
+ITEMS = ("Approbation du procès-verbal", "Budget 2027", "Convention avec la mairie")
+
+
+class Held:
+    """A board of seventeen with three resolutions, its window, and the clock of that afternoon."""
+
+    def __init__(self, app: Application, clock: FixedClock, meeting: int, people: dict[str, int]) -> None:
+        self.app, self.clock, self.meeting, self.people = app, clock, meeting, people
+        self.page: LiveMeetingPage
+        self.settle: Settle
+
+    def key(self, key: Qt.Key, modifiers: Qt.KeyboardModifier = Qt.KeyboardModifier.NoModifier) -> None:
+        """One key to whatever has the focus."""
+        QTest.keyClick(self.focus(), key, modifiers)
+        self.settle()
+
+    def type(self, text: str) -> None:
+        for letter in text:
+            QTest.keyClicks(self.focus(), letter)
+        self.settle()
+
+    def focus(self) -> QWidget:
+        return self.page.focusWidget() or self.page
+
+    def states(self) -> list[ResolutionState]:
+        return [row.state for row in self.app.voting.resolutions(self.meeting)]
+
+
+@pytest.fixture
+def held(tmp_path: Path, runner: JobRunner, app_theme: Theme, notice_texts: list[str]) -> Iterator[Held]:
+    set_language("fr")
+    clock = FixedClock(at(14, 30))
+    app = Application(Store.create(tmp_path / "a.secretariat", clock=clock, actor="Camille Morel", workstation="s"))
+    meeting, people = prepare_board(app)
+    for title in ITEMS:
+        app.meetings.save_agenda_item(SaveAgendaItem(meeting_id=meeting, title=title, ballot=Ballot.OPEN))
+    app.voting.create_resolutions_from_agenda(meeting)
+    yield from show_live_meeting(Held(app, clock, meeting, people), runner, app_theme, notice_texts)
+
+
+def show_live_meeting(live_meeting: Held, runner: JobRunner, look: Theme, notice_texts: list[str]) -> Iterator[Held]:
+    """Show the live meeting window, then close it together with its file."""
+    app = live_meeting.app
+    context = UiContext(app=app, runner=runner, feed=UiChangeFeed(), theme=look)
+
+    def hear(notice: Notice) -> None:
+        notice_texts.append(notice.text)
+
+    def ask_nothing(_parent: QWidget, title: str, *_args: object, **_more: object) -> bool:
+        raise AssertionError(f"nobody expects a question: {title}")  # its window would wait for ever
+
+    context.ask = ask_nothing
+    context.notices.posted.connect(hear)
+    unsubscribe = app.changes.subscribe(context.feed.post)
+
+    def wait() -> None:
+        live_meeting.page.name_detector.end()  # a pause after each key
+        quiet = 0
+        for _round in range(80):
+            runner.wait_idle()
+            QApplication.processEvents()
+            quiet = 0 if runner.pending() else quiet + 1
+            if quiet == 4:
+                return
+        raise AssertionError("jobs ask for each other without end")
+
+    live_meeting.settle = wait
+    live_meeting.page = LiveMeetingPage(context)
+    live_meeting.page.resize(1366, 720)
+    live_meeting.page.show()
+    live_meeting.page.show_record(live_meeting.meeting)
+    wait()
+    yield live_meeting
+    wait()
+    live_meeting.page.close()
+    live_meeting.page.deleteLater()
+    unsubscribe()
+    app.close()
+
+
+@pytest.fixture
+def notice_texts() -> list[str]:
+    return []
+
+
+def check_in_people(held: Held, count: int = 17) -> None:
+    """Check people in through the service, in the order of the sample."""
+    for person in list(held.people.values())[:count]:
+        held.app.live_meeting.check_in(MeetingCheckIn(meeting_id=held.meeting, party_id=person))
+    held.settle()
+
+
+def open_sitting(held: Held, count: int = 17) -> None:
+    """Seat people, and open by the keyboard."""
+    held.clock.instant = at(15, 0)
+    check_in_people(held, count)
+    held.page.keys.setFocus()
+    held.page.setFocus()
+    held.key(Qt.Key.Key_Return)

@@ -1,0 +1,57 @@
+"""Provide shared test setup: live meeting election."""
+
+from __future__ import annotations
+
+from PySide6.QtCore import Qt
+
+from secretariat.association.rules import TieBreak
+from secretariat.committees.commands import SaveCommittee
+from secretariat.committees.rules import CommitteeKind
+from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
+from secretariat.meetings.voting.rules.enums import ElectionKind
+from tests.helpers.ui.live_meeting import Held
+
+
+def elect(held: Held, seats: int, names: tuple[str, ...]) -> int:
+    """Create a bureau election with the named candidates and return its id."""
+    body = held.app.committees.save_committee(SaveCommittee(name="Bureau", kind=CommitteeKind.BUREAU, seats=seats))
+    election = held.app.voting.save_election(
+        SaveElection(
+            meeting_id=held.meeting,
+            body_id=body,
+            seats=seats,
+            title="Élection au bureau",
+            kind=ElectionKind.SEVERAL,
+            tie_break=TieBreak.LOT,
+        )
+    )
+    for name in names:
+        held.app.voting.save_candidate(SaveCandidate(election_id=election, person_id=held.people[name]))
+    held.settle()
+    return election
+
+
+def count(held: Held, numbers: tuple[int, ...]) -> None:
+    """Type the ballots, blank and null ones, then the votes of each candidate, each ended by Enter."""
+    view = held.page.election
+    view.ballots.setFocus()
+    for number in numbers:
+        held.type(str(number))
+        held.key(Qt.Key.Key_Return)
+
+
+def plain(text: str) -> str:
+    """Replace non-breaking spaces with ordinary ones."""
+    return text.replace("\u00a0", " ").replace("\u202f", " ")
+
+
+def answer(held: Held) -> list[tuple[str, str]]:
+    """Say yes to every question; what was asked."""
+    asked: list[tuple[str, str]] = []
+
+    def ask(_parent: object, title: str, text: str = "", **_more: object) -> bool:
+        asked.append((plain(title), plain(text)))
+        return True
+
+    held.page.context.ask = ask
+    return asked

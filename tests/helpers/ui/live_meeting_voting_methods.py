@@ -1,0 +1,53 @@
+"""Provide shared test setup: live meeting voting methods."""
+
+from __future__ import annotations
+
+from secretariat.committees.rules import CommitteeKind
+from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
+from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
+from secretariat.meetings.voting.rules.enums import (
+    VotingMethod,
+)
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
+from tests.helpers.ui.live_meeting import Held, open_sitting
+from tests.helpers.ui.simulated_user import SimulatedUser
+
+VERSIONS = VoteQuestion(way=VotingMethod.VERSIONS, proposals=("Trois collèges.", "Deux collèges.", "Un seul collège."))
+HOURS = VoteQuestion(
+    way=VotingMethod.MENTIONS, proposals=("7 h à 20 h, tous les jours", "7 h à 22 h, en semaine", "Avec un badge")
+)
+
+
+def sit(
+    held: Held, hands: SimulatedUser, question: VoteQuestion | None = None, size: tuple[int, int] = (1366, 720)
+) -> int:
+    """Seventeen sit before the first resolution; its id."""
+    first = held.app.voting.resolutions(held.meeting)[0].id
+    if question is not None:
+        held.app.voting.set_question(first, question)
+    held.page.resize(*size)
+    open_sitting(held)
+    held.page.activateWindow()
+    hands.wait()
+    held.page.take_focus()
+    return first
+
+
+def elect(held: Held, hands: SimulatedUser, seats: int, *names: str, rounds: int = 2) -> int:
+    """Create an election, open the meeting and select the election; return its id."""
+    voting = held.app.voting
+    election = voting.save_election(
+        SaveElection(meeting_id=held.meeting, body_id=CommitteeKind.BUREAU, seats=seats, term_months=36, rounds=rounds)
+    )
+    for name in names:
+        voting.save_candidate(SaveCandidate(election_id=election, person_id=held.people[name]))
+    sit(held, hands)
+    held.page.choose_point(f"election:{election}")
+    hands.wait()
+    held.page.take_focus()
+    return election
+
+
+def app_theme(held: Held) -> None:
+    assert_accessible(held.page)
+    assert_no_cut_text(held.page, allow_elided=True)

@@ -1,0 +1,69 @@
+"""Provide shared test setup: mail page."""
+
+from __future__ import annotations
+
+from PySide6.QtWidgets import QApplication, QMenu, QWidget
+
+from secretariat.application import Application
+from secretariat.mailing.commands import QueueMailing
+from secretariat.mailing.rows import MailAttachment, OutgoingMessage
+from secretariat.members.rules import Channel
+from secretariat.overview.routes import MailRoute
+from secretariat.ui.mailing.page import MailPage
+from secretariat.ui.main_window import MainWindow
+from tests.helpers.ui.screens import get_app
+from tests.helpers.ui.simulated_user import SimulatedUser
+
+SENDER = "secretariat@asso.example"
+
+
+def members(app: Application, count: int) -> list[tuple[int, str, str]]:
+    """Members with an e-mail address: id, name, address."""
+    return [(row.id, row.name, row.email) for row in app.overview.rows() if row.email][:count]
+
+
+def write_to(app: Application, *channels: Channel, title: str = "Appel de cotisations 2027") -> int:
+    """One message to a member for each channel."""
+    messages = [
+        OutgoingMessage(
+            party_id=party_id,
+            name=name,
+            channel=channel,
+            subject=title,
+            text=f"Bonjour {name}",
+            address=email if channel is Channel.EMAIL else f"{name}\n1 rue du Port\n79000 NIORT",
+            files=(MailAttachment(name="Appel.txt", content=name.encode(), media_type="text/plain"),),
+        )
+        for channel, (party_id, name, email) in zip(channels, members(app, len(channels)), strict=True)
+    ]
+    return app.outbox.enqueue(QueueMailing(title=title, sender=SENDER, messages=messages, held_s=0))
+
+
+EMAIL, PAPER = Channel.EMAIL, Channel.PAPER
+
+
+class MailPageDriver:
+    """Drive the mail page in the main window."""
+
+    def __init__(self, window: MainWindow, hands: SimulatedUser) -> None:
+        self.window, self.hands, self.app = window, hands, get_app(window)
+
+    def open(self, route: MailRoute = MailRoute()) -> MailPage:
+        self.window.go_to(route)
+        self.hands.wait()
+        page = self.window.current_page()
+        assert isinstance(page, MailPage)
+        return page
+
+    def dialog(self, kind: type[QWidget]) -> QWidget:
+        return next(
+            widget for widget in QApplication.topLevelWidgets() if isinstance(widget, kind) and widget.isVisible()
+        )
+
+    def choose(self, text: str) -> None:
+        menu = next(
+            widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QMenu) and widget.isVisible()
+        )
+        next(action for action in menu.actions() if action.text() == text).trigger()
+        menu.close()
+        self.hands.wait()

@@ -1,0 +1,70 @@
+"""Drive the minutes editor."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from PySide6.QtCore import QCoreApplication, QPoint
+from PySide6.QtGui import QTextCursor
+from shiboken6 import isValid
+
+from secretariat.ui.meetings.minutes_fact_form import FactDialog
+from secretariat.ui.meetings.minutes_paint import find_fact_bounds, get_block_rect
+from secretariat.ui.meetings.minutes_view import MinutesView
+from secretariat.ui.widgets.form import set_control_value
+from tests.helpers.ui.signing_steps import dialog
+from tests.helpers.ui.simulated_user import SimulatedUser
+
+
+def editor_text(view: MinutesView) -> str:
+    """Return the editor's text with whitespace collapsed."""
+    return " ".join(view.text.toPlainText().split())
+
+
+def scroll_to_text(view: MinutesView, anchor: str) -> QTextCursor:
+    """Scroll to the first paragraph containing ``anchor`` and put the cursor at its end."""
+    cursor = view.text.document().find(anchor)
+    assert not cursor.isNull(), editor_text(view)
+    cursor.clearSelection()
+    cursor.movePosition(QTextCursor.MoveOperation.EndOfBlock)
+    view.window().activateWindow()
+    QCoreApplication.processEvents()
+    view.text.scroll_to(cursor, share=3)
+    view.text.setFocus()
+    return cursor
+
+
+def click_below(view: MinutesView, hands: SimulatedUser, anchor: str) -> None:
+    """Click just below the fact that contains ``anchor``."""
+    last = find_fact_bounds(scroll_to_text(view, anchor).block())[1]
+    hands.click(view.text.viewport(), QPoint(200, round(get_block_rect(view.text, last).bottom()) + 3))
+
+
+def write_below(view: MinutesView, hands: SimulatedUser, anchor: str, text: str) -> None:
+    """Type below a fact and wait for the autosave."""
+    click_below(view, hands, anchor)
+    hands.type(text)
+    hands.wait(600)
+
+
+def submit_fact_dialog(settle: Callable[[], object], **values: object) -> FactDialog:
+    """Fill in and save the open fact dialog."""
+    settle()
+    fact_dialog = dialog(FactDialog)
+    for key, value in values.items():
+        set_control_value(fact_dialog.form.fields[key].control, value)
+    parent = fact_dialog.parentWidget()
+    fact_dialog.submit_button.click()
+    settle()
+    if parent is not None and not (isValid(fact_dialog) and fact_dialog.isVisible()):
+        parent.activateWindow()  # as a desktop does
+        QCoreApplication.processEvents()
+    return fact_dialog
+
+
+def name_officers(view: MinutesView, settle: Callable[[], object], chair: str, secretary: str) -> None:
+    """Set the chair and the secretary through « Corriger dans la séance » on the opening."""
+    settle()
+    view.text.go_to_fact("opening")
+    view.actions_.correct_current_fact()
+    submit_fact_dialog(settle, chaired_by=chair, secretary=secretary)

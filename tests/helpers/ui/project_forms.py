@@ -1,0 +1,63 @@
+"""Open the project and objective forms in the demo association."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+from secretariat.overview.routes import ObjectivesRoute, ProjectRoute
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.objectives.page import ObjectivesPage
+from secretariat.ui.projects.forms import ProjectForms
+from secretariat.ui.projects.page import ProjectsPage
+from secretariat.ui.projects.workflow_display import ProjectPageAction
+from tests.helpers.ui.forms import FormBuilder
+from tests.helpers.ui.windows import settle
+
+
+def show_project(window: MainWindow, title_part: str) -> ProjectsPage:
+    """Show the project whose title contains ``title_part`` and return the page."""
+    rows = window.context.opened.projects.projects()
+    window.go_to(ProjectRoute(next(row.id for row in rows if title_part in row.title)))
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, ProjectsPage)
+    return page
+
+
+def show_objectives(window: MainWindow) -> ObjectivesPage:
+    window.go_to(ObjectivesRoute())
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, ObjectivesPage)
+    return page
+
+
+def _make_opener(begins: str, ask: ProjectPageAction) -> Callable[[MainWindow], None]:
+    return lambda window: show_project(window, begins).run_project_action(ask)
+
+
+FORMS: dict[FormBuilder, Callable[[MainWindow], None]] = {
+    ProjectForms.open_application_form: lambda window: window.new_record(),
+    ProjectForms.open_opinion_form: _make_opener("Réemploi", ProjectPageAction.OPINION),
+    ProjectForms.open_follow_up_form: _make_opener("Jumeau", ProjectPageAction.NEWS),
+    ProjectForms.open_stop_form: lambda window: show_project(window, "Données").end_project(),
+}
+"""Those that take anything; the others are in ``rare_ways``."""
+
+
+def open_new_objective(window: MainWindow) -> None:
+    show_objectives(window).edit_objective(None)
+
+
+def edit_project(window: MainWindow) -> int:
+    page = show_project(window, "Données")
+    page.edit_record()
+    assert page.view.project is not None
+    return page.view.project.id
+
+
+def edit_action(window: MainWindow) -> int:
+    page = show_objectives(window)
+    row = min(page.table.shown_rows(), key=lambda row: row.id)
+    page.table.activated_row.emit(row)
+    return int(row.id)

@@ -1,0 +1,228 @@
+"""Open the forms that need prepared data or a selection.
+
+They use the same containers as other forms, so only double clicks and date fields are tested, many in one window.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from decimal import Decimal
+from typing import Any
+
+from secretariat.dues.commands import IssueInvoices, RecordPayment
+from secretariat.dues.rules import PaymentMethod
+from secretariat.dues.rules.invoice_tax import Taxation
+from secretariat.events.commands.tickets import RecordTicketPayment
+from secretariat.grants.commands import RecordGrantDecision, SaveGrantInstalment
+from secretariat.grants.rules import GrantStepKind
+from secretariat.members.commands import AddMember
+from secretariat.members.rules import PartyKind
+from secretariat.overview.routes import AccountingRoute, DuesRoute, PaymentRoute
+from secretariat.projects.models import Project
+from secretariat.projects.queries.conflicts_of_interest import load_conflicted_people
+from secretariat.ui.accounting.forms import open_account_numbers_dialog
+from secretariat.ui.charters.forms import build_bulk_signature_form, build_withdrawal_form
+from secretariat.ui.dues.invoice_actions import build_credit_note_form
+from secretariat.ui.dues.side_form import (
+    build_assign_payment_form,
+    build_cancel_due_form,
+    build_cancel_payment_form,
+    build_follow_up_form,
+    build_refund_form,
+)
+from secretariat.ui.events.registration_forms import open_ticket_payment_form
+from secretariat.ui.grants.answer_forms import open_grant_narrative_form
+from secretariat.ui.grants.forms import open_grant_instalment_form, open_grant_step_form
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.meetings.decision_editors import OutcomeEditor
+from secretariat.ui.members.contact_lifecycle_dialogs import open_become_contact_dialog
+from secretariat.ui.members.membership_dialogs import open_readmission_dialog, open_state_change_dialog
+from secretariat.ui.projects.forms import ProjectForms
+from secretariat.ui.projects.workflow_display import ProjectPageAction
+from secretariat.ui.widgets.form import set_control_value
+from tests.helpers.ui import registration_forms
+from tests.helpers.ui.forms import (
+    FormBuilder,
+    WindowAction,
+    find_open_form,
+    get_meetings_page,
+    get_members_page,
+    open_charters_page,
+)
+from tests.helpers.ui.grants import grants
+from tests.helpers.ui.project_forms import show_project
+from tests.helpers.ui.windows import settle
+
+
+def _with_values(way: WindowAction, **values: object) -> WindowAction:
+    def opener(window: MainWindow) -> None:
+        way(window)
+        settle(window)
+        for key, value in values.items():
+            set_control_value(find_open_form(window).fields[key].control, value)
+
+    return opener
+
+
+def _go_to(window: MainWindow, route: DuesRoute) -> Any:
+    window.go_to(route)
+    settle(window)
+    return window.current_page()
+
+
+def _make_due_opener(verb: str, *, is_invoiced: bool = False) -> WindowAction:
+    def opener(window: MainWindow) -> None:
+        view = _go_to(window, DuesRoute()).campaign
+        due = next(row for row in view.list.model.rows if row.balance and not row.paid and not row.is_cancelled)
+        if is_invoiced:
+            window.context.opened.dues.issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=next(iter(Taxation))))
+            settle(window)
+        next(action for action in view.build_row_menu((due,)).actions() if action.text().startswith(verb)).trigger()
+
+    return opener
+
+
+def _make_credit_opener(button: str) -> WindowAction:
+    def opener(window: MainWindow) -> None:
+        app = window.context.opened
+        paid = RecordPayment(party_id=2, paid_on=app.today, amount=Decimal(9000), keep_credit=True, is_another=True)
+        payment_id = app.dues.record_payment(paid)
+        settle(window)
+        getattr(_go_to(window, PaymentRoute(payment_id)).payments.inspector, button).click()
+
+    return opener
+
+
+def _open_refund(window: MainWindow) -> None:
+    app, row = window.context.opened, registration_forms.show_priced_registration(window)[2]
+    app.tickets.record_payment(
+        RecordTicketPayment(registration_id=row.id, amount=Decimal(500), paid_on=app.today, method=PaymentMethod.CASH)
+    )
+    actions, detail, row = registration_forms.show_priced_registration(window)
+    actions.record_payment(detail, row, is_refund=True)
+
+
+def _make_member_opener(opener: Callable[..., object], is_fit: Callable[[Any], bool]) -> WindowAction:
+    return lambda window: opener(page := get_members_page(window), next(filter(is_fit, page.model.rows)))
+
+
+def _open_new_contact(window: MainWindow) -> None:
+    page = get_members_page(window)
+    page.app.members.add_member(
+        AddMember(
+            kind=PartyKind.PERSON,
+            last_name="Lenoir",
+            category_id=page.setting.categories[0].id,
+            joined_on=page.app.today,
+        )
+    )
+    settle(window)
+    _make_member_opener(open_become_contact_dialog, lambda row: row.kind is PartyKind.PERSON)(window)
+
+
+def _open_outcome(window: MainWindow) -> None:
+    window.show_tab("meetings")
+    settle(window)
+    get_meetings_page(window).go_to_step("decisions")
+    view = get_meetings_page(window).decisions
+    settle(window)
+    view.show_meeting(None)
+    settle(window)
+    view.table.select_id(view.table.shown_rows()[0].id)
+    view._open_outcome_editor(is_done=True)
+
+
+def _open_signatures(window: MainWindow) -> None:
+    page: Any = open_charters_page(window)
+    page.ticked_ids = {line.id for line in page.detail.to_ask[:2]}
+    page.open_bulk_signature_form()
+
+
+def _open_scheduling(window: MainWindow) -> None:
+    page: Any = show_project(window, "Réemploi")
+    page.app.projects.unschedule(page.view.project.id)
+    settle(window)
+    page.run_project_action(ProjectPageAction.SCHEDULE)
+
+
+def open_rapporteurs(window: MainWindow) -> None:
+    show_project(window, "Assistant").run_project_action(ProjectPageAction.RAPPORTEURS)
+
+
+def find_unrelated_people(window: MainWindow) -> list[Any]:
+    """Return the people with no link to the « Assistant » project."""
+    app = window.context.opened
+    row = next(project_row for project_row in app.projects.projects() if project_row.title.startswith("Assistant"))
+    with app.store.read() as unit:
+        tied = set(load_conflicted_people(unit.session, unit.get(Project, row.id), app.today))
+    tied |= {review.person_id for review in row.reviews}
+    return [choice for choice in app.committees.person_choices() if choice.person_id not in tied]
+
+
+def _another_rapporteur(window: MainWindow) -> None:
+    _with_values(open_rapporteurs, second_id=find_unrelated_people(window)[0])(window)
+
+
+def open_account_numbers(window: MainWindow) -> None:
+    _go_to(window, AccountingRoute()).accountant.build_more_menu().actions()[1].trigger()
+
+
+def show_awarded_grant(window: MainWindow) -> Any:
+    """Show this year's grant, first recording its award and an advance if missing (early January)."""
+    app = window.context.opened
+    if not (row := app.grants.detail(4).row).granted:
+        day = row.step(GrantStepKind.REQUEST).done_on
+        app.grants.record_decision(RecordGrantDecision(subsidy_id=row.id, done_on=day, granted=row.asked))
+        app.grants.save_instalment(SaveGrantInstalment(subsidy_id=row.id, amount=Decimal(1000)))
+        settle(window)
+    return grants(window, row.id)
+
+
+def make_grant_step_opener(kind: str) -> WindowAction:
+    return lambda window: show_awarded_grant(window).open_step(kind)
+
+
+def open_grant_story(window: MainWindow) -> None:
+    view = show_awarded_grant(window)
+    open_grant_narrative_form(view, view.dossier)
+
+
+RARE: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
+    "dues, rare": [
+        (build_follow_up_form, _with_values(_make_due_opener("Promesse"), is_disputed=True)),
+        (build_cancel_due_form, _make_due_opener("Annuler la cotisation")),
+        (build_refund_form, _with_values(_make_credit_opener("refund"), amount=Decimal(10))),
+        (build_assign_payment_form, _make_credit_opener("assign")),
+        (build_cancel_payment_form, _make_credit_opener("cancel")),
+        (open_account_numbers_dialog, _with_values(open_account_numbers, **{"512000": "512100"})),
+        (open_grant_step_form, make_grant_step_opener("decision")),
+        (open_grant_step_form, make_grant_step_opener("convention")),
+        (open_grant_instalment_form, make_grant_step_opener("balance")),
+        (open_grant_narrative_form, open_grant_story),
+        (build_credit_note_form, _make_due_opener("Annuler la facture", is_invoiced=True)),
+    ],
+    "members, rare": [
+        (open_state_change_dialog, _make_member_opener(open_state_change_dialog, lambda row: row.state == "active")),
+        (open_readmission_dialog, _make_member_opener(open_readmission_dialog, lambda row: row.has_left)),
+        (open_become_contact_dialog, _open_new_contact),
+        (open_ticket_payment_form, _with_values(_open_refund, amount=Decimal(10))),
+        (OutcomeEditor, _open_outcome),
+        (build_bulk_signature_form, _open_signatures),
+        (
+            build_withdrawal_form,
+            lambda window: (page := open_charters_page(window)).open_withdrawal_form(page.detail.signatories[0]),
+        ),
+        (ProjectForms.open_rapporteurs_form, _another_rapporteur),
+        (
+            ProjectForms.open_marks_form,
+            _with_values(
+                lambda window: show_project(window, "Réemploi").run_project_action(ProjectPageAction.MARKS), mark_0=1
+            ),
+        ),
+        (ProjectForms.open_schedule_form, _open_scheduling),
+        (
+            ProjectForms.open_rules_form,
+            _with_values(lambda window: show_project(window, "Jumeau").edit_rules(), name_0="Élan"),
+        ),
+    ],
+}

@@ -1,0 +1,225 @@
+"""List every screen that displays association data, with a function that opens it."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+
+from PySide6.QtWidgets import QWidget
+
+from secretariat.application import Application
+from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
+from secretariat.meetings.voting.rules.enums import ElectionKind
+from secretariat.meetings.voting.rules.enums import VotingMethod as Voted
+from secretariat.overview.routes import (
+    AccountingRoute,
+    BankLinesRoute,
+    ChartersRoute,
+    CommitteeRoute,
+    CommitteesRoute,
+    DataRequestsRoute,
+    DecisionsRoute,
+    DuesRoute,
+    EventsRoute,
+    GrantsRoute,
+    HeadcountsRoute,
+    HomeRoute,
+    LateDuesRoute,
+    LiveMeetingRoute,
+    MailRoute,
+    MeetingRoute,
+    MeetingStep,
+    MembersRoute,
+    MinuteBookRoute,
+    NewDepositSlipRoute,
+    NewsletterRoute,
+    ObjectivesRoute,
+    PressRoute,
+    ProjectsRoute,
+    ScalesRoute,
+    SendConvocationRoute,
+    StatutesRoute,
+    YearReportRoute,
+)
+from secretariat.ui.dues.page import DuesPage
+from secretariat.ui.live_meeting.page import LiveMeetingPage
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.privacy.dialog import PrivacyDialog
+from secretariat.ui.settings.dialog import SettingsDialog, open_settings
+from secretariat.ui.statutes.dialog import StatutesDialog
+from tests.helpers.services.bank_sample import import_bank_lines
+from tests.helpers.ui.windows import settle
+
+ScreenOpener = Callable[[MainWindow], object]
+SECTIONS = ("statutes", "categories", "history", "backups")
+PRIVACY = {f"privacy {key}": key for key in ("people", "requests", "lapsed", "years")}
+
+
+def get_app(window: MainWindow) -> Application:
+    assert window.context.app is not None
+    return window.context.app
+
+
+def assembly(app: Application) -> int:
+    """Return the id of the draft general assembly."""
+    return next(
+        meeting.id for meeting in app.meetings.meetings() if "AGO" in meeting.reference and meeting.state == "draft"
+    )
+
+
+def _open_payments(window: MainWindow) -> None:
+    window.go_to(DuesRoute())
+    page = window.current_page()
+    assert isinstance(page, DuesPage)
+    page.tabs.choose("payments")
+
+
+def ensure_bank_statement(app: Application) -> None:
+    """Import a statement in which every debtor pays, unless a bank account exists."""
+    if not app.bank.accounts():
+        import_bank_lines(
+            app, *(f"{app.today};VIR {due.name} {due.reference};;{due.balance:.0f}" for due in app.dues.debts())
+        )
+
+
+def _open_bank(window: MainWindow) -> None:
+    ensure_bank_statement(get_app(window))
+    window.go_to(BankLinesRoute())
+
+
+def _open_signed_minutes(window: MainWindow) -> None:
+    window.go_to(MeetingRoute(get_app(window).minute_book.entries()[0].meeting_id, MeetingStep.MINUTES))
+
+
+def _open_member_record(window: MainWindow) -> None:
+    window.go_to(MembersRoute())
+    settle(window)
+    window.current_page().page_layout.toggle_enlarged()  # type: ignore[attr-defined]
+
+
+def _open_report(window: MainWindow) -> None:
+    window.go_to(YearReportRoute())
+    settle(window)
+    window.current_page().open_drill_down("events")  # type: ignore[attr-defined]
+
+
+def _find_privacy_dialog(window: MainWindow) -> PrivacyDialog:
+    return next(dialog for dialog in window.findChildren(PrivacyDialog) if dialog.isVisible())
+
+
+def _make_privacy_opener(key: str) -> ScreenOpener:
+    return lambda window: (window.go_to(DataRequestsRoute()), _find_privacy_dialog(window).choose(key))
+
+
+def _make_step_opener(step: MeetingStep) -> ScreenOpener:
+    return lambda window: window.go_to(MeetingRoute(assembly(get_app(window)), step))
+
+
+SCREENS: dict[str, ScreenOpener] = {
+    "home": lambda window: window.go_to(HomeRoute()),
+    "members": lambda window: window.go_to(MembersRoute()),
+    "events": lambda window: window.go_to(EventsRoute()),
+    "dues": lambda window: window.go_to(DuesRoute()),
+    "debts": lambda window: window.go_to(LateDuesRoute()),
+    "payments": _open_payments,
+    "pile": lambda window: window.go_to(NewDepositSlipRoute()),
+    "subsidy": lambda window: window.go_to(GrantsRoute(1)),
+    "subsidies": lambda window: window.go_to(GrantsRoute()),  # reopens the last grant shown
+    "accountant": lambda window: window.go_to(AccountingRoute()),
+    "headcounts": lambda window: window.go_to(HeadcountsRoute()),
+    "bank": _open_bank,
+    "scales": lambda window: window.go_to(ScalesRoute()),
+    **{
+        step.value: _make_step_opener(step)
+        for step in (
+            MeetingStep.PREPARE,
+            MeetingStep.ROLL,
+            MeetingStep.PROXIES,
+            MeetingStep.REGISTER,
+            MeetingStep.ATTEND,
+            MeetingStep.MINUTES,
+            MeetingStep.DECISIONS,
+        )
+    },
+    "desk": lambda window: window.go_to(SendConvocationRoute(assembly(get_app(window)))),
+    "bodies": lambda window: window.go_to(CommitteesRoute()),
+    "hours": lambda window: window.go_to(CommitteesRoute(hours=True)),
+    "decisions of all": lambda window: window.go_to(DecisionsRoute()),
+    "mail": lambda window: window.go_to(MailRoute()),
+    "letter": lambda window: window.go_to(NewsletterRoute()),
+    "pledges": lambda window: window.go_to(ChartersRoute()),
+    **{
+        f"press {part}": lambda window, part=part: window.go_to(PressRoute(part))
+        for part in ("releases", "contacts", "coverage")
+    },
+    "seals": lambda window: window.go_to(MinuteBookRoute()),
+    "signed minutes": _open_signed_minutes,
+    "projects": lambda window: window.go_to(ProjectsRoute()),
+    "objectives": lambda window: window.go_to(ObjectivesRoute()),
+    "club": lambda window: window.go_to(CommitteeRoute()),
+    "record": _open_member_record,
+    "report": _open_report,
+    **{name: lambda window, name=name: open_settings(window, window.context, name) for name in SECTIONS},
+    **{name: _make_privacy_opener(key) for name, key in PRIVACY.items()},
+    "your statutes": lambda window: window.go_to(StatutesRoute()),
+}
+
+
+def show(window: MainWindow, name: str) -> QWidget:
+    """Open a screen, wait until it is loaded and return its widget."""
+    SCREENS[name](window)
+    settle(window)
+    if name in SECTIONS:
+        return next(dialog for dialog in window.findChildren(SettingsDialog) if dialog.isVisible()).section(name)
+    if name in PRIVACY:
+        return _find_privacy_dialog(window).section(PRIVACY[name])
+    if name == "your statutes":
+        return next(dialog for dialog in window.findChildren(StatutesDialog) if dialog.isVisible())
+    return window.current_page()
+
+
+def personal_data(window: MainWindow) -> Iterator[None]:
+    """Visit each privacy section, then one person's data, yielding after each."""
+    window.go_to(DataRequestsRoute())
+    dialog = _find_privacy_dialog(window)
+    for key in PRIVACY.values():
+        dialog.choose(key)
+        yield
+    dialog.show_person(get_app(window).privacy.people()[0].id)
+    yield
+    dialog.reject()
+
+
+def search(window: MainWindow) -> Iterator[None]:
+    """Search for nothing, a word, a number and an unknown term, yielding after each.
+
+    Not in ``SCREENS`` because results are not refreshed automatically.
+    """
+    for text in ("", "conseil", "05 36", "xyzzy"):
+        window.find_everywhere(text)
+        settle(window)
+        assert window.search_palette is not None
+        window.search_palette._update_preview()  # skip the debounce, so that the panel is always checked
+        yield
+        window.search_palette.dismiss()
+
+
+def sitting(window: MainWindow) -> Iterator[None]:
+    """Show each voting method in the next assembly. Not in ``SCREENS`` because of its running clock."""
+    app = get_app(window)
+    coming = assembly(app)
+    app.voting.create_resolutions_from_agenda(coming)
+    _first, versions, mentions, *_others = (row.id for row in app.voting.resolutions(coming))
+    app.voting.set_question(versions, VoteQuestion(way=Voted.VERSIONS, proposals=("Trois collèges.", "Deux collèges.")))
+    app.voting.set_question(mentions, VoteQuestion(way=Voted.MENTIONS, proposals=("Le jour", "Le soir", "Toujours")))
+    window.go_to(LiveMeetingRoute(coming))
+    yield
+    page = window.current_page()
+    assert isinstance(page, LiveMeetingPage)
+    for resolution in (versions, mentions):
+        page.choose_point(f"resolution:{resolution}")
+        yield
+    election = app.voting.elections(coming)[0].id
+    for kind in (ElectionKind.APPROVAL, ElectionKind.TOGETHER):
+        app.voting.set_election_kind(election, kind)
+        page.choose_point(f"election:{election}")
+        yield

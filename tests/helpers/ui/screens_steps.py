@@ -1,0 +1,198 @@
+"""Provide shared test setup: screens."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from PySide6.QtCore import Qt
+from PySide6.QtWidgets import QApplication, QDialog, QScrollBar, QWidget
+
+from secretariat.overview.routes import DuesRoute
+from secretariat.ui.mailing.composer import MailComposerPage
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.members.membership_cards_dialog import MembershipCardsDialog
+from secretariat.ui.page_registry import TABS
+from secretariat.ui.projects.workflow_display import ProjectPageAction
+from secretariat.ui.settings.dialog import SECTIONS, SettingsDialog
+from tests.helpers.ui.forms import close_dialogs, open_charters_page, open_press_page
+from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach
+from tests.helpers.ui.project_forms import show_objectives, show_project
+from tests.helpers.ui.screens import personal_data, search, sitting
+from tests.helpers.ui.statutes_interview import open_statutes
+from tests.helpers.ui.windows import preview_shown, settle
+
+
+def walk(window: MainWindow, *, may_scroll: bool = False) -> None:
+    """Look at what stands over everything else: words whole, controls named, nothing to scroll sideways."""
+    settle(window)
+    dialogs = [
+        widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QDialog) and widget.isVisible()
+    ]
+    palette = window.search_palette
+    shown: QWidget = dialogs[-1] if dialogs else palette if palette is not None and palette.isVisible() else window
+    assert_no_cut_text(shown, allow_elided=True)
+    assert_accessible(shown)
+    assert_within_reach(shown)
+    if dialogs:
+        assert window.geometry().contains(shown.geometry()), f"{shown.windowTitle()} leaves the window"
+    if not may_scroll:
+        bars = [
+            widget
+            for widget in shown.findChildren(QScrollBar)
+            if widget.orientation() is Qt.Orientation.Horizontal and widget.isVisible() and widget.maximum() > 0
+        ]
+        assert not bars, [f"{type(bar.parent().parent()).__name__} scrolls by {bar.maximum()}" for bar in bars]
+
+
+def tabs(window: MainWindow) -> Iterator[None]:
+    for tab in TABS:
+        window.show_tab(tab.key)
+        yield
+    dues = window.page("dues")
+    window.go_to(DuesRoute())
+    for part in ("payments", "scale", "accountant", "campaign"):
+        dues.tabs.choose(part)  # type: ignore[attr-defined]
+        yield
+    events = window.page("events")
+    window.show_tab("events")
+    events.bar.segment.choose("list")  # type: ignore[attr-defined]
+    yield
+
+
+def meeting(window: MainWindow) -> Iterator[None]:
+    window.show_tab("meetings")
+    page = window.page("meetings")
+    settle(window)
+    for step in ("roll", "attend", "minutes"):
+        page.go_to_step(step)  # type: ignore[attr-defined]
+        yield
+    for open_page in (page.show_committees, page.show_decisions, page.show_minute_book):  # type: ignore[attr-defined]
+        open_page()
+        yield
+    page.show_decisions()  # type: ignore[attr-defined]
+    page.new_record()  # type: ignore[attr-defined]
+    yield
+
+
+def statutes(window: MainWindow) -> Iterator[None]:
+    dialog = open_statutes(window)
+    yield
+    for question in ("quorum", "board"):
+        dialog.select_question(question)
+        yield
+    dialog.accept()
+
+
+def editors(window: MainWindow) -> Iterator[None]:
+    for key in ("members", "dues", "events", "meetings"):
+        window.show_tab(key)
+        settle(window)
+        (window.current_page().debts.enter_payment if key == "dues" else window.new_record)()  # type: ignore[attr-defined]
+        yield
+        window.current_page().on_escape()  # type: ignore[union-attr]
+        settle(window)
+
+
+def settings(window: MainWindow) -> Iterator[None]:
+    window.show_settings()
+    dialog = window.findChild(SettingsDialog)
+    assert dialog is not None
+    for section in SECTIONS:
+        dialog.choose(section.key)
+        yield
+    dialog.reject()
+
+
+def convocations(window: MainWindow) -> Iterator[None]:
+    window.show_tab("meetings")
+    page = window.page("meetings")
+    settle(window)
+    assembly = next(row for row in page.list.shown_rows() if "AGO" in row.reference and not row.is_past)  # type: ignore[attr-defined]
+    page.show_record(assembly.id)  # type: ignore[attr-defined]
+    settle(window)
+    page.go_to_step("convene")  # type: ignore[attr-defined]
+    yield
+    composer = window.current_page()
+    assert isinstance(composer, MailComposerPage)
+    if composer.message.options.isVisible():
+        composer.message.options.click()
+        yield
+    composer.editing.open()
+    yield
+    composer.editing.leave()
+
+
+def documents(window: MainWindow) -> Iterator[None]:
+    window.show_tab("members")
+    settle(window)
+    MembershipCardsDialog(window, window.context).begin()
+    yield
+    put_away()
+    window.print_list()
+    settle(window)
+    preview_shown()
+    yield
+    put_away()
+
+
+def help_pages(window: MainWindow) -> Iterator[None]:
+    for open_page in (window.show_help, window.show_about):
+        open_page()
+        yield
+        put_away()
+
+
+def put_away() -> None:
+    for widget in QApplication.topLevelWidgets():
+        if isinstance(widget, QDialog) and widget.isVisible():
+            widget.close()
+
+
+def charters_and_press(window: MainWindow) -> Iterator[None]:
+    page = open_charters_page(window, 2)
+    yield
+    page.list.table.selectAll()
+    for open_form in (page.open_bulk_signature_form, page.open_approach_form, lambda: page.open_signature_form(None)):
+        open_form()
+        yield
+    for part in ("contacts", "coverage", "releases"):
+        shown = open_press_page(window, part)
+        yield
+        shown.new_record()
+        yield
+    close_dialogs(window)
+
+
+def projects_and_objectives(window: MainWindow) -> Iterator[None]:
+    for begins, ask in (
+        ("Traçabilité", ProjectPageAction.NEWS),
+        ("Réemploi", ProjectPageAction.MARKS),
+        ("Données", ProjectPageAction.EDIT),
+    ):
+        page = show_project(window, begins)
+        yield
+        page.run_project_action(ask)
+        yield
+    page.edit_rules()
+    yield
+    shown = show_objectives(window)
+    yield
+    shown.new_record()
+    yield
+
+
+WALKS = (
+    tabs,
+    charters_and_press,
+    projects_and_objectives,
+    meeting,
+    statutes,
+    sitting,
+    editors,
+    settings,
+    convocations,
+    documents,
+    help_pages,
+    personal_data,
+    search,
+)

@@ -1,0 +1,44 @@
+"""Enter votes by keyboard for the current resolution or election of a live meeting."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from secretariat.ui.live_meeting.page import LiveMeetingPage
+from tests.helpers.ui.simulated_user import SimulatedUser
+
+
+def choose_voting_method(hands: SimulatedUser, number: int, texts: Sequence[str] = ()) -> None:
+    """Choose voting method 1 to 5 with the M key, then type the ``texts`` of versions or proposals."""
+    hands.type(f"m{number}")
+    hands.wait()
+    for text in texts:
+        hands.type(text)
+        hands.press("Return")
+    if texts:
+        hands.press("Ctrl+Return")
+        hands.wait()
+
+
+def count_keys(hands: SimulatedUser, keys: str) -> None:
+    """Type counts such as « a9 b38 c5 sr » (versions) or « p53 c1 ar » (slate); the first key opens the vote."""
+    for count in keys.split():
+        hands.type(count)
+    hands.wait(1000)
+
+
+def count_boxes(hands: SimulatedUser, *numbers: int | str) -> None:
+    """Type numbers or « r », separated by Tab: mentions row by row, or ballots, blank, null, yes and no."""
+    for index, number in enumerate(numbers):
+        if index:
+            hands.press("Tab")
+        hands.type(str(number))
+    hands.wait(1000)
+
+
+def read_result_strip(page: LiveMeetingPage) -> tuple[str, str, str]:
+    """Return the result strip's ``(text, detail, button text)`` with whitespace collapsed."""
+    is_vote = page.centre.is_showing(page.vote)
+    strip, button = (page.vote.strip, page.vote.proclaim) if is_vote else (page.election.strip, page.election.main)
+    text, detail, verb = (" ".join(widget.text().split()) for widget in (strip.text, strip.detail, button))
+    return text, detail, verb

@@ -1,0 +1,149 @@
+"""Provide the real main window, offscreen, on a demo file."""
+
+from __future__ import annotations
+
+import shutil
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QCoreApplication
+from PySide6.QtWidgets import QApplication
+from pytestqt.qtbot import QtBot
+
+from secretariat import bootstrap
+from secretariat.application import Application
+from secretariat.core.i18n import get_language, set_language
+from secretariat.core.settings import Settings
+from secretariat.members.commands import SaveCollege
+from secretariat.overview.dashboard import DashboardDetail
+from secretariat.ui.app import make_window
+from secretariat.ui.home.page import DashboardLoader
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.page_base import Page
+from secretariat.ui.printing import PrintPreview
+from tests.helpers.setup_cache import build_file_once
+
+
+@pytest.fixture(scope="session")
+def demonstration(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Return a small demo file, built once, for tests to copy."""
+
+    def build(file: Path) -> None:
+        app = bootstrap.new_association(file, Settings(actor="Camille Morel"))
+        try:
+            app.build_demonstration(members=40)
+        finally:
+            app.store.close()
+
+    return build_file_once(tmp_path_factory, "small", build)
+
+
+def another_association(demonstration: Path, file: Path) -> Path:
+    """Copy the demo file and modify it, so that it is not recognised as a copy."""
+    shutil.copy(demonstration, file)
+    app = bootstrap.open_association(file, Settings(seat=file.stem))
+    app.members.save_college(SaveCollege(name="Autres"))
+    app.store.close()
+    return file
+
+
+@pytest.fixture
+def home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """Isolate the workstation settings, select French and return the test's folder."""
+    monkeypatch.setenv("SECRETARIAT_HOME", str(tmp_path / "seat"))
+    set_language("fr")
+    return tmp_path
+
+
+@pytest.fixture
+def window(home: Path, qtbot: QtBot, request: pytest.FixtureRequest) -> Iterator[MainWindow]:
+    """Yield a 1366×768 window on its welcome page; as in the program, that page is skipped if a file will open."""
+    with pytest.MonkeyPatch.context() as patch:
+        if "opened" in request.fixturenames:
+            patch.setattr(MainWindow, "show_welcome", _show_no_page)
+        main_window = make_test_window(Settings(actor="Camille Morel", theme="light"))
+    yield main_window
+    main_window.context.ask = lambda *_question, **_options: True  # nobody is there to answer
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(
+            Application, "close", Application.close_without_backup
+        )  # the backup made on closing has its own tests
+        main_window.close()
+        qtbot.waitUntil(lambda: not main_window.isVisible())
+    main_window.deleteLater()
+
+
+@pytest.fixture
+def opened(window: MainWindow, demonstration: Path, home: Path, request: pytest.FixtureRequest) -> MainWindow:
+    """Return the window on the demo file, with the dashboard loaded unless the test is marked ``leaves_home``."""
+    file = home / "demo.secretariat"
+    shutil.copy(demonstration, file)
+    with _cached_dashboard(demonstration), pytest.MonkeyPatch.context() as patch:
+        if request.node.get_closest_marker("leaves_home"):
+            patch.setattr(MainWindow, "show_tab", _show_no_page)
+        window.open_target(str(file))
+        settle(window)
+    assert window.context.app is not None
+    return window
+
+
+def _show_no_page(window: MainWindow, _tab: str = "") -> None:
+    page = window._pages["none"] = Page()
+    window.stack.setCurrentIndex(window.stack.addWidget(page))
+
+
+_dashboard_cache: dict[object, tuple[DashboardDetail, set[str]]] = {}
+
+
+@contextmanager
+def _cached_dashboard(original: Path) -> Iterator[None]:
+    """Share dashboard data among unmodified copies of a file within the same minute."""
+    read = DashboardLoader.load
+
+    def load_cached(gathering: DashboardLoader) -> DashboardDetail:
+        app = gathering._app
+        key = original, get_language(), app.clock.now().replace(second=0, microsecond=0)
+        tables = app.store.readings._local.tables
+        if key not in _dashboard_cache:
+            _dashboard_cache[key] = read(gathering), set(tables)
+        gathering.backups = app.backup_manager.status()
+        tables |= _dashboard_cache[key][1]
+        return _dashboard_cache[key][0]
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(DashboardLoader, "load", load_cached)
+        yield
+
+
+def make_test_window(settings: Settings) -> MainWindow:
+    main_window = make_window(
+        settings, open_association=bootstrap.open_association, new_association=bootstrap.new_association
+    )
+    main_window.resize(1366, 768)
+    main_window.show()
+    QCoreApplication.processEvents()
+    return main_window
+
+
+def settle(window: MainWindow) -> None:
+    """Wait for all jobs, including those that they start."""
+    for turn in range(24):
+        QCoreApplication.processEvents()
+        window.context.runner.wait_idle()  # a finished job may start another
+        QCoreApplication.processEvents()
+        if turn >= 11 and not window.context.runner.pending():  # a timer may have fired in the last turn
+            return
+    raise AssertionError("jobs ask for each other without end")
+
+
+def until(window: MainWindow, is_true: Callable[[], bool], qtbot: QtBot) -> None:
+    """Wait for all jobs, then until ``is_true`` returns true."""
+    settle(window)
+    qtbot.waitUntil(is_true)
+
+
+def preview_shown() -> PrintPreview:
+    """Return the visible print preview."""
+    return next(w for w in QApplication.topLevelWidgets() if isinstance(w, PrintPreview) and w.isVisible())

@@ -1,0 +1,169 @@
+"""Papers read aloud: everything is said once, in order, as what it is."""
+
+from __future__ import annotations
+
+import io
+from collections.abc import Callable
+from dataclasses import replace
+from xml.etree import ElementTree
+
+import pypdf
+import pytest
+
+from secretariat.pdf.address_labels import AddressLabel, write_labels
+from secretariat.pdf.attendance_sheet import write_attendance_sheet
+from secretariat.pdf.convocation import write_convocations
+from secretariat.pdf.membership_card import CardIssuer, write_cards
+from secretariat.pdf.officers_list import OfficersList, OfficersSection, PdfColumn, write_officers
+from secretariat.pdf.printed_ballots import PrintedBallot, write_ballots_pdf
+from secretariat.pdf.signatures import DocumentSignatory
+from tests.helpers.pdf.other_documents import _attendance_sheet, _listing, _minutes
+from tests.helpers.pdf.pdf_samples import HEAD, card, convocation, fonts, picture, recipient
+from tests.helpers.pdf.tagged_pdf import read_tagged_elements
+
+
+def _letters(count: int, **changes) -> bytes:  # type: ignore[no-untyped-def]
+    file = io.BytesIO()
+    write_convocations(file, convocation(**changes), [recipient(n) for n in range(1, count + 1)], invariant=True)
+    return file.getvalue()
+
+
+def test_a_convocation_is_heard_as_it_is_meant() -> None:
+    """PAPERS-04: headings, the agenda as a list, and no running head or foot between them."""
+    signed = DocumentSignatory(role="La présidente", name="Hélène Fournier", image=picture())
+    elements = [
+        (element.kind, element.text.strip()) for element in read_tagged_elements(_letters(1, signatories=(signed,)))
+    ]
+    assert elements[5:17] == [
+        ("P", "Clairvent, le 1er juin 2027"),
+        ("H1", "Convocation à l’assemblée générale ordinaire"),
+        ("P", "Sur première convocation"),
+        ("P", "N° d’adhérent 0001"),
+        ("P", "ABEILLE DATA"),
+        ("P", "Madame Claire AUBERT"),
+        ("P", "5 RUE DES TISSERANDS"),
+        ("P", "63170 CLAIRVENT CEDEX"),
+        ("P", "Madame, cher adhérent,"),
+        ("P", "Vous êtes convoquée le jeudi 17 juin 2027 à 18 h 30."),
+        ("H2", "Ordre du jour"),
+        ("Lbl", "1."),
+    ]
+    assert [text for kind, text in elements if kind in ("H2", "Figure")] == [
+        "Ordre du jour",
+        "Signature d’Hélène Fournier",
+        "Comment participer",
+        "Candidatures",
+        "Ma réponse",
+        "Pouvoir",
+        "Code QR de cette page",
+    ]
+
+
+def test_words_on_two_lines_are_not_joined() -> None:
+    """PAPERS-04: a line that ends between two words ends with a space."""
+    text = " ".join(["mot"] * 200)
+    changed = recipient(opening=(text,))
+    file = io.BytesIO()
+    write_convocations(file, convocation(), [changed])
+    assert text in [element.text.strip() for element in read_tagged_elements(file.getvalue())]
+
+
+def test_each_of_many_letters_is_heard_whole() -> None:
+    """PAPERS-04: the letters that are stamped say the same as the first one."""
+    read_tagged_elements(_letters(60))
+
+
+def _voting() -> bytes:
+    file = io.BytesIO()
+    ballot = PrintedBallot(heading="AG", title="Élection", choices=("Claire", "Thomas"), notes=("Deux noms.",))
+    write_ballots_pdf(file, [ballot] * 5, title="Bulletins", author="Arvenne", invariant=True)
+    return file.getvalue()
+
+
+def _cards(count: int = 12) -> bytes:
+    file = io.BytesIO()
+    write_cards(file, CardIssuer(name="Arvenne", logo=picture()), [card(n) for n in range(count)], invariant=True)
+    return file.getvalue()
+
+
+def _labels() -> bytes:
+    file = io.BytesIO()
+    write_labels(file, [AddressLabel(lines=("ABEILLE DATA", "63000 CLAIRVENT"))] * 30, author="A", invariant=True)
+    return file.getvalue()
+
+
+def _attendance() -> bytes:
+    file = io.BytesIO()
+    write_attendance_sheet(file, _attendance_sheet(40), invariant=True)
+    return file.getvalue()
+
+
+def _days() -> bytes:
+    file = io.BytesIO()
+    write_attendance_sheet(file, replace(_attendance_sheet(3), signing=("Jeudi\nmatin", "Jeudi\nsoir", "Vendredi")))
+    return file.getvalue()
+
+
+def _officers() -> bytes:
+    file = io.BytesIO()
+    columns = (PdfColumn(title="Nom"), PdfColumn(title="Fonction"))
+    part = OfficersSection(title="Entrent", rows=[("Claire Aubert", "")] * 60)
+    write_officers(
+        file,
+        OfficersList(letterhead=HEAD, title="Dirigeants", facts=("Au 1er juin",), columns=columns, parts=(part,)),
+    )
+    return file.getvalue()
+
+
+@pytest.mark.parametrize(
+    "make",
+    [_voting, _cards, lambda: _cards(250), _labels, _attendance, _days, _officers, _listing, _minutes],
+)
+def test_every_paper_can_be_read_aloud(make: Callable[[], bytes]) -> None:
+    """PAPERS-04: nothing is left out, told twice, or told as what it is not."""
+    assert read_tagged_elements(make())
+
+
+def test_minutes_are_heard_with_their_lists_and_tables() -> None:
+    """PAPERS-04: what is typed with marks is told as what it is."""
+    elements = [
+        (element.around[-1], element.kind, element.text.strip()) for element in read_tagged_elements(_minutes())
+    ]
+    start = elements.index(("Sect", "H2", "Débats"))
+    assert elements[start + 2 : start + 11] == [
+        ("LI", "Lbl", "1."),
+        ("LBody", "P", "premier point"),
+        ("LI", "Lbl", "2."),
+        ("LBody", "P", "deuxième point"),
+        ("LI", "Lbl", "•"),
+        ("LBody", "P", "sous-point"),
+        ("TR", "TH", "Résolution"),
+        ("TR", "TH", "Pour"),
+        ("TR", "TH", "Contre"),
+    ]
+
+
+def test_a_table_inside_a_list_is_told_beside_it() -> None:
+    """PAPERS-04: the items after it are a list again."""
+    body = "1. un\n\n   | a | b |\n   |---|---|\n   | c | d |\n\n   suite\n2. deux\n\n- - direct\n\n#### Bas\n\nfin"
+    assert [
+        element.text.strip()
+        for element in read_tagged_elements(_minutes(body))
+        if element.text.strip() in ("suite", "deux", "direct")
+    ] == [
+        "suite",
+        "deux",
+        "direct",
+    ]
+
+
+def test_minutes_can_be_kept_for_good() -> None:
+    """PAPERS-04: PDF/A says what it is, what its colours mean, and needs no font from elsewhere."""
+    data = _minutes()
+    root = pypdf.PdfReader(io.BytesIO(data)).trailer["/Root"]
+    xmp = ElementTree.fromstring(root["/Metadata"].get_data().split(b"?>", 1)[1].rsplit(b"<?", 1)[0])
+    kept = "{http://www.aiim.org/pdfa/ns/id/}"
+    assert [xmp.findtext(f".//{kept}{name}") for name in ("part", "conformance")] == ["3", "A"]
+    (intent,) = root["/OutputIntents"]
+    assert intent["/DestOutputProfile"].get_data()[36:40] == b"acsp"
+    assert all(is_embedded for _name, is_embedded in fonts(data))

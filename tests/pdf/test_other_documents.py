@@ -1,0 +1,187 @@
+"""Labels, printed lists, attendance sheets and minutes: nothing cut, heads repeated, everything in order."""
+
+from __future__ import annotations
+
+import io
+import re
+import zlib
+from dataclasses import replace
+from itertools import pairwise
+
+import pytest
+
+from secretariat.pdf.address_labels import AddressLabel, write_labels
+from secretariat.pdf.attendance_sheet import write_attendance_sheet
+from secretariat.pdf.markdown import lay_out_markdown
+from secretariat.pdf.printed_list import PdfColumn, PrintedList, write_listing
+from secretariat.pdf.writer import NothingToPrintError
+from tests.helpers.pdf.other_documents import _attendance_sheet, _listing, _minutes
+from tests.helpers.pdf.pdf_samples import HEAD, find_printed_bounds, flat, fonts, render_grey_page, texts
+
+
+def test_labels_stay_inside_their_cells() -> None:
+    labels = [AddressLabel(lines=("ÉTABLISSEMENT PUBLIC DE COOPÉRATION " + "W" * 30, *("X" * 30,) * 6))] * 3
+    file = io.BytesIO()
+    assert write_labels(file, labels, author="A", start_cell=20, is_demonstration=True) == 2
+    page = render_grey_page(file.getvalue())
+    box = find_printed_bounds(page, 73.24, 240, 210, 297)
+    assert box is not None
+    assert box[0] >= 73.24 + 2.9
+    assert box[1] >= 243.75
+    assert box[2] <= 139.28 + 63.5
+    assert box[3] <= 243.75 + 38.1
+    assert find_printed_bounds(page, 0, 0, 210, 243) is None
+    assert labels[0].lines[0] in texts(file.getvalue())[0]
+
+
+def test_no_label_at_all_is_refused() -> None:
+    with pytest.raises(NothingToPrintError):
+        write_labels(io.BytesIO(), [], author="A")
+
+
+@pytest.mark.parametrize("is_landscape", [False, True])
+def test_a_list_repeats_its_header_and_loses_no_row(is_landscape: bool) -> None:
+    pages = texts(_listing(is_landscape=is_landscape))
+    assert len(pages) > 2
+    assert all("Organisation\n" in page or "Organisation Dû" in flat(page) for page in pages)
+    assert f"Page 1 sur {len(pages)}" in pages[0]
+    whole = flat(" ".join(pages))
+    assert all(f"{n:04d} Organisation {n} {n},00" in whole for n in range(120))
+
+
+def test_a_cell_longer_than_a_page_is_printed_whole() -> None:
+    words = [f"mot{n}" for n in range(2500)]
+    whole = flat(" ".join(texts(_listing(rows=[("1", " ".join(words), ""), ("2", "fin", "")]))))
+    assert all(f"{word} " in whole for word in words)
+    assert "fin" in whole
+
+
+def test_an_empty_list_still_has_its_title() -> None:
+    assert "Adhérents à jour" in texts(_listing(rows=[]))[0]
+
+
+def test_an_attendance_sheet_repeats_its_header_and_cuts_no_row() -> None:
+    file = io.BytesIO()
+    count = write_attendance_sheet(file, _attendance_sheet(30), invariant=True)
+    pages = texts(file.getvalue())
+    assert count == len(pages) == 3
+    assert all("Signature, ou représenté par" in page for page in pages)
+    for n in range(30):
+        (page,) = [page for page in pages if f"\n{n:04d}" in page or f" {n:04d}" in page]
+        assert f"Organisation {n}" in page
+    last = flat(pages[-1])
+    order = ["Présents", "Représentés", "6", "certifiée exacte", "La présidente", "Hélène Fournier"]
+    assert [last.index(word) for word in order] == sorted(last.index(word) for word in order)
+
+
+def test_rows_to_sign_are_sixteen_millimetres_high() -> None:
+    file = io.BytesIO()
+    write_attendance_sheet(file, replace(_attendance_sheet(0), spare_line_count=5, facts=()))
+    page = render_grey_page(file.getvalue())
+    zone = page.crop((150 * 8, 50 * 8, 151 * 8, 200 * 8))
+    rows = [y for y in range(zone.height) if zone.getpixel((2, y)) < 225 and zone.getpixel((2, y - 1)) >= 225]
+    steps = [after - before for before, after in pairwise(rows)]
+    assert steps[-4:] == [pytest.approx(128, abs=1)] * 4
+
+
+def test_minutes_read_in_order() -> None:
+    text = flat(" ".join(texts(_minutes())))
+    words = [
+        "Procès-verbal",
+        "Projet",
+        "Lieu",
+        "Amphi Cassin",
+        "Ordre du jour",
+        "Présents (3)",
+        "Personne 0",
+        "À distance (3)",
+        "Représentés (3)",
+        "Excusés (3)",
+        "Absents (3)",
+        "Débats",
+        "valablement",
+        "à bon droit",
+        "1. premier point",
+        "2. deuxième point",
+        "• sous-point",
+        "Résolution Pour Contre",
+        "Rapport moral 57 40",
+        "<script>brut</script> & fin",
+        "La présidente",
+        "Le secrétaire",
+        "Empreinte",
+    ]
+    at = 0
+    for word in words:
+        position = text.find(word, at)
+        assert position >= 0, word
+        at = position
+
+
+def test_long_minutes_lose_nothing() -> None:
+    body = "\n\n".join(f"## Résolution {n}\n\n" + f"mot{n} " * 200 for n in range(40))
+    pages = texts(_minutes(body))
+    whole = flat(" ".join(pages))
+    assert len(pages) > 6
+    assert all(whole.count(f"mot{n} ") == 200 for n in range(40))
+    assert f"Page {len(pages)} sur {len(pages)}" in pages[-1]
+
+
+def test_a_heading_never_stands_alone_at_the_foot() -> None:
+    for lines in range(20, 50):
+        body = "\n\n".join(["ligne"] * lines) + "\n\n# Titre seul\n\nSuite du texte."
+        (page,) = [page for page in texts(_minutes(body)) if "Titre seul" in page]
+        assert "Suite du texte." in page
+
+
+def test_bold_and_italic_have_their_faces_embedded() -> None:
+    used_fonts = dict(fonts(_minutes()))
+    assert all(used_fonts.values())
+    assert {name.split("+")[1] for name in used_fonts} >= {"Inter-Regular", "Inter-SemiBold", "Inter-Italic"}
+
+
+@pytest.mark.parametrize("make", [_minutes, _listing])
+def test_the_same_paper_gives_the_same_bytes(make) -> None:  # type: ignore[no-untyped-def]
+    assert make() == make()
+
+
+def test_a_list_breaks_no_word_beside_an_empty_column() -> None:
+    """PAPERS-11."""
+    columns = tuple(PdfColumn(title=title) for title in ("Nom", "Ville", "Téléphone", "Notes", "E-mail"))
+    rows = [("Caillou", "Usson-en-Forez (42)", "", "", f"secretariat-{n}@caillou.example.org") for n in range(5)]
+    text = texts(_listing(columns=columns, rows=rows))[0]
+    assert "Usson-en-Forez" in text
+    assert all(row[-1] in text for row in rows)
+
+
+def test_a_list_of_more_than_nine_thousand_cells_has_its_objects_where_it_says() -> None:
+    """The journal of a year: its numbers went from two digits to three, and strict readers lost their place."""
+    columns, file = tuple(PdfColumn(title="A") for _column in range(9)), io.BytesIO()
+    write_listing(file, PrintedList(letterhead=HEAD, title="A", columns=columns, rows=[["1"] * 9] * 950))
+    packets = list(re.finditer(rb"/First (\d+)/Filter/FlateDecode/Length \d+>>stream\n", file.getvalue()))
+    assert len(packets) > 9
+    for packet in packets:
+        text, first = zlib.decompressobj().decompress(file.getvalue()[packet.end() :]), int(packet[1])
+        assert {text[first + int(offset) - 1] for offset in text[:first].split()[1::2]} == {ord("\n")}
+
+
+def test_signatures_follow_the_closing_sentence_and_the_annexes_follow_them() -> None:
+    text = flat(" ".join(texts(_minutes(body="Il a été dressé.\n\n## Annexes\n\n- Statuts\n- Budget\n"))))
+    assert re.search(r"Il a été dressé\..*Hélène Fournier.*Annexes • Statuts • Budget", text)
+
+
+def test_a_short_table_is_never_cut_between_two_pages() -> None:
+    table = "| Version | Voix |\n|---|---|\n| Alpha | 1 |\n| Bravo | 2 |\n| Charlie | 3 |\n\n"
+    for lines in range(3):
+        pages = texts(_minutes(body="Texte.\n\n" * lines + table * 20 + "Fin."))
+        assert [page.count("Alpha") for page in pages] == [page.count("Charlie") for page in pages]
+
+
+def test_the_tenth_item_of_a_list_stands_apart_from_its_number() -> None:
+    assert "10. Pouvoirs" in flat(" ".join(texts(_minutes(body="9. Budget\n10. Pouvoirs"))))
+
+
+def test_headings_of_one_rank_are_read_aloud_at_one_level() -> None:
+    (block,) = lay_out_markdown("## Un\n\n### Vote\n\n## Deux")
+    marks = [text.mark.begins for strip in block.strips for text in strip.texts if text.mark]
+    assert marks == [("H2",), ("H3",), ("H2",)]

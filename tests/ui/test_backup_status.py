@@ -1,0 +1,60 @@
+"""The first page says when a copy was last verified; a second place is chosen once, from the settings."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+from pathlib import Path
+
+import pytest
+
+from secretariat.application.backup_manager import BackupStatus
+from secretariat.ui.home.backup_status_text import format_backup_status, format_last_backup
+from secretariat.ui.home.page import HomePage
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.settings.backups import BackupsSection
+from secretariat.ui.settings.dialog import open_settings
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import settle
+
+
+def test_a_second_place_is_chosen_once_and_the_first_page_says_when_a_copy_was_verified(
+    opened: MainWindow, home: Path, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    stick = home / "CLE USB"
+    stick.mkdir()
+    monkeypatch.setattr("secretariat.ui.settings.backups.ask_folder", lambda *_given: stick)
+    dialog = open_settings(opened, opened.context, "backups")
+    settle(opened)
+    (section,) = dialog.findChildren(BackupsSection)
+    hands.click(section.mirror_button)
+    settle(opened)
+    assert "CLE USB" in section.copy_status.detail.text()
+    assert len(list(stick.glob("*/*.secretariat"))) == 1
+    assert "même disque" in section.copy_status.text.text()
+    monkeypatch.setattr("secretariat.core.unsafe_locations.is_on_same_disk", lambda *_files: False)  # as a real stick
+    section.load()
+    settle(opened)
+    assert section.copy_status.property("strip") == "info"
+    stick.rename(home / "drawer")
+    section.load()
+    settle(opened)
+    assert section.copy_status.property("strip") == "warn"
+    assert "branchez" in section.copy_status.detail.text()
+    (home / "drawer").rename(stick)
+    dialog.close()
+    (page,) = opened.findChildren(HomePage)
+    page.activate()
+    settle(opened)
+    assert "copie vérifiée à" in page.header.subtitle.text()
+    assert "CLE USB" in page.header.subtitle.toolTip()
+
+
+def test_an_older_copy_and_none_at_all_are_said_as_such() -> None:
+    today = date(2027, 6, 17)
+    assert format_last_backup(BackupStatus(), today) == "pas encore de copie"
+    status = BackupStatus(created_at=datetime(2027, 6, 3, 18, 2), mirror=Path("/media/CLE"))
+    assert format_last_backup(status, today).replace("\xa0", " ") == "copie vérifiée le 3 juin"
+    assert "branchez" in format_backup_status(status)
+    damaged = BackupStatus(created_at=datetime(2027, 6, 3, 18, 2), is_damaged=True)
+    assert format_last_backup(damaged, today) == "dernière copie abîmée"
+    assert "abîmée" in format_backup_status(damaged)

@@ -1,0 +1,325 @@
+"""One gesture, one act, on the row under the hand: clicks as people make them, in the real window."""
+
+from __future__ import annotations
+
+from decimal import Decimal
+from functools import partial
+from typing import Any
+
+import pytest
+from PySide6.QtCore import QEvent, QPoint, Qt
+from PySide6.QtGui import QContextMenuEvent, QKeyEvent
+from PySide6.QtTest import QTest
+from PySide6.QtWidgets import QApplication, QComboBox, QMenu
+
+from secretariat.dues.rows import DueRow
+from secretariat.overview.routes import DuesRoute
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.double_click_guard import DoubleClickGuard
+from secretariat.ui.dues.campaign_view import CampaignView
+from secretariat.ui.dues.page import DuesPage
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.widgets.basic_controls import button, column, wrap_layout
+from secretariat.ui.widgets.form_fields import ComboField
+from secretariat.ui.widgets.text_list import TextList
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import settle
+
+pytestmark = pytest.mark.leaves_home
+
+
+@pytest.fixture
+def campaign(opened: MainWindow, hands: SimulatedUser) -> CampaignView:
+    """Open the dues campaign and select the first late member who owes more than 100."""
+    opened.go_to(DuesRoute())
+    settle(opened)
+    page = opened.current_page()
+    assert isinstance(page, DuesPage)
+    page.campaign.list.select_filter("late")
+    owing = [row for row in page.campaign.list.model.shown_rows() if row.balance > 100]
+    page.campaign.list.table.select_id(owing[0].id)
+    hands.wait(300)
+    return page.campaign
+
+
+def recorded(window: MainWindow) -> list[tuple[int, Decimal]]:
+    assert window.context.app is not None
+    return [(row.party_id, row.amount) for row in window.context.app.dues.payments()]
+
+
+def chosen(campaign: CampaignView) -> DueRow:
+    row = campaign.list.table.current_row()
+    assert isinstance(row, DueRow)
+    return row
+
+
+def test_a_double_click_records_one_payment(opened: MainWindow, campaign: CampaignView, hands: SimulatedUser) -> None:
+    """DUES-01"""
+    before, row = recorded(opened), chosen(campaign)
+    campaign.payment.amount.set_value(Decimal(100))
+    campaign.payment.form.changed.emit("amount")
+    hands.double_click(campaign.payment.record)
+    assert sorted(recorded(opened)) == sorted([*before, (row.party_id, Decimal(100))])
+    assert campaign.payment.payer.value() is None, "nothing stays that could be recorded again"
+
+
+def test_a_slow_second_click_records_nothing_that_nobody_has_read(
+    opened: MainWindow, campaign: CampaignView, hands: SimulatedUser
+) -> None:
+    """DUES-01: half a second apart is no double click for the system, and one gesture for a hand."""
+    before = recorded(opened)
+    for _click in range(2):
+        hands.click(campaign.payment.record)
+        hands.wait(100)
+    assert len(recorded(opened)) == len(before) + 1
+
+
+def test_the_second_click_on_a_dialog_that_closed_reaches_nothing_behind_it(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    """DUES-01: the list behind took it, and another record was shown."""
+    behind = TextList(opened)
+    behind.setGeometry(opened.rect())
+    behind.set_texts(["x"] * 200)
+    behind.show()
+    dialog = ModalDialog(opened, "x")
+    button = dialog.add_button("x")
+    button.clicked.connect(dialog.accept)
+    closed: list[int] = []
+    dialog.finished.connect(closed.append)
+    dialog.open()
+    hands.wait()
+    point = behind.mapFromGlobal(button.mapToGlobal(button.rect().center()))
+    hands.double_click(button)
+    assert len(closed) == 1
+    assert behind.selectedIndexes() == []
+    hands.click(behind.viewport(), point)
+    assert len(behind.selectedIndexes()) == 1, "the next click counts"
+
+
+@pytest.mark.parametrize("slides", [False, True])
+def test_a_double_click_stays_on_its_row_when_the_first_click_moves_the_list(
+    opened: MainWindow, hands: SimulatedUser, slides: bool
+) -> None:
+    """The panel that opened made the chips wrap, and the payment above was shown."""
+    rows = TextList(opened)
+    rows.setGeometry(opened.rect())
+    rows.set_texts(["x"] * 200)
+    rows.show()
+    clicked: list[int] = []
+    rows.pressed.connect(lambda index: (clicked.append(index.row()), rows.move(0, 40 * slides)))
+    rows.doubleClicked.connect(lambda index: clicked.append(index.row()))
+    hands.double_click(rows.viewport())
+    assert clicked == [rows.currentRow()] * (1 if slides else 2)
+
+
+def test_clicking_again_and_again_while_the_computer_is_slow_records_once(
+    opened: MainWindow, campaign: CampaignView, hands: SimulatedUser
+) -> None:
+    """DUES-01"""
+    before, row = recorded(opened), chosen(campaign)
+    campaign.payment.amount.set_value(Decimal(100))
+    campaign.payment.form.changed.emit("amount")
+    opened.activateWindow()
+    with hands.slow_computer():
+        for _impatient in range(3):
+            hands.click(campaign.payment.record)
+            hands.press("Ctrl+Return")
+    assert sorted(recorded(opened)) == sorted([*before, (row.party_id, Decimal(100))])
+
+
+def choose_part(window: MainWindow, part: str) -> None:
+    page: Any = window.current_page()
+    if part == "payments":
+        page.tabs.choose(part)
+    elif part == "list":
+        page.bar.segment.choose(part)
+    elif part == "decisions":
+        page.show_decisions()
+    elif part in ("mandates", "hours"):
+        page.show_committees()
+        settle(window)
+        page.committees.parts.choose(part)
+
+
+@pytest.mark.parametrize(
+    "where",
+    ["members", "dues", "dues payments", "events list", "meetings decisions", "meetings mandates", "meetings hours"],
+)
+def test_a_menu_acts_on_the_row_under_the_pointer_or_says_on_how_many(
+    opened: MainWindow, hands: SimulatedUser, where: str
+) -> None:
+    """DUES-02: every list of every tab, all rows selected, the menu asked for on the third."""
+    from secretariat.ui.widgets.table_view import RowTableView
+
+    tab, _space, part = where.partition(" ")
+    opened.show_tab(tab)
+    settle(opened)
+    choose_part(opened, part)
+    settle(opened)
+    tables = [widget for widget in opened.current_page().findChildren(RowTableView) if widget.isVisible()]
+    tables = [table for table in tables if len(table.shown_rows()) >= 4]
+    assert tables
+    for table in tables:
+        table.selectAll()
+        row = table.shown_rows()[2]
+        line = table.rows_model().line_of(row.id)
+        point = QPoint(table.viewport().width() // 2, table.rowViewportPosition(line) + table.rowHeight(line) // 2)
+        hands.click(table.viewport(), point, button=Qt.MouseButton.RightButton)
+        event = QContextMenuEvent(QContextMenuEvent.Reason.Mouse, point, table.viewport().mapToGlobal(point))
+        QApplication.sendEvent(table.viewport(), event)
+        settle(opened)
+        count = len(table.selected_rows())
+        menus = [
+            widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QMenu) and widget.isVisible()
+        ]
+        shows_count = any(str(count) in action.text() for menu in menus for action in menu.actions())
+        assert table.selected_rows() == (row,) or shows_count or not menus
+        for menu in menus:
+            menu.close()
+
+
+@pytest.mark.parametrize("key", ["Delete", "Ctrl+Z"])
+def test_a_key_pressed_again_while_the_computer_is_slow_acts_once(
+    opened: MainWindow, hands: SimulatedUser, key: str
+) -> None:
+    """DUES-01: Suppr on a list, and undo."""
+    app = opened.context.app
+    assert app is not None
+    opened.show_tab("members")
+    settle(opened)
+    view: Any = opened.current_page().view  # type: ignore[attr-defined]
+    rows = view.shown_rows()
+    for row in rows[:2]:
+        app.members.archive_members([row.id])
+    settle(opened)
+    opened.activateWindow()
+    hands.wait()
+    view.setFocus()
+    view.select_id(rows[4].id)
+    last = app.history(limit=1)[0].id
+    with hands.slow_computer():
+        hands.press(key, key, key)
+    settle(opened)
+    assert len([entry for entry in app.history(limit=9) if entry.id > last]) == 1
+
+
+def test_a_key_held_down_does_not_act_on_row_after_row(opened: MainWindow) -> None:
+    """DUES-02: Suppr lies under the hand for a second."""
+    app = opened.context.app
+    assert app is not None
+    opened.show_tab("members")
+    settle(opened)
+    view: Any = opened.current_page().view  # type: ignore[attr-defined]
+    view.select_id(view.shown_rows()[4].id)
+    last = app.history(limit=1)[0].id
+    for is_repeated in (False, True, True):
+        event = QKeyEvent(QEvent.Type.KeyPress, Qt.Key.Key_Delete, Qt.KeyboardModifier.NoModifier, "", is_repeated)
+        QApplication.sendEvent(view, event)
+        settle(opened)
+    assert len([entry for entry in app.history(limit=9) if entry.id > last]) == 1
+    assert not [name for name, action in opened.menus.actions.items() if name[:4] != "tab:" and action.autoRepeat()]
+
+
+def test_a_button_beside_a_list_acts_on_one_row_and_shows_which(opened: MainWindow) -> None:
+    """DUES-02: every list whose actions take one row at a time."""
+    opened.go_to(DuesRoute())
+    settle(opened)
+    page = opened.current_page()
+    assert isinstance(page, DuesPage)
+    table = page.campaign.list.table
+    table.selectAll()
+    page.edit_record()
+    settle(opened)
+    assert table.selected_rows() == (table.current_row(),)
+
+
+def test_a_filter_stays_while_something_else_is_searched(opened: MainWindow) -> None:
+    """DUES-17: a payment cancelled during a search took filters away for good."""
+    opened.go_to(DuesRoute())
+    settle(opened)
+    page = opened.current_page()
+    assert isinstance(page, DuesPage)
+    page.tabs.choose("payments")
+    settle(opened)
+    listed = page.payments.list
+    chips = [key for key in listed._filters if not listed.chips.chip(key).isHidden()]
+    assert len(chips) > 2
+    listed.model.set_search("personne ne porte ce nom")
+    page.payments.live.refresh()
+    settle(opened)
+    assert [key for key in listed._filters if not listed.chips.chip(key).isHidden()] == chips
+
+
+def test_a_line_of_a_list_that_drops_down_is_chosen_with_the_mouse(opened: MainWindow, hands: SimulatedUser) -> None:
+    """Qt makes the window of such a list itself: Python forgets what lies in it as soon as it lets that window go."""
+    choice = QComboBox(opened)
+    choice.addItems(["Rappel", "Invitation"])
+    choice.show()
+    choice.showPopup()
+    window = next(top_level for top_level in QApplication.topLevelWindows() if top_level.type() == Qt.WindowType.Popup)
+    watcher = DoubleClickGuard(opened)
+    window.installEventFilter(watcher)  # a window manager gives it the keyboard
+    QTest.mouseMove(window, point := QPoint(window.width() // 2, window.height() * 3 // 4))
+    hands.wait(1000)
+    QTest.mouseClick(window, Qt.MouseButton.LeftButton, pos=point)
+    hands.wait()
+    assert choice.currentText() == "Invitation"
+
+
+def test_enter_presses_the_button_that_one_went_to_by_tab_and_no_other(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    pressed: list[str] = []
+    first, second = (button(name, on=partial(pressed.append, name)) for name in ("Relancer", "Convoquer"))
+    both = wrap_layout(column(first, second))
+    both.setParent(opened)
+    both.show()
+    first.setFocus()
+    hands.press("Return", "Tab", "Return")
+    assert pressed == ["Convoquer"]
+
+
+def test_enter_presses_the_button_that_one_was_led_to_unless_it_is_a_key_struck_twice(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    pressed: list[str] = []
+    led_to = button("Renvoyer", on=partial(pressed.append, "Renvoyer"))
+    led_to.setParent(opened)
+    led_to.show()
+    led_to.setFocus()
+    hands.press("Return")
+    assert not pressed
+    hands.wait(1000)
+    hands.press("Return")
+    assert pressed == ["Renvoyer"]
+
+
+def test_an_open_list_is_read_whole_and_stays_under_the_hand_when_its_page_is_filled_again(opened: MainWindow) -> None:
+    choice = ComboField([(1, "Rappel"), (2, longest := "La cotisation et ce qui reste dû")], parent=opened)
+    choice.setFixedWidth(80)
+    choice.show()
+    choice.showPopup()
+    assert choice.view().width() > choice.fontMetrics().horizontalAdvance(longest)
+    QTest.keyClick(choice.view(), Qt.Key.Key_Down)
+    choice.set_value(1)
+    assert choice.view().currentIndex().row() == 1
+    choice.hidePopup()
+
+
+def test_the_dues_that_are_listed_are_invoiced_at_once_and_found_by_their_invoices(
+    opened: MainWindow, campaign: CampaignView, hands: SimulatedUser
+) -> None:
+    late = campaign.list.model.shown_rows()
+    next(
+        action for action in campaign.card.build_more_menu().actions() if f"les {len(late)} factures" in action.text()
+    ).trigger()
+    hands.press("Ctrl+Return")
+    assert not opened.context.opened.dues.invoices().rows, "the tax is never guessed"
+    hands.press("Down", "Ctrl+Return")
+    assert len(opened.current_page().recipients.all) == len(late) > 1  # type: ignore[union-attr]
+    hands.press("Esc", "Esc")  # the notice, then the desk
+    invoice = opened.context.opened.dues.invoices().rows[-1]
+    hands.type(invoice.number, campaign.list.search)
+    hands.wait(300)
+    assert [row.id for row in campaign.list.model.shown_rows()] == [invoice.due_id]

@@ -1,0 +1,116 @@
+"""Ctrl+Z with the cursor in a field that a recording has emptied, in every form that stays open."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+
+import pytest
+from PySide6.QtWidgets import QPushButton, QWidget
+
+from secretariat.application import Application
+from secretariat.overview.routes import DuesRoute, LiveMeetingRoute
+from secretariat.ui.dues.page import DuesPage
+from secretariat.ui.live_meeting.page import LiveMeetingPage
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.meetings.candidates_dialog import CandidatesDialog
+from secretariat.ui.settings.dialog import open_settings
+from tests.helpers.ui.forms import call_on_last_agenda_item, close_dialogs, find_open_form
+from tests.helpers.ui.simulated_user import SimulatedUser
+from tests.helpers.ui.windows import settle
+
+Record = Callable[[MainWindow, SimulatedUser], QWidget]
+
+
+def an_application(window: MainWindow) -> Application:
+    assert window.context.app is not None
+    return window.context.app
+
+
+def a_payment(window: MainWindow, hands: SimulatedUser) -> QWidget:
+    window.go_to(DuesRoute())
+    settle(window)
+    window.new_record()
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, DuesPage)
+    panel = page.campaign.payment
+    owing = next(row for row in page.campaign.list.table.shown_rows() if row.balance)
+    panel.payer_chosen.emit(owing.party_id)
+    settle(window)
+    hands.type("VIR 12", into=panel.reference)
+    hands.press("Ctrl+Return")
+    return panel.reference
+
+
+def an_arrival(window: MainWindow, hands: SimulatedUser) -> QWidget:
+    app = an_application(window)
+    meeting = next(row for row in app.meetings.meetings() if row.kind == "bureau")
+    window.go_to(LiveMeetingRoute(meeting.id))
+    settle(window)
+    page = window.current_page()
+    assert isinstance(page, LiveMeetingPage)
+    assert page.live is not None
+    field = page.presence.check_in.arrival.field
+    hands.type(page.live.detail.electors[0].name, into=field)
+    hands.press("Return")
+    return field
+
+
+def a_candidate(window: MainWindow, hands: SimulatedUser) -> QWidget:
+    window.show_tab("meetings")
+    settle(window)
+    call_on_last_agenda_item(window, lambda page, item: page.outbox_actions.edit_election(item))
+    settle(window)
+    dialog = find_open_form(window).window()
+    assert isinstance(dialog, CandidatesDialog)
+    dialog.save()
+    settle(window)
+    call_on_last_agenda_item(window, lambda page, item: page.outbox_actions.edit_election(item))
+    settle(window)
+    dialog = find_open_form(window).window()
+    assert isinstance(dialog, CandidatesDialog)
+    hands.type("Zoé Quelconque", into=dialog.person)
+    hands.click(dialog.add)
+    return dialog.person
+
+
+def a_category(window: MainWindow, hands: SimulatedUser) -> QWidget:
+    dialog = open_settings(window, window.context, "categories")
+    settle(window)
+    next(button for button in dialog.findChildren(QPushButton) if button.text() == "Ajouter un collège").click()
+    hands.type("Usagers")
+    hands.press("Ctrl+Return")
+    return find_open_form(window).fields["name"].control
+
+
+@pytest.mark.parametrize("record", [a_payment, an_arrival, a_candidate, a_category])
+def test_what_was_recorded_is_taken_back_from_the_field_where_it_was_typed(
+    opened: MainWindow, hands: SimulatedUser, record: Record
+) -> None:
+    app = an_application(opened)
+    opened.activateWindow()
+    field = record(opened, hands)
+    settle(opened)
+    last = app.history(limit=1)[0]
+    assert not last.is_undone
+    field.setFocus()
+    hands.press("Ctrl+Z")
+    settle(opened)
+    assert next(entry for entry in app.history(limit=5) if entry.id == last.id).is_undone, last.label
+    close_dialogs(opened)
+
+
+def test_letters_are_taken_back_and_nothing_recorded_however_often_the_key_is_pressed(
+    opened: MainWindow, hands: SimulatedUser
+) -> None:
+    app = an_application(opened)
+    opened.activateWindow()
+    a_payment(opened, hands)
+    last = app.history(limit=1)[0].id
+    page = opened.current_page()
+    assert isinstance(page, DuesPage)
+    hands.type("abc", into=page.campaign.payment.reference)
+    hands.press("Ctrl+Z", "Ctrl+Z", "Ctrl+Z")
+    settle(opened)
+    assert page.campaign.payment.reference.text() == ""
+    assert app.history(limit=1)[0].id == last

@@ -1,0 +1,199 @@
+"""What people typed is shown as they typed it, never as a web page, and nothing that it names is loaded."""
+
+from __future__ import annotations
+
+import re
+import sqlite3
+from collections.abc import Callable, Iterator
+from contextlib import closing
+from pathlib import Path
+
+import pytest
+from PySide6.QtCore import QAbstractListModel, QEvent, QMimeData, QPoint, QUrl
+from PySide6.QtGui import QHelpEvent, QImage, QTextDocument
+from PySide6.QtWidgets import (
+    QAbstractButton,
+    QAbstractItemView,
+    QApplication,
+    QCheckBox,
+    QLabel,
+    QPushButton,
+    QRadioButton,
+    QTextEdit,
+    QToolTip,
+    QWidget,
+)
+from sqlalchemy import String, Text
+
+import secretariat.ui
+import secretariat.ui.mailing.composer_email_body
+import secretariat.ui.menus
+from secretariat import bootstrap
+from secretariat.core.settings import Settings
+from secretariat.db.model_base import Record
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.meetings.minutes_editor import MinutesTextEdit
+from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.literal_text_controls import PlainMenu
+from tests.helpers.discovery import (
+    find_modules,
+)
+from tests.helpers.ui.screens import SCREENS, ensure_bank_statement
+from tests.helpers.ui.screens_steps import WALKS, put_away
+from tests.helpers.ui.windows import settle
+
+MARKUP = '<img src="{picture}"> <b> & '
+# Every text of every table is taken for typed, those to come too, but what the program reads back.
+READ_BACK = re.compile(
+    r"(journal_\w+|counter|statute_parameter|seal|signed_paper)\.\w+|meeting\.reference"
+    r"|\w+\.(\w*(digest|key|kind|_ids|_table)|time_zone|currency|country|territory|departements?|media_type|fraction"
+    r"|email|address|phone|iban|bic|siret|rna|ape|postcode|number|uid|seat|written_in|paper|layout)"
+)
+
+
+@pytest.fixture(scope="session")
+def picture(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Write a red image that is easy to detect if rendered."""
+    file = tmp_path_factory.mktemp("picture") / "x.png"
+    image = QImage(90, 90, QImage.Format.Format_RGB32)
+    image.fill(0xFF0000)
+    assert image.save(str(file))
+    return file
+
+
+@pytest.fixture(scope="session")
+def demonstration(demonstration: Path, picture: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Copy the demo association and prefix its free-text values with markup."""
+    file = tmp_path_factory.mktemp("markup") / "demo.secretariat"
+    file.write_bytes(demonstration.read_bytes())
+    app = bootstrap.open_association(str(file), Settings(actor="Camille Morel"))
+    with closing(app.store):
+        ensure_bank_statement(app)
+    with closing(sqlite3.connect(file)) as connection, connection:
+        for column in (column for table in Record.metadata.tables.values() for column in table.columns):
+            if type(column.type) in (String, Text) and not READ_BACK.fullmatch(str(column)):
+                name = f'"{column.name}"'
+                connection.execute(
+                    f"UPDATE \"{column.table.name}\" SET {name} = ? || {name} WHERE {name} <> ''",
+                    (MARKUP.format(picture=picture),),
+                )
+    return file
+
+
+def is_plain(label: QLabel) -> bool:
+    """Whether a label shows its text as it is, now and whatever it is given next."""
+    return label.textFormat().name == "PlainText" and not label.findChildren(QTextDocument)
+
+
+def tips(widget: QWidget) -> Iterator[QLabel]:
+    """Yield the tooltips of a widget and, for an item view, of its first two rows."""
+    if widget.toolTip():
+        yield from hovered(widget, QPoint(1, 1))
+    if isinstance(widget, QAbstractItemView) and widget.model() is not None:
+        model = widget.model()
+        for row in range(min(2, model.rowCount())):
+            for column in range(1 if isinstance(model, QAbstractListModel) else model.columnCount()):
+                index = model.index(row, column)
+                if not widget.visualRect(index).isEmpty():
+                    yield from hovered(widget.viewport(), widget.visualRect(index).center())
+
+
+def hovered(widget: QWidget, point: QPoint) -> Iterator[QLabel]:
+    QApplication.sendEvent(widget, QHelpEvent(QEvent.Type.ToolTip, point, widget.mapToGlobal(point)))
+    if QToolTip.isVisible():
+        yield from (
+            widget  # type: ignore[misc]
+            for widget in QApplication.topLevelWidgets()
+            if widget.metaObject().className() == "QTipLabel" and widget.isVisible()
+        )
+
+
+def shown_in(widget: QWidget) -> Iterator[QWidget]:
+    """Without a look into the pages that are hidden, nor at the last tooltip, which the next one deletes."""
+    if widget.isVisible() and not widget.inherits("QTipLabel"):
+        yield widget
+        for child in widget.children():
+            if isinstance(child, QWidget) and not child.isWindow():
+                yield from shown_in(child)
+
+
+def visit_screens(window: MainWindow) -> Iterator[None]:
+    for way in SCREENS.values():
+        way(window)
+        yield
+        put_away()
+
+
+@pytest.mark.leaves_home
+@pytest.mark.parametrize("part", [*WALKS, visit_screens])
+def test_markup_in_what_people_typed_is_shown_as_text(
+    opened: MainWindow, part: Callable[[MainWindow], Iterator[None]]
+) -> None:
+    """WINDOW-06."""
+    seen = 0
+    for _shown in part(opened):
+        settle(opened)
+        for widget in [widget for window in QApplication.topLevelWidgets() for widget in shown_in(window)]:
+            if isinstance(widget, QLabel):
+                assert is_plain(widget), widget.text()
+                seen += "<img" in widget.text()
+            if isinstance(widget, (QPushButton, QCheckBox, QRadioButton)):
+                # Qt's own text, where a single « & » is the mark of a key.
+                assert "&" not in QAbstractButton.text(widget).replace("&&", ""), widget.text()
+            if isinstance(widget, QTextEdit):
+                assert not has_picture(widget.document())
+            for tip in tips(widget):
+                assert is_plain(tip), tip.text()
+                seen += "<img" in tip.text()
+    put_away()
+    assert seen, "no markup was shown at all"
+
+
+def has_picture(document: QTextDocument) -> bool:
+    at = document.find("\ufffc")
+    while not at.isNull():
+        if at.charFormat().isImageFormat():
+            return True
+        at = document.find("\ufffc", at)
+    return False
+
+
+def test_a_pasted_page_brings_its_words_and_nothing_that_it_names(app_theme: object, picture: Path) -> None:
+    """WINDOW-06."""
+    text = MinutesTextEdit()
+    text.show_text(f"![x]({picture}) <img src='{picture}'>", (), ("Titre", "Jour"), is_locked=False)
+    assert f"<img src='{picture}'>" in text.toPlainText()
+    resource = text.document().resource(QTextDocument.ResourceType.ImageResource.value, QUrl(str(picture)))
+    assert isinstance(resource, QImage)
+    assert resource.isNull()
+    page = QMimeData()
+    head = f'<head><link rel="stylesheet" href="{picture}"></head>'
+    page.setHtml(f'{head}Dit par <b>Claire</b><img src="{picture}"> hier')
+    text.selectAll()
+    text.insertFromMimeData(page)
+    assert text.body().strip() == "Dit par **Claire** hier"
+
+
+@pytest.mark.usefixtures("qtbot")
+def test_an_ampersand_in_a_name_is_a_letter() -> None:
+    name = "Abeille & Fils"
+    push_button, menu = button(name), PlainMenu()
+    for shown in (name, f"{name} & Cie"):
+        push_button.setText(shown)
+        assert push_button.text() == shown
+        assert QAbstractButton.text(push_button) == shown.replace("&", "&&"), "Qt underlines nothing"
+    assert menu.addAction(name).text() == "Abeille && Fils"
+    assert menu.addAction(name, menu.close).text() == "Abeille && Fils"
+
+
+def test_every_menu_shows_names_as_they_are() -> None:
+    """Only the menu bar marks keys."""
+    assert find_modules(r"\bQMenu\(", secretariat.ui) == {secretariat.ui.menus}
+
+
+def test_no_screen_writes_markup_that_would_be_shown_as_it_is() -> None:
+    """What is painted makes its own tooltips, where the pointer of a walk does not come."""
+    markup = re.compile(r"</(qt|html|p|b|i|span|nobr)>|<br\b|html(\.| import )escape")
+    assert find_modules(markup, secretariat.ui) == {secretariat.ui.mailing.composer_email_body}, (
+        "which reads its own marks of bold"
+    )

@@ -1,0 +1,157 @@
+"""Each place of the program is there, and shows what it is called after."""
+
+from __future__ import annotations
+
+from dataclasses import fields
+from typing import Any
+
+import pytest
+from PySide6.QtWidgets import QApplication, QDialog
+
+from secretariat.dues.commands import IssueInvoices
+from secretariat.dues.rules.invoice_tax import Taxation
+from secretariat.members.rules import Channel
+from secretariat.overview import routes
+from secretariat.overview.routes import (
+    DecisionsRoute,
+    MeetingRoute,
+    MeetingStep,
+    PreviousPageRoute,
+    ReopenFileRoute,
+    Route,
+    WindowRoute,
+)
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.page_registry import get_page_spec_for_route
+from tests.helpers.ui.mail_page import write_to
+from tests.helpers.ui.simulated_user import SimulatedUser
+
+
+def _all(kind: type[Route]) -> list[type[Route]]:
+    return [kind, *(below for route_type in kind.__subclasses__() for below in _all(route_type))]
+
+
+# The file that is open, opened again, shows nothing else: test_opening.py; nor does the page that one came from.
+ROUTES = [
+    route_type
+    for route_type in _all(Route)
+    if route_type not in (Route, WindowRoute, ReopenFileRoute, PreviousPageRoute)
+]
+
+
+def _build_route(kind: type[Route], opened: MainWindow) -> Route:
+    app = opened.context.app
+    assert app is not None
+    ids = {
+        "party_id": app.overview.rows()[0].id,
+        "event_id": app.events.year_rows(app.clock.today(str(app.zone)).year)[0].id,
+        "meeting_id": next(meeting.id for meeting in app.meetings.meetings() if not meeting.is_past),
+        "mailing_id": write_to(app, Channel.EMAIL) if kind is routes.MailingRoute else 0,
+        "year": app.association.period().year,
+        "payment_ids": tuple(payment.id for payment in app.dues.payments()[:1]),
+        "pledge_id": app.charters.charters()[0].id,
+        "release_id": app.press.releases()[0].id,
+        "project_id": 1,
+    }
+    if kind is routes.SendInvoicesRoute:
+        due = app.dues.campaign_detail().rows[0]
+        ids["invoice_ids"] = app.dues.issue_invoices(IssueInvoices(due_ids=(due.id,), taxation=Taxation.OUTSIDE))
+    return kind(**{field.name: ids[field.name] for field in fields(kind) if field.name in ids})
+
+
+@pytest.mark.parametrize("kind", ROUTES, ids=lambda kind: kind.__name__)
+@pytest.mark.leaves_home
+def test_a_place_shows_something_of_its_own(opened: MainWindow, hands: SimulatedUser, kind: type[Route]) -> None:
+    """WINDOW-05: the late decisions, not the next meeting; and each other way from a page to another."""
+    route = _build_route(kind, opened)
+    opened.go_to(route)
+    hands.wait()
+    dialogs = [
+        widget for widget in QApplication.topLevelWidgets() if isinstance(widget, QDialog) and widget.isVisible()
+    ]
+    if isinstance(route, WindowRoute):
+        assert dialogs
+    else:
+        # A message to the members of the list goes on to the desk where it is written.
+        shown = "writing" if isinstance(route, routes.MessageListedMembersRoute) else get_page_spec_for_route(route).key
+        assert opened.current_page() is opened.page(shown)
+    for dialog in dialogs:
+        dialog.close()
+    hands.wait()
+
+
+def test_every_place_is_answered_by_its_page() -> None:
+    """A place that no page names in its « match » would show its page, and nothing else."""
+    import inspect
+
+    from secretariat.ui import window_dialogs
+    from secretariat.ui.dues.page import DuesPage
+    from secretariat.ui.events.page import EventsPage
+    from secretariat.ui.mailing.page import MailPage
+    from secretariat.ui.meetings.page import MeetingsPage
+    from secretariat.ui.members.page import MembersPage
+
+    answers = {
+        routes.MembersRoute: MembersPage,
+        routes.DuesRoute: DuesPage,
+        routes.EventsRoute: EventsPage,
+        routes.MeetingsRoute: MeetingsPage,
+        routes.MailRoute: MailPage,
+        WindowRoute: window_dialogs,
+    }
+    for base_route, page in answers.items():
+        source = inspect.getsource(page)
+        assert base_route.__subclasses__()
+        assert not [
+            route_type.__name__ for route_type in base_route.__subclasses__() if f"{route_type.__name__}(" not in source
+        ]
+
+
+def test_the_late_decisions_are_shown_with_their_filter(opened: MainWindow, hands: SimulatedUser) -> None:
+    opened.go_to(DecisionsRoute(only_late=True))
+    hands.wait()
+    page: Any = opened.page("meetings")
+    assert page.right.currentWidget() is page.decisions
+    assert page.decisions.chips.current() == "late"
+
+
+@pytest.mark.parametrize("step", [step for step in MeetingStep if step is not MeetingStep.PREPARE])
+@pytest.mark.leaves_home
+def test_a_link_to_a_meeting_that_is_gone_acts_on_no_other(
+    opened: MainWindow, hands: SimulatedUser, step: MeetingStep
+) -> None:
+    """« Convoquer » on a line of this morning must not convene the meeting that happens to be shown."""
+    opened.go_to(MeetingRoute())
+    hands.wait()
+    page: Any = opened.page("meetings")
+    assert page.view.detail is not None
+    went: list[str] = []
+    page.go_to_step = went.append
+    opened.go_to(MeetingRoute(999_999, step))
+    hands.wait()
+    assert not went
+
+
+@pytest.mark.parametrize(
+    "route",
+    [
+        routes.MemberRoute(999_999),
+        routes.MemberDuesRoute(999_999),
+        routes.NewPaymentRoute(999_999),
+        routes.EventRoute(999_999),
+    ],
+)
+@pytest.mark.leaves_home
+def test_a_link_to_a_record_that_is_gone_ends_somewhere(opened: MainWindow, hands: SimulatedUser, route: Route) -> None:
+    """A list that is read again and again in search of it would never come to rest."""
+    opened.go_to(route)
+    hands.wait()
+    assert not opened.context.runner.pending()
+    assert opened.current_page() is opened.page(get_page_spec_for_route(route).key)
+
+
+def test_a_payment_can_be_typed_on_the_first_visit_of_the_dues(opened: MainWindow, hands: SimulatedUser) -> None:
+    hands.click(opened.page("home").payment_button)  # type: ignore[attr-defined]
+    page: Any = opened.page("dues")
+    assert page.isVisible()
+    assert page.batch.row.isAncestorOf(QApplication.focusWidget())

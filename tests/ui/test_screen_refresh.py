@@ -1,0 +1,254 @@
+"""What a page shows is what it would show if it were read now, whoever changed something, and on every screen."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from datetime import date, time
+from decimal import Decimal
+from itertools import chain, cycle, islice
+
+import psycopg
+import pytest
+from PySide6.QtCore import QTimer
+from PySide6.QtWidgets import QAbstractButton, QLabel, QLineEdit, QTextEdit, QWidget
+from pytestqt.qtbot import QtBot
+
+from secretariat import bootstrap
+from secretariat.application import Application
+from secretariat.association.commands import SetStatute
+from secretariat.association.rules import MeetingKind
+from secretariat.committees.commands import EndMandate
+from secretariat.core.settings import Settings
+from secretariat.dues.commands import RecordPayment
+from secretariat.dues.rules import PaymentMethod
+from secretariat.events.commands import CreateEvent
+from secretariat.grants.commands import SaveGrant
+from secretariat.meetings.decisions.commands import SaveDecision
+from secretariat.members.commands import EditMember, SaveCategory
+from secretariat.members.rules import Channel
+from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.main_window import MainWindow
+from secretariat.ui.widgets.table_view import RowTableView
+from tests.helpers.ui.forms import close_dialogs
+from tests.helpers.ui.mail_page import write_to
+from tests.helpers.ui.screens import SCREENS, assembly, ensure_bank_statement, get_app, show
+from tests.helpers.ui.windows import make_test_window, settle
+from tests.helpers.workstations import other_workstation
+
+pytestmark = pytest.mark.leaves_home
+# What anybody may do meanwhile: each touches other tables.
+
+
+def _pay(app: Application) -> None:
+    due = next(row for row in app.dues.campaign_detail(None).rows if row.balance > 0)
+    app.dues.record_payment(
+        RecordPayment(
+            party_id=due.party_id,
+            paid_on=_today(app),
+            amount=Decimal("12.34"),
+            method=PaymentMethod.CHEQUE,
+            keep_credit=True,
+            is_another=True,
+        )
+    )
+
+
+def _rename(app: Application) -> None:
+    row = next(row for row in app.overview.rows() if row.kind == "organisation" and row.state == "active")
+    app.members.edit_member(EditMember(party_id=row.id, version=row.version, name=f"{row.name} et Fils"))
+
+
+def _take_the_vote_away(app: Application) -> None:
+    row = max(app.members.categories(), key=lambda category: category.used_count if category.is_voting else -1)
+    app.members.save_category(
+        SaveCategory(
+            id=row.id, version=row.version, name=row.name, position=row.position, is_voting=False, votes=row.votes
+        )
+    )
+
+
+def _change_the_statutes(app: Application) -> None:
+    app.association.set_statute(
+        SetStatute(
+            meeting_kind=MeetingKind.ORDINARY,
+            name="quorum",
+            value="1/3",
+            effective_on=date(2020, 1, 1),
+            article="art. 99",
+        ),
+        SetStatute(meeting_kind=MeetingKind.ORDINARY, name="documents_days", value=21, effective_on=date(2020, 1, 1)),
+    )
+
+
+def _announce(app: Application) -> None:
+    today = _today(app)
+    app.events.create_event(
+        CreateEvent(title="Café des adhérents", starts_on=today, starts=time(8), ends_on=today, ends=time(9))
+    )
+
+
+def _end_a_mandate(app: Application) -> None:
+    mandate = next(row for row in app.committees.mandates() if row.is_sitting)
+    app.committees.end_mandate(EndMandate(mandate_id=mandate.id, ended_on=max(_today(app), mandate.starts_on)))
+
+
+def _decide(app: Application) -> None:
+    app.decisions.save_decision(SaveDecision(meeting_id=assembly(app), text="Repeindre la salle", responsible="Léa"))
+
+
+def _write(app: Application) -> None:
+    write_to(app, Channel.PAPER)
+
+
+def _ask_for_money(app: Application) -> None:
+    app.grants.save_grant(
+        SaveGrant(funder="Ville de Niort", action="Cafés du port", asked=Decimal(9_000), year_from=_today(app).year)
+    )
+
+
+ACTIONS = (
+    _pay,
+    _rename,
+    _take_the_vote_away,
+    _change_the_statutes,
+    _announce,
+    _end_a_mandate,
+    _decide,
+    _ask_for_money,
+    _write,
+)
+
+
+def _today(app: Application) -> date:
+    return app.clock.today(str(app.zone))
+
+
+# No action above concerns them.
+UNTOUCHED = {
+    "projects",
+    "objectives",  # test_projects_page.py
+    "press releases",
+    "press contacts",
+    "press coverage",  # test_charters_and_press.py
+    "privacy people",
+    "privacy requests",
+    "privacy lapsed",
+    "privacy years",
+    "scales",
+    "attend",
+    "register",
+    "seals",
+    "minutes",
+    "signed minutes",
+    "backups",
+    "hours",
+    "club",
+}
+
+
+def shown(screen: QWidget) -> list[str]:
+    """Everything that can be read on a screen, the lines of its lists included."""
+    contents = []
+    for widget in screen.findChildren(QWidget):
+        if not widget.isVisibleTo(screen):
+            continue
+        if isinstance(widget, RowTableView):
+            model = widget.rows_model()
+            contents += ["|".join(column.text(line) for column in model.columns) for line in model.shown_rows()]
+        elif isinstance(widget, QTextEdit):
+            contents.append(widget.toPlainText())
+        elif isinstance(widget, (QLabel, QLineEdit, QAbstractButton)):
+            contents.append(f"{widget.text()}{'' if widget.isEnabled() else ' (off)'}")
+    return contents
+
+
+def _read_again(screen: QWidget) -> None:
+    for query in screen.findChildren(LiveQuery):
+        query.refresh()
+
+
+def _rest(window: MainWindow, qtbot: QtBot) -> None:
+    """Until nothing is asked, and every short pause of a list is over."""
+
+    def is_quiet() -> bool:
+        pauses = [timer for timer in window.findChildren(QTimer) if timer.isSingleShot() and timer.interval() < 300]
+        return not window.context.runner.pending() and not any(timer.isActive() for timer in pauses)
+
+    settle(window)
+    qtbot.waitUntil(is_quiet)
+    settle(window)
+
+
+@pytest.fixture
+def beside(opened: MainWindow) -> Iterator[Application]:
+    """Open the same association from another workstation."""
+    with other_workstation(get_app(opened)) as other:
+        yield other
+
+
+@pytest.mark.parametrize("name", SCREENS)
+def test_a_screen_shows_what_it_would_show_if_it_were_read_now(
+    opened: MainWindow, beside: Application, name: str, qtbot: QtBot
+) -> None:
+    screen, app = show(opened, name), get_app(opened)
+    seen = {tuple(shown(screen))}
+    for at, change in enumerate((*ACTIONS, opened.undo)):
+        if change == opened.undo:
+            opened.undo()
+        elif at % 2:
+            change(app)
+        else:
+            change(beside)
+            opened._poll_changes()
+        _rest(opened, qtbot)
+        displayed = shown(screen)
+        _read_again(screen)
+        _rest(opened, qtbot)
+        assert displayed == shown(screen), change.__name__
+        seen.add(tuple(displayed))
+    close_dialogs(opened)
+    assert len(seen) > 1 or name in UNTOUCHED, "nothing was followed"
+
+
+@pytest.mark.postgresql
+def test_every_screen_follows_a_colleague_on_a_server(window: MainWindow, server: str, qtbot: QtBot) -> None:
+    """And after all of it, each shows what it shows in a window that was just opened."""
+    settings, address = Settings(actor="Camille Morel"), server.format(name="postgres").replace("/postgres?", "/seats?")
+    with psycopg.connect(server.format(name="postgres"), autocommit=True) as connection:
+        connection.execute("CREATE DATABASE seats")
+    application = bootstrap.new_association(address, settings)
+    application.build_demonstration(members=40)
+    ensure_bank_statement(application)  # the window writes nothing itself: it would say when it did
+    application.store.close()
+    window.open_target(address)
+    settle(window)
+    app = get_app(window)
+    # Nothing is written once the mail was shown: it keeps the mailing looked at, a new window shows the latest.
+    changes = chain(islice(cycle((_write, *ACTIONS[:-1])), list(SCREENS).index("mail")), cycle(ACTIONS[:-1]))
+    for name, change in zip(SCREENS, changes, strict=False):
+        screen = show(window, name)
+        with other_workstation(app) as colleague:
+            change(colleague)
+        window._poll_changes()
+        _rest(window, qtbot)
+        displayed = shown(screen)
+        _read_again(screen)
+        _rest(window, qtbot)
+        assert displayed == shown(screen), f"{name} after {change.__name__}"
+        close_dialogs(window)
+    fresh = make_test_window(settings)
+    try:
+        fresh.open_target(address)
+        settle(fresh)
+        for name in [key for key in SCREENS if key != "events"]:  # whose panel shows the event looked at last
+            seen = []
+            for main_window in (window, fresh):
+                screen = show(main_window, name)
+                _rest(main_window, qtbot)
+                seen.append(shown(screen))
+                close_dialogs(main_window)
+            assert seen[0] == seen[1], name
+    finally:
+        fresh.close()
+        qtbot.waitUntil(lambda: not fresh.isVisible())
+        fresh.deleteLater()

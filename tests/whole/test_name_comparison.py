@@ -1,0 +1,121 @@
+"""Check that person and organisation names are compared only through ``core/text_normalization.py``."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from importlib import import_module
+
+import pytest
+
+import secretariat.cli.bank
+import secretariat.cli.member_lists
+import secretariat.cli.scales
+import secretariat.core.text_normalization
+import secretariat.events.rules.participant_import.table_parser
+import secretariat.formats.workbook_writer
+import secretariat.meetings.voting.rules.evoting.voter_matching
+import secretariat.members.importing.apply_import
+import secretariat.members.importing.member_builder
+import secretariat.members.mutations.bulk_insert
+import secretariat.members.mutations.edit_member
+import secretariat.members.service.bulk_change
+import secretariat.members.service.categories_and_colleges
+import secretariat.members.service.custom_fields
+import secretariat.members.service.saved_lists
+import secretariat.newsletter.service
+import secretariat.ui.members.import_column_mapping
+from secretariat.core.text_normalization import (
+    NamesakeGroups,
+    collapse_spaces,
+    is_name_prefix,
+    is_named_in,
+    is_same_name,
+    normalize,
+    split_words,
+)
+from secretariat.meetings.live_meeting.rules import MeetingOfficers
+from secretariat.notes.rules import find_colleague
+from secretariat.ui.live_meeting.officer_name_completion import complete_name
+from tests.helpers.discovery import (
+    read_sources,
+)
+
+_FOLD, _SQUEEZE, _WORDS = normalize.__name__, collapse_spaces.__name__, split_words.__name__
+_NAME = r"[\w.]*(?:name|payer|partners|assignee|author|signer|secretary|representative|_by|organi[sz]ation)\b"
+_FOLDED = rf"(?:\b{_FOLD}\((?:{_SQUEEZE}\()?{_NAME}\)+|\b{_NAME}\.(?:casefold|lower)\(\))"
+ON_THE_SPOT = re.compile(
+    rf"{_FOLDED}(?: [!=]= | in | not in |: |\])|(?:[!=]= |\.get\(|\.pop\(| in \(){_FOLDED}|map\({_FOLD}, {_NAME}"
+    rf"|(?:set\(|\{{\*){_WORDS}\({_NAME}|sorted\(\w*(?:words|{_WORDS})\(\w+\)\)"
+)
+# How many lines of each file may.
+ALLOWED = {
+    secretariat.core.text_normalization: 1,
+    # Names of domains, categories, fields, lists, scales, accounts, tariffs and sheets.
+    secretariat.cli.bank: 1,
+    secretariat.cli.member_lists: 1,
+    secretariat.cli.scales: 2,
+    secretariat.events.rules.participant_import.table_parser: 1,
+    secretariat.formats.workbook_writer: 1,
+    secretariat.members.mutations.edit_member: 1,
+    secretariat.members.mutations.bulk_insert: 2,
+    secretariat.members.service.bulk_change: 3,
+    secretariat.members.service.categories_and_colleges: 1,
+    secretariat.members.service.saved_lists: 1,
+    secretariat.members.service.custom_fields: 2,
+    secretariat.members.importing.apply_import: 1,
+    secretariat.newsletter.service: 1,
+    secretariat.ui.members.import_column_mapping: 1,
+    secretariat.members.importing.member_builder: 1,  # words that stand in the place of a name
+    secretariat.meetings.voting.rules.evoting.voter_matching: 1,  # ballots need an exact name, else the user is asked
+}
+
+
+def test_no_name_is_compared_in_a_way_of_its_own() -> None:
+    counts = Counter(
+        import_module(module)
+        for module, source in read_sources().items()
+        for line in source.splitlines()
+        if any(hint in line for hint in (_FOLD, _WORDS, "casefold", "lower", "words(")) and ON_THE_SPOT.search(line)
+    )
+    assert dict(counts) == ALLOWED
+
+
+@pytest.mark.parametrize(
+    ("one", "other", "is_same"),
+    [
+        ("Maëlle Le Bihan", "Maelle Lebihan", True),
+        ("Yann Le Bihan", "LEBIHAN, Yann", True),
+        ("Awa N’Diaye", "NDIAYE Awa", True),
+        ("Jean-Paul Roy", "Roy Jean Paul", True),
+        ("Élise Martin", "Lise Martine", False),
+        ("Awa N’Diaye", "Ali Ndiaye", False),
+    ],
+)
+def test_every_way_to_ask_gives_the_same_answer(one: str, other: str, is_same: bool) -> None:
+    for typed, name in ((one, other), (other, one)):
+        namesakes = NamesakeGroups[str]()
+        namesakes[name].append(name)
+        before, after = (
+            MeetingOfficers(chair_id=None, chaired_by=spelling, secretary=spelling) for spelling in (name, typed)
+        )
+        answers = [
+            is_same_name(typed, name),
+            namesakes[typed] == [name],
+            is_named_in(name, f"Rappeler {typed} jeudi"),
+            find_colleague(typed, [name]) == name,
+            complete_name(typed, [name]) == name,
+            not before.is_chair_replaced_by(after),
+            not before.is_secretary_replaced_by(after),
+        ]
+        assert answers == [is_same] * len(answers)
+
+
+def test_a_name_is_begun_at_any_of_its_words() -> None:
+    assert [
+        prefix for prefix in ("legof", "le g", "gof", "egoff", "-") if not is_name_prefix(prefix, "Gaël Le Goff")
+    ] == [
+        "egoff",
+        "-",
+    ]
+    assert complete_name("ndiaye", ["Awa N’Diaye", "Gaël Le Goff"]) == "Awa N’Diaye"
