@@ -45,7 +45,7 @@ class MailReader:
         self._lock = threading.Lock()
         self._progress = Progress()
 
-    def stop_indexing(self) -> None:
+    def stop(self) -> None:
         """Cancel the current mailbox scan and wait for it to stop."""
         self._progress.cancel()
         with self._lock:

@@ -398,5 +398,5 @@ class Application:
         """Stop the work in other threads and wait for it to end."""
         self._is_closed = True
         for name in {"mail_sender", "mail_reader", "search"} & vars(self).keys():
-            getattr(self, name).stop_indexing()
+            getattr(self, name).stop()
         self.store.stop_background_checkpoints()

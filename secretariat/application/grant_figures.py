@@ -21,7 +21,7 @@ from secretariat.reports.service.api import load_frozen_headlines
 def load_grant_year_figures(session: Session, year: int, now: datetime) -> tuple[bool, Mapping[str, int]]:
     """Return ``(is_frozen, figures)`` for the annual report of a year.
 
-    The figures include ``attendances`` (members who attended an event), ``events`` and ``load_participations``.
+    The figures include ``came`` (members who attended an event), ``events`` and ``participations``.
     """
     frozen = load_frozen_headlines(session, year)
     if frozen is not None and "came" in frozen:

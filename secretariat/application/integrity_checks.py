@@ -14,7 +14,7 @@ if TYPE_CHECKING:
 
 
 def build_integrity_report(app: Application) -> dict[str, Any]:
-    """Build the report of the ``build_integrity_report`` command: integrity, schema, key figures and minute book
+    """Build the report of the ``check`` command: integrity, schema, key figures and minute book
     status.
 
     ``integrity`` is ``ok``, ``altered`` if the file was modified outside the program, or the database's error.

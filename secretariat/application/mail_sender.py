@@ -53,7 +53,7 @@ class MailSender:
         self._lock = threading.Lock()
         self._progress = Progress()
 
-    def stop_indexing(self) -> None:
+    def stop(self) -> None:
         """Stop sending, and wait for the current message to finish."""
         self._progress.cancel()
         with self._lock:

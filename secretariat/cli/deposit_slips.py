@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 
 def add_commands(commands: Any) -> None:
-    """Register the ``deposit_slips`` subcommands."""
+    """Register the ``slips`` subcommands."""
     deposit_slips = add_command_group(commands, "slips", _("the slips that bring cheques to the bank"))
     add_command(deposit_slips, "list", list_deposit_slips, _("the slips, the latest first"), has_json=True)
     make_parser = add_command(

@@ -1,4 +1,4 @@
-"""Define the ``run_merge_command`` command, which merges duplicate members or separates them again."""
+"""Define the ``merge`` command, which merges duplicate members or separates them again."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 def add_commands(commands: Any) -> None:
-    """Register the ``run_merge_command`` command."""
+    """Register the ``merge`` command."""
     help_text = _("make one record of two; without numbers, list those that look alike")
     parser = add_command(commands, "merge", run_merge_command, help_text, has_json=True)
     help_text = _("the member to keep, then the one to absorb")

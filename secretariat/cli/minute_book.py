@@ -19,7 +19,7 @@ from secretariat.core.i18n import _, ngettext
 
 
 def add_minute_book_commands(commands: Any) -> None:
-    """Register the minute book subcommands under ``subcommands``."""
+    """Register the minute book subcommands under ``register``."""
     subcommands = add_command_group(commands, "register", _("the register of sealed minutes"))
     add_command(
         subcommands, "list", list_minute_book, _("the lines of the register with their fingerprints"), has_json=True

@@ -1,4 +1,4 @@
-"""Define the ``run_report_command`` command, which shows, exports and freezes the annual report."""
+"""Define the ``report`` command, which shows, exports and freezes the annual report."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 
 def add_commands(commands: Any) -> None:
-    """Register the ``run_report_command`` command."""
+    """Register the ``report`` command."""
     parser = add_command(
         commands, "report", run_report_command, _("the figures of a year, its report, its freezing"), has_json=True
     )

@@ -21,7 +21,7 @@ _SCHEMA_STATE = " UNION ALL ".join(
 
 @dataclass(frozen=True, slots=True)
 class DatabaseSnapshot:
-    """Hold the rows of non-empty tables in ``COPY_MAILING_KIND`` format, and the state of each sequence."""
+    """Hold the rows of non-empty tables in ``COPY`` format, and the state of each sequence."""
 
     rows: dict[str, bytes]
     series: frozenset[tuple[int, int, bool]]

@@ -164,7 +164,7 @@ def test_a_server_that_says_nothing_is_left_after_a_while_or_as_soon_as_somebody
     with ThreadPoolExecutor(1) as other:
         look = other.submit(app.mail_reader.read, progress)
         assert box.search_received.wait(30)
-        app.mail_reader.stop_indexing()
+        app.mail_reader.stop()
         assert look.result(60).errors == {}
     silence.set()
 

@@ -418,14 +418,14 @@ def test_the_menu_offers_what_makes_sense(screen: Screen) -> None:
     detail = page.panel.detail
     assert detail is not None
     texts = [
-        action.text() for action in page.outbox_actions.build_menu(detail, page.edit_record).actions() if action.text()
+        action.text() for action in page.record_actions.build_menu(detail, page.edit_record).actions() if action.text()
     ]
     assert "Supprimer l’événement" not in texts, "it has registrations"
     assert texts[:3] == ["Modifier", "Refaire…", "Clore les inscriptions"]
     page.show_record(3)
     screen.settle()
     assert page.panel.detail is not None
-    menu = page.outbox_actions.build_menu(page.panel.detail, page.edit_record)
+    menu = page.record_actions.build_menu(page.panel.detail, page.edit_record)
     next(action for action in menu.actions() if action.text() == "Supprimer l’événement").trigger()
     screen.settle()
     assert page.bar.chips.chip("").text() == "Tous 5"
@@ -479,7 +479,7 @@ def test_the_people_of_an_event_are_exported_as_a_table(screen: Screen, tmp_path
     screen.context.ask_save = lambda *_args: target
     detail = screen.page.panel.detail
     assert detail is not None
-    menu = screen.page.outbox_actions.build_menu(detail, screen.page.edit_record)
+    menu = screen.page.record_actions.build_menu(detail, screen.page.edit_record)
     next(action for action in menu.actions() if action.text() == "Exporter les participants…").trigger()
     screen.settle()
     headers, *lines = target.read_text("utf-8-sig").splitlines()

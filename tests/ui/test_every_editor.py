@@ -269,8 +269,8 @@ def edit_document(window: MainWindow) -> int:
 
 
 def edit_resolution(window: MainWindow) -> int:
-    editor = get_meetings_page(window).outbox_actions.resolution_editor
-    call_on_last_agenda_item(window, lambda page, item: page.outbox_actions.edit_resolution(item))
+    editor = get_meetings_page(window).record_actions.resolution_editor
+    call_on_last_agenda_item(window, lambda page, item: page.record_actions.edit_resolution(item))
     settle(window)
     if editor._resolution is None:
         editor.submit()
@@ -282,7 +282,7 @@ def edit_resolution(window: MainWindow) -> int:
 def edit_election(window: MainWindow) -> int:
     items: list[int] = []
     call_on_last_agenda_item(
-        window, lambda page, item: (page.outbox_actions.edit_election(item), items.append(item.id))
+        window, lambda page, item: (page.record_actions.edit_election(item), items.append(item.id))
     )
     settle(window)
     with an_application(window).store.read() as unit:

@@ -350,7 +350,7 @@ def test_a_paper_that_is_asked_for_twice_is_given_once(opened: MainWindow, hands
     page = get_meetings_page(opened)
     page.show_record(next(row.id for row in page.app.meetings.meetings() if row.reference.endswith("CA-04")))
     settle(opened)
-    page.outbox_actions.print_actions.open_extract_dialog(page.view.detail)
+    page.record_actions.print_actions.open_extract_dialog(page.view.detail)
     settle(opened)
     extract = find_open_form(opened).window()
     assert isinstance(extract, ExtractDialog)

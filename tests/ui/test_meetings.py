@@ -461,7 +461,7 @@ def test_a_document_that_is_expected_is_shown_so(
 
 
 def test_no_dialog_stays_after_escape(page: MeetingsPage, settle: Settle) -> None:
-    page.outbox_actions.show_voter_relations()
+    page.record_actions.show_voter_relations()
     settle()
     (dialog,) = page.window().findChildren(QDialog)
     assert dialog.isVisible()

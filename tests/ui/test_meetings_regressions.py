@@ -177,7 +177,7 @@ def test_an_attached_program_is_not_started(
     monkeypatch.setattr(QDesktopServices, "openUrl", started.append)
     app.meetings.save_document(SaveDocument(meeting_id=page.view.detail.id, title="C", content=b"MZ", file_name=name))
     settle()
-    page.outbox_actions.files.open_document(page.view.detail.documents[0])
+    page.record_actions.files.open_document(page.view.detail.documents[0])
     settle()
     assert not started
     assert "programme" in notice_texts[-1]

@@ -32,7 +32,7 @@ def test_an_extract_takes_the_resolutions_that_are_ticked_and_who_certifies(
     settle()
     detail = page.view.detail
     assert detail is not None
-    page.outbox_actions.print_actions.open_extract_dialog(detail)
+    page.record_actions.print_actions.open_extract_dialog(detail)
     settle()
     extract = dialog(ExtractDialog)
     assert (extract.name.text(), extract.quality.text()) == ("Inès Carlier", "Secrétaire de séance")
@@ -55,7 +55,7 @@ def test_a_meeting_without_election_says_so_instead_of_ballots(
 ) -> None:
     detail = page.view.detail
     assert detail is not None
-    page.outbox_actions.print_actions.print_election_ballots(detail)
+    page.record_actions.print_actions.print_election_ballots(detail)
     settle()
     assert [text.replace("\u00a0", " ") for text in notice_texts] == [
         "Aucune élection n’est préparée : dans l’ordre du jour, ouvrez « … » sur sa ligne, "

@@ -155,9 +155,9 @@ def test_a_resolution_gets_its_text_and_rule_from_the_agenda(
     detail = page.view.detail
     assert detail is not None
     item = next(agenda_item for agenda_item in detail.agenda if agenda_item.ballot is not Ballot.NONE)
-    page.outbox_actions.edit_resolution(item)
+    page.record_actions.edit_resolution(item)
     settle()
-    editor = page.outbox_actions.resolution_editor
+    editor = page.record_actions.resolution_editor
     assert editor.isVisible()
     assert_accessible(page)
     editor.form.set_values({"text": "L’assemblée approuve.", "fraction": "2/3", "base": MajorityBase.PRESENT})
@@ -167,7 +167,7 @@ def test_a_resolution_gets_its_text_and_rule_from_the_agenda(
     assert (resolution.text, resolution.agenda_item_id) == ("L’assemblée approuve.", item.id)
     assert (str(resolution.rule.fraction), resolution.rule.base) == ("2/3", MajorityBase.PRESENT)
     assert not resolution.rule.is_strict
-    page.outbox_actions.edit_resolution(item)
+    page.record_actions.edit_resolution(item)
     settle()
     assert editor.form.value("fraction") == "2/3"
     editor.form.set_values({"text": "L’assemblée approuve les comptes."})
@@ -205,7 +205,7 @@ def test_candidates_of_an_election_are_entered_from_the_agenda(
     assert detail is not None
     app.committees.save_committee(SaveCommittee(kind=CommitteeKind.BOARD, name="Conseil d’administration"))
     settle()
-    page.outbox_actions.edit_election(detail.agenda[0])
+    page.record_actions.edit_election(detail.agenda[0])
     settle()
     dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, CandidatesDialog) and w.isVisible())
     assert_accessible(dialog)
@@ -240,7 +240,7 @@ def test_an_election_created_by_mistake_is_deleted_and_its_agenda_item_stays(
 ) -> None:
     detail = page.view.detail
     assert detail is not None
-    page.outbox_actions.edit_election(detail.agenda[0])
+    page.record_actions.edit_election(detail.agenda[0])
     settle()
     dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, CandidatesDialog) and w.isVisible())
     assert not dialog.delete_button.isVisible()
@@ -267,7 +267,7 @@ def test_a_candidate_without_the_seniority_is_refused_in_the_editor_where_the_st
         )
     app.committees.save_committee(SaveCommittee(kind=CommitteeKind.BOARD, name="Conseil d’administration"))
     settle()
-    page.outbox_actions.edit_election(detail.agenda[0])
+    page.record_actions.edit_election(detail.agenda[0])
     settle()
     dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, CandidatesDialog) and w.isVisible())
     for _twice in range(2):

@@ -264,7 +264,7 @@ def test_several_lines_are_done_again_given_to_a_club_or_cancelled_at_once(
     page.list.setFocus()
     hands.press("Ctrl+A")
     menu = page.list.create_context_menu(page.list.selected_rows())
-    page.outbox_actions.add_bulk_actions(menu, page.list.selected_rows(), app.committees.committees())
+    page.record_actions.add_bulk_actions(menu, page.list.selected_rows(), app.committees.committees())
     next(action for action in menu.findChild(QMenu).actions() if action.text() == "Club RH").trigger()
     hands.wait()
     hands.press("Del")

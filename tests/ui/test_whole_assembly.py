@@ -219,7 +219,7 @@ class Secretary:
         item = self.app.meetings.detail(self.meeting).agenda[1]
         self.page.view.agenda.items.resolution_requested.emit(item)
         self.settle()
-        editor = self.page.outbox_actions.resolution_editor
+        editor = self.page.record_actions.resolution_editor
         self.fill(editor.form.fields["text"].control, "Le rapport moral est approuvé.")
         self.click(editor.record)
         assert [row.text for row in self.app.voting.resolutions(self.meeting)] == ["Le rapport moral est approuvé."]
@@ -264,7 +264,7 @@ class Secretary:
     def read_register(self) -> tuple[ConvocationLogRow, ...]:
         """Record a returned letter in the convocation log and return the log's rows."""
         next(
-            a for a in self.page.outbox_actions.build_menu().actions() if a.text() == "Registre des convocations"
+            a for a in self.page.record_actions.build_menu().actions() if a.text() == "Registre des convocations"
         ).trigger()
         self.settle()
         register = self.page.register

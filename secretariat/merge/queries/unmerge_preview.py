@@ -24,7 +24,7 @@ from secretariat.merge.rules import CannotUnmergeError
 
 
 class RevertibleMerge:
-    """Hold the ``row_changes`` of a merge that can be reverted, and any ``find_merge_obstacle`` to unmerging.
+    """Hold the ``row_changes`` of a merge that can be reverted, and any ``obstacle`` to unmerging.
 
     Excluded are credit notes, rows of meetings held since, and dues cancelled as duplicates (``still_cancelled``) whose
     payments have moved or whose period is locked.

@@ -138,7 +138,7 @@ class DashboardContext:
         plans: Preparation deadlines of upcoming meetings.
         late_decisions: Open decisions that are overdue.
         letter: This week's newsletter, if it is waiting to be sent.
-        backed_up_on: Date of the last external backup.
+        copied_on: Date of the last external backup.
         first_used_on: Date from which the lack of a backup is counted.
     """
 

@@ -223,10 +223,10 @@ class SearchService(BaseService):
 
     def clear_index(self) -> None:
         """Drop the index and the recent records; the next update reloads everything."""
-        self.stop_indexing()
+        self.stop()
         self._state, self._opened = None, []
 
-    def stop_indexing(self) -> None:
+    def stop(self) -> None:
         """Cancel any indexing in another thread and wait for it to stop."""
         self._current_progress.cancel()
         with self._update_lock:

@@ -314,11 +314,11 @@ class DuesPage(Page):
             case AccountingRoute():
                 self.activate()
             case NewGrantRoute():
-                self.grants.live.call_when_loaded(self.subsidies.new_record)
+                self.grants.live.call_when_loaded(self.grants.new_record)
             case GrantsRoute(int(subsidy_id)):
                 self.grants.show_grant(subsidy_id)
             case GrantsRoute():
-                self.grants.live.call_when_loaded(self.subsidies.activate)
+                self.grants.live.call_when_loaded(self.grants.activate)
             case CampaignYearRoute(year):
                 self.campaign.show_year(year)
             case PaymentRoute(int(shown_id)):

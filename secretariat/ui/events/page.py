@@ -47,7 +47,7 @@ class EventsPage(EventsPageBase, ScanHandler):
         super().__init__(context, parent)
         self.bar = EventsBar()
         self.list, self.model = self.views.list, self.views.model
-        self.outbox_actions = EventActions(context, self)
+        self.record_actions = EventActions(context, self)
         self.live = LiveQuery(self, context)
         self.setLayout(column(self.bar, (self._split, 1), spacing=0))
         self.bar.set_month(self.month.day)
@@ -62,7 +62,7 @@ class EventsPage(EventsPageBase, ScanHandler):
         self.bar.group_chosen.connect(lambda _key: self._show_entries())
         self.bar.create_requested.connect(self.new_record)
         self.bar.repeat_requested.connect(self.repeat_record)
-        self.outbox_actions.repeat_requested.connect(self._repeat)
+        self.record_actions.repeat_requested.connect(self._repeat)
         self.bar.searched.connect(self._search)
         self.bar.search.list_focus_requested.connect(self.list.setFocus)
         self.month.day_changed.connect(self._on_day_changed)
@@ -136,7 +136,7 @@ class EventsPage(EventsPageBase, ScanHandler):
     def build_current_record_menu(self) -> tuple[str, QMenu] | None:
         if (detail := self.panel.detail) is None or detail.row.id != self._selected_event_id:
             return None
-        return detail.row.title, self.outbox_actions.build_menu(detail, self.edit_record)
+        return detail.row.title, self.record_actions.build_menu(detail, self.edit_record)
 
     def get_exportable_list(self) -> ExportableList:
         """Return the displayed list for export; in month view, the month's entries with all columns."""
@@ -146,7 +146,7 @@ class EventsPage(EventsPageBase, ScanHandler):
         return replace(build_exportable_list(self.list), title=title)
 
     def export_rows(self) -> None:
-        self.outbox_actions.export(self.get_exportable_list(), self.month.day)
+        self.record_actions.export(self.get_exportable_list(), self.month.day)
 
     def save_state(self) -> None:
         """Save the view and the column layout in the settings."""
@@ -295,7 +295,7 @@ class EventsPage(EventsPageBase, ScanHandler):
         """Handle the Delete key by cancelling the events, which keeps their registrations."""
         events = [entry for entry in entries if entry.is_event and entry.state.tone != "bad"]
         if events:
-            self.outbox_actions.cancel([entry.record_id for entry in events])
+            self.record_actions.cancel([entry.record_id for entry in events])
 
     def _get_selected_ids(self) -> list[str]:
         selected = [] if self.views.shows_month else [entry.id for entry in self.list.selected_rows()]
@@ -319,7 +319,7 @@ class EventsPage(EventsPageBase, ScanHandler):
             self._open_menu(position)
         elif self._loaded is not None:
             menu = self.list.create_context_menu(entries)
-            self.outbox_actions.add_bulk_actions(menu, entries, self._loaded.groups)
+            self.record_actions.add_bulk_actions(menu, entries, self._loaded.groups)
             menu.popup(position)
 
     def _open_menu(self, position: QPoint) -> None:
@@ -329,7 +329,7 @@ class EventsPage(EventsPageBase, ScanHandler):
     def _print_attendance(self) -> None:
         detail = self.panel.detail
         if detail is not None:
-            self.outbox_actions.print_attendance(detail)
+            self.record_actions.print_attendance(detail)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         if event.key() in (Qt.Key.Key_PageUp, Qt.Key.Key_PageDown) and self.views.shows_month:

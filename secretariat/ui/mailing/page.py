@@ -67,7 +67,7 @@ class MailPage(Page):
         self.context = context
         self._pending_mailing_id: int | None = None
         self._is_first_load = True
-        self.outbox_actions = MailingActions(context, self)
+        self.record_actions = MailingActions(context, self)
         self.account = MailAccountButton(context)
         tabs = [
             ("outbox", _("Mailings")),
@@ -78,7 +78,7 @@ class MailPage(Page):
         self.tabs = SubTabs(tabs, self.account)
         self._build_bar()
         self._build_list()
-        self.panel = MailingPanel(context, self.outbox_actions)
+        self.panel = MailingPanel(context, self.record_actions)
         self.split = PanelSplit(self._left, self.panel, below=self.bar)
         self._parts = make_stack(self.split)
         self.tabs.chosen.connect(lambda _key: self._show_current_tab())
@@ -133,7 +133,7 @@ class MailPage(Page):
         self.table.menu_requested.connect(self._open_menu)
         self.panel.closed.connect(self.split.hide_panel)
         self.account.clicked.connect(self._open_account)
-        card, actions = self.card, self.outbox_actions
+        card, actions = self.card, self.record_actions
         card.pause_requested.connect(actions.pause)
         card.resume_requested.connect(actions.resume)
         card.cancel_requested.connect(actions.cancel_remaining)

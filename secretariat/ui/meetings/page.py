@@ -68,7 +68,7 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
         self._is_editing_minutes = False
         self.list = MeetingList()
         self.view = MeetingView()
-        self.outbox_actions = MeetingActions(self)
+        self.record_actions = MeetingActions(self)
         self.editing = MeetingEditorController(self)
         self._empty = EmptyState("meeting", _("Choose a meeting"), _("Its preparation appears here."))
         self.right = make_stack(make_centred_panel(self._empty, "window"), self.view)
@@ -135,11 +135,11 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
             case NewMeetingRoute():
                 self.new_record()
             case AttendanceSheetRoute():
-                self._call_when_loaded(self.outbox_actions.print_attendance)
+                self._call_when_loaded(self.record_actions.print_attendance)
             case OnlineVotingRoute():
-                self._call_when_loaded(self.outbox_actions.open_nearest_evoting)
+                self._call_when_loaded(self.record_actions.open_nearest_evoting)
             case RelatedVotersRoute():
-                self._call_when_loaded(self.outbox_actions.show_voter_relations)
+                self._call_when_loaded(self.record_actions.show_voter_relations)
             case CertifiedExtractRoute():
                 self._call_when_loaded(self._ask_extract)
             case DecisionsRoute(only_late):
@@ -162,7 +162,7 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
 
     def _ask_extract(self) -> None:
         if self.view.detail is not None:
-            self.outbox_actions.print_actions.open_extract_dialog(self.view.detail)
+            self.record_actions.print_actions.open_extract_dialog(self.view.detail)
 
     def _call_when_loaded(self, call: Callable[[], object]) -> None:
         """Call a function once the list and the selected meeting are loaded."""
@@ -278,9 +278,9 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
         elif step is MeetingStep.CONVENE and detail.to_send_count:
             self.go_to_step(MeetingStep.REGISTER)
         elif step is MeetingStep.CONVENE:
-            self.outbox_actions.compose_convocations()
+            self.record_actions.compose_convocations()
         elif step is MeetingStep.SECOND:
-            self.outbox_actions.call_second_meeting()
+            self.record_actions.call_second_meeting()
         elif step is MeetingStep.ROLL:
             if self.view.roll is not None:
                 self.roll.show_roll(detail, self.view.roll)
@@ -291,8 +291,8 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
             self.right.setCurrentWidget(self.proxies)
         elif step is MeetingStep.SITTING or (step in (MeetingStep.ATTEND, MeetingStep.VOTE) and is_held_today(detail)):
             self.context.go_to(LiveMeetingRoute(detail.id))
-        elif step is MeetingStep.VOTE and self.outbox_actions.accepts_evoting():
-            self.outbox_actions.open_evoting()
+        elif step is MeetingStep.VOTE and self.record_actions.accepts_evoting():
+            self.record_actions.open_evoting()
         elif step is MeetingStep.ATTEND:
             self.attendance.open_meeting(detail)
             self.right.setCurrentWidget(self.attendance)
@@ -359,7 +359,7 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
 
     def open_menu_at(self, position: QPoint) -> None:
         """Open the actions menu of the meeting shown at a screen position."""
-        self.outbox_actions.build_menu().popup(position)
+        self.record_actions.build_menu().popup(position)
 
 
 def connect_page_signals(page: MeetingsPage) -> None:
@@ -377,17 +377,17 @@ def connect_page_signals(page: MeetingsPage) -> None:
     page.list.route_requested.connect(page.context.go_to)
     page.list.menu_requested.connect(page.open_menu_at)
     view = page.view
-    VoteFileDropFilter(page, page.outbox_actions.open_evoting, page.is_on_meeting)
+    VoteFileDropFilter(page, page.record_actions.open_evoting, page.is_on_meeting)
     view.main_requested.connect(page.go_to_step)
     view.step_requested.connect(page.go_to_step)
-    view.documents_requested.connect(page.outbox_actions.open_documents_menu)
-    view.more_requested.connect(page.outbox_actions.open_menu)
+    view.documents_requested.connect(page.record_actions.open_documents_menu)
+    view.more_requested.connect(page.record_actions.open_menu)
     view.agenda.add_requested.connect(lambda: editing.edit_item(None))
     view.agenda.items.opened.connect(editing.edit_item)
-    view.agenda.items.moved.connect(page.outbox_actions.move_item)
-    view.agenda.items.removed.connect(page.outbox_actions.remove_item)
-    view.agenda.suggestions_accepted.connect(page.outbox_actions.add_suggested_items)
-    view.planning.calendar_requested.connect(page.outbox_actions.export_calendar)
+    view.agenda.items.moved.connect(page.record_actions.move_item)
+    view.agenda.items.removed.connect(page.record_actions.remove_item)
+    view.agenda.suggestions_accepted.connect(page.record_actions.add_suggested_items)
+    view.planning.calendar_requested.connect(page.record_actions.export_calendar)
     view.documents.announce_requested.connect(lambda: editing.edit_document(None))
     view.documents.rename_requested.connect(editing.edit_document)
     view.quorum.roll_requested.connect(lambda: page.go_to_step(MeetingStep.ROLL))

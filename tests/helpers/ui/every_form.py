@@ -261,7 +261,7 @@ def a_list(window: MainWindow) -> None:
 
 
 def an_election(window: MainWindow) -> None:
-    call_on_last_agenda_item(window, lambda page, item: page.outbox_actions.edit_election(item))
+    call_on_last_agenda_item(window, lambda page, item: page.record_actions.edit_election(item))
 
 
 def minutes(reference: str, step: Callable[[MinutesWorkflow], Any]) -> WindowAction:
@@ -298,7 +298,7 @@ def a_second_call(window: MainWindow) -> None:
     settle(window)
     page.show_record(meeting_id)
     settle(window)
-    page.outbox_actions.call_second_meeting()
+    page.record_actions.call_second_meeting()
 
 
 def a_refused_address(window: MainWindow) -> None:
@@ -439,7 +439,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (
             ResolutionEditor,
             lambda window: call_on_last_agenda_item(
-                window, lambda page, item: page.outbox_actions.edit_resolution(item)
+                window, lambda page, item: page.record_actions.edit_resolution(item)
             ),
         ),
         (DecisionEditor, in_decisions),
