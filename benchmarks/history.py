@@ -7,7 +7,7 @@ from collections.abc import Collection
 from sqlalchemy import Connection
 
 from secretariat.bootstrap import open_association
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 
 _ID_STEP = 100_000  # above every id of the demonstration
 _FILE_BYTES = 29 * 2**20  # estimated size of such a file with its journal

@@ -45,8 +45,8 @@ def main(argv: Sequence[str] | None = None) -> int:
         selftest.main(arguments[1] if len(arguments) > 1 else "")
     from secretariat.core.i18n import set_language
     from secretariat.core.logging_setup import start_logging
-    from secretariat.core.settings import load_settings
     from secretariat.core.tempfiles import remove_stale_temp_files
+    from secretariat.core.workstation_settings import load_settings
 
     settings = load_settings()
     set_language(os.environ.get("SECRETARIAT_LANGUAGE") or settings.language)
@@ -80,7 +80,7 @@ def _open_window(target: str | None) -> int:
     if not has_screen() and os.environ.get("QT_QPA_PLATFORM") != "offscreen":
         sys.stderr.write(_(N_("There is no screen here: use the commands (secretariat --help).")) + "\n")
         return 1
-    from secretariat.core.settings import load_settings
+    from secretariat.core.workstation_settings import load_settings
     from secretariat.ui.app import run_window
 
     return run_window(

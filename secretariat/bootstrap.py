@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING
 
 from secretariat.application import Application
 from secretariat.core.clock import Clock
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup import find_other_database_files, is_backup
 from secretariat.db.store import Store
-from secretariat.meetings.minute_book.queries.local_fingerprints import record_latest_fingerprint
+from secretariat.meetings.minute_book.queries.workstation_fingerprint_log import record_latest_fingerprint
 from secretariat.members.mutations.membership_states import apply_scheduled_states
 
 if TYPE_CHECKING:

@@ -139,8 +139,8 @@ def _disable_error_dialogs() -> None:
 
 
 def _check_resources(_state: dict[str, Any]) -> str:
-    from secretariat.core.geography import find_communes
     from secretariat.core.i18n import _, set_language
+    from secretariat.core.postcode_lookup import find_communes
     from secretariat.core.resources import resource_path
     from secretariat.db.migrate import list_revisions
 
@@ -159,7 +159,7 @@ def _check_libraries(_state: dict[str, Any]) -> str:
 
     import psycopg
 
-    from secretariat.core.dates import compute_public_holidays
+    from secretariat.core.date_parsing_and_holidays import compute_public_holidays
     from secretariat.core.identifier_validation import (
         InvalidIdentifierError,
         check_email_fully,
@@ -212,7 +212,7 @@ def _check_migration(state: dict[str, Any]) -> str:
 
 def _check_demo(state: dict[str, Any]) -> str:
     from secretariat.bootstrap import new_association, open_association
-    from secretariat.core.settings import load_settings
+    from secretariat.core.workstation_settings import load_settings
 
     file = state["folder"] / "é è.secretariat"
     app = state["app"] = new_association(file, load_settings())
@@ -268,7 +268,7 @@ def _check_window(state: dict[str, Any]) -> str:
     if not os.environ.get("DISPLAY") and sys.platform.startswith("linux"):
         os.environ.setdefault("QT_QPA_PLATFORM", "offscreen")
     from secretariat.bootstrap import new_association, open_association
-    from secretariat.core.settings import load_settings
+    from secretariat.core.workstation_settings import load_settings
     from secretariat.ui.app import make_application, make_window
     from secretariat.ui.page_registry import TABS
 

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from secretariat.bootstrap import open_association
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.meetings.documents import ConvocationBuilder, ConvocationOptions
 from secretariat.members.documents import build_card_issuer, build_membership_card
 

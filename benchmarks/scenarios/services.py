@@ -11,7 +11,7 @@ from pathlib import Path
 
 from secretariat.association.commands import CreateAssociation
 from secretariat.bootstrap import new_association, open_association
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup import list_backups
 from secretariat.dues.commands import CallDues
 from secretariat.members.commands import SaveCollege

@@ -9,8 +9,8 @@ from datetime import date
 
 from secretariat.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.accounting.rules.periods import AccountingPeriod
-from secretariat.core.dataclass_fields import FieldValidator
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 
 

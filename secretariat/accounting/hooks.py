@@ -19,8 +19,8 @@ from secretariat.association.models import PeriodLock
 from secretariat.association.queries import load_and_hold_active_locks
 from secretariat.bank.models import BankLine, BankMatch
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_date, format_short_date
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_date, format_short_date
 from secretariat.db.change_journal import RowChange, from_journal_value
 from secretariat.db.model_base import Record
 from secretariat.db.unit_of_work import WriteUnit

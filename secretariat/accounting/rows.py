@@ -9,7 +9,7 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.accounting.rules.chart_of_accounts import LedgerAccount
-from secretariat.accounting.rules.dues_balance import DuesBalanceTerm
+from secretariat.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm
 from secretariat.accounting.rules.journal_entries import AccountingEntry
 from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.association.rows import AssociationDetail

@@ -8,11 +8,17 @@ from decimal import Decimal
 
 from secretariat.accounting.rows import ClosingIssue, ClosingIssueKind, DuesBalanceTotal, PeriodAccounts, PeriodDueRow
 from secretariat.accounting.rules.chart_of_accounts import LedgerAccount
-from secretariat.accounting.rules.dues_balance import DuesBalanceTerm
+from secretariat.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm
 from secretariat.accounting.rules.periods import AccountingPeriod, compute_tax_receipt_deadline
 from secretariat.association.rules import Territory
-from secretariat.core.formatting import format_date, format_day_month, format_list, format_money, format_short_date
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import (
+    format_date,
+    format_day_month,
+    format_list,
+    format_money,
+    format_short_date,
+)
 
 _MAX_NUMBERS = 5  # payment numbers listed per issue
 

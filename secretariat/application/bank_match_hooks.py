@@ -8,8 +8,8 @@ from sqlalchemy import Subquery, select
 
 from secretariat.association.models import PeriodLock
 from secretariat.bank.models import BankMatch
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.dues.models import Payment
 
@@ -46,7 +46,7 @@ def sync_matches_with_payments(unit: WriteUnit) -> None:
 def reopen_unlocked_bank_lines(unit: WriteUnit) -> None:
     """Book bank lines on their own dates again after a unit of work has unlocked their period."""
     if unit.find_changed_rows(PeriodLock, "unlocked_on"):
-        from secretariat.bank.service.period_unlock import redate_unlocked_matches
+        from secretariat.bank.service.redating_after_unlock import redate_unlocked_matches
         from secretariat.dues.service.payments import reverse_payment
 
         redate_unlocked_matches(unit, reverse_payment)

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from secretariat.application.backup_manager import BackupManager
-from secretariat.application.lazy_loading import lazy_import, lazy_service
+from secretariat.application.model_and_service_loading import lazy_import, lazy_service
 from secretariat.core.clock import Clock
 from secretariat.core.progress import Progress
 from secretariat.db.backup import Backup
@@ -22,7 +22,7 @@ from secretariat.db.undo import UndoLog
 
 if TYPE_CHECKING:
     from secretariat.accounting.service import AccountingService
-    from secretariat.application.bounces import MailReader
+    from secretariat.application.bounces_and_unsubscribes import MailReader
     from secretariat.application.convocation_printing import PrintedConvocations
     from secretariat.application.mail_sender import MailSender
     from secretariat.association.service import AssociationService
@@ -33,9 +33,9 @@ if TYPE_CHECKING:
     from secretariat.dues.service import DuesService
     from secretariat.dues.service.letters import DuesLettersService
     from secretariat.events.service import EventsService
-    from secretariat.events.service.attendance import AttendanceService
+    from secretariat.events.service.attendance_badges_and_certificates import AttendanceService
     from secretariat.events.service.event_mailings import EventLettersService
-    from secretariat.events.service.tickets import TicketsService
+    from secretariat.events.service.ticket_edits_and_payments import TicketsService
     from secretariat.grants.service import GrantsService
     from secretariat.mailing.accounts import MailAccount
     from secretariat.mailing.rows import DeliveryResult
@@ -80,12 +80,12 @@ class Application:
     )
     members: MembersService = lazy_service(
         "members.service:MembersService",
-        cancel_dues="dues.service.member_dues:write_off_dues",
+        cancel_dues="dues.service.adjustments_and_debts:write_off_dues",
         add_tasks="notes.mutations:add_tasks",
     )
     imports: ImportsService = lazy_service(
         "members.importing.service:ImportsService",
-        dues="application.member_import_dues:load_listed_dues",
+        dues="application.lazy_dues_import:load_listed_dues",
         are_of_tickets="events.rules.participant_import.column_detection:are_ticket_sale_headers",
     )
     notes: NotesService = lazy_service("notes.service:NotesService")
@@ -93,13 +93,13 @@ class Application:
     dues: DuesService = lazy_service(
         "dues.service:DuesService",
         matches="application.bank_match_hooks:build_bank_matches_subquery",
-        at_bank="bank.queries.matching:load_probable_payment_dates",
+        at_bank="bank.queries.matched_and_unmatched_lines:load_probable_payment_dates",
     )
     dues_letters: DuesLettersService = lazy_service(
         "dues.service.letters:DuesLettersService",
         next_vote="meetings.queries.applicable_statutes:find_next_vote_requiring_dues",
         with_call="reports.service.member_year_summary:build_dues_call_enclosures",
-        at_bank="bank.queries.matching:load_probable_payment_dates",
+        at_bank="bank.queries.matched_and_unmatched_lines:load_probable_payment_dates",
     )
     bank: BankService = lazy_service(
         "bank.service:BankService",
@@ -113,12 +113,12 @@ class Application:
     accounting: AccountingService = lazy_service(
         "accounting.service:AccountingService",
         volunteered="committees.queries.volunteer_hours:load_hours_by_rate",
-        for_places="events.queries.tickets:compute_unbanked_ticket_total",
+        for_places="events.queries.ticket_prices_and_payments:compute_unbanked_ticket_total",
         places="events.queries.registration_balances:load_period_ticket_payments",
     )
     events: EventsService = lazy_service("events.service:EventsService")
-    attendance: AttendanceService = lazy_service("events.service.attendance:AttendanceService")
-    tickets: TicketsService = lazy_service("events.service.tickets:TicketsService")
+    attendance: AttendanceService = lazy_service("events.service.attendance_badges_and_certificates:AttendanceService")
+    tickets: TicketsService = lazy_service("events.service.ticket_edits_and_payments:TicketsService")
     event_letters: EventLettersService = lazy_service("events.service.event_mailings:EventLettersService")
     committees: CommitteesService = lazy_service("committees.service:CommitteesService")
     meetings: MeetingsService = lazy_service(
@@ -128,7 +128,7 @@ class Application:
         mark="meetings.minute_book.queries:load_latest_citation",
         sitting_attendees="meetings.live_meeting.queries:find_meeting_attendees",
         elections="meetings.voting.queries.elections:load_announced_elections",
-        drop_votes="meetings.voting.service.resolutions:delete_votes",
+        drop_votes="meetings.voting.service.resolution_setup:delete_votes",
     )
     related_members: RelatedMembersService = lazy_service("related_members.service:RelatedMembersService")
     presence_hours: PresenceHoursService = lazy_service(
@@ -137,12 +137,12 @@ class Application:
     planning: MeetingPlanningService = lazy_service("meetings.planning.service:MeetingPlanningService")
     proxies: ProxiesService = lazy_service(
         "meetings.live_meeting.service.proxies:ProxiesService",
-        votes="meetings.voting.service.vote_timeline:load_voting_progress",
+        votes="meetings.voting.service.timeline_and_undo_guard:load_voting_progress",
     )
     voting: VotingService = lazy_service("meetings.voting.service:VotingService")
     live_meeting: LiveMeetingService = lazy_service(
         "meetings.live_meeting.service:LiveMeetingService",
-        votes="meetings.voting.service.vote_timeline:load_voting_progress",
+        votes="meetings.voting.service.timeline_and_undo_guard:load_voting_progress",
         end_votes="meetings.planning.service.agenda_suggestions:apply_vote_results",
     )
     minute_book: MinuteBookService = lazy_service("meetings.minute_book.service:MinuteBookService")
@@ -151,9 +151,9 @@ class Application:
     minutes: MinutesService = lazy_service("meetings.minutes.service:MinutesService")
     outbox: OutboxService = lazy_service(
         "mailing.service:OutboxService",
-        on_queued="application.mail_merge:on_mailing_queued",
+        on_queued="application.mail_merge_and_queueing:on_mailing_queued",
         stale_check="application.stale_mail:find_stale_reason",
-        on_sent="application.mail_merge:on_mailing_sent",
+        on_sent="application.mail_merge_and_queueing:on_mailing_sent",
     )
     newsletter: NewsletterService = lazy_service("newsletter.service:NewsletterService")
     member_years: MemberYearsService = lazy_service("reports.service.member_year_summary:MemberYearsService")
@@ -170,7 +170,7 @@ class Application:
     )
     grants: GrantsService = lazy_service(
         "grants.service:GrantsService",
-        figures="application.grant_figures:load_grant_year_figures",
+        figures="application.report_figures_for_grants:load_grant_year_figures",
         load_frozen_report="reports.service.api:render_frozen_report",
     )
     recurrence: RecurrenceService = lazy_service("recurrence.service:RecurrenceService")
@@ -180,17 +180,17 @@ class Application:
     merge: MergeService = lazy_service(
         "merge.service:MergeService",
         join_dues="dues.service.merge_duplicate_dues:merge_dues",
-        add_item="meetings.service.agenda:insert_agenda_item",
-        promote_waiting="events.service.registration_checkin:promote_waiting",
+        add_item="meetings.service.agenda_and_documents:insert_agenda_item",
+        promote_waiting="events.service.registration_and_check_in:promote_waiting",
     )
     search: SearchService = lazy_service("search.service:SearchService")
     member_letters: MemberLettersService = lazy_service("overview.service.member_letters:MemberLettersService")
 
     # Mailing functions, imported lazily and bound as methods: each takes the application as first argument.
-    queue_mailing = lazy_import("application.mail_merge:queue_mailing")
-    send_test_email = lazy_import("application.mail_merge:send_test_email")
-    write_drafts = lazy_import("application.mail_merge:write_drafts")
-    withdraw_mailing = lazy_import("application.mail_merge:withdraw_mailing")
+    queue_mailing = lazy_import("application.mail_merge_and_queueing:queue_mailing")
+    send_test_email = lazy_import("application.mail_merge_and_queueing:send_test_email")
+    write_drafts = lazy_import("application.mail_merge_and_queueing:write_drafts")
+    withdraw_mailing = lazy_import("application.mail_merge_and_queueing:withdraw_mailing")
     print_resent_letters = lazy_import("application.letter_reprinting:print_resent_letters")
     print_letters = lazy_import("application.letter_reprinting:print_letters")
 
@@ -224,7 +224,7 @@ class Application:
             lazy_import("events.hooks:check_ticket_payments_unlocked"),
             lazy_import("dues.hooks:check_no_duplicate_due"),
             lazy_import("merge.hooks:check_no_write_to_absorbed"),
-            lazy_import("meetings.voting.hooks.undo_checks:check_undo_does_not_reopen_vote"),
+            lazy_import("meetings.voting.hooks.vote_reopening_undo_guard:check_undo_does_not_reopen_vote"),
         )
         self.backup_manager = BackupManager(
             store,
@@ -256,7 +256,7 @@ class Application:
         for service in (self.dues, self.bank, self.minute_book, self.outbox):
             service.register_counters(log)
         log.register("separation", lazy_import("merge.service:undo_merge"))
-        log.add_guard(lazy_import("meetings.voting.service.vote_timeline:check_replay_preserves_votes"))
+        log.add_guard(lazy_import("meetings.voting.service.timeline_and_undo_guard:check_replay_preserves_votes"))
         return log
 
     @cached_property
@@ -274,7 +274,7 @@ class Application:
     @cached_property
     def mail_reader(self) -> MailReader:
         """Return the reader of bounces in this workstation's mailboxes."""
-        reader: MailReader = lazy_import("application.bounces:MailReader")(self)
+        reader: MailReader = lazy_import("application.bounces_and_unsubscribes:MailReader")(self)
         return reader
 
     @property
@@ -299,7 +299,7 @@ class Application:
         """Undo the given journal entry, or this workstation's last action, and return its label."""
         label = self.undo_log.undo(entry_id)
         if self.drafts:
-            lazy_import("application.mail_merge:remove_undone_drafts")(self)
+            lazy_import("application.mail_merge_and_queueing:remove_undone_drafts")(self)
         return label
 
     def redo(self) -> str:

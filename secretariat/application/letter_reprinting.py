@@ -9,15 +9,20 @@ from typing import TYPE_CHECKING, Any
 from secretariat.association.documents import build_letterhead
 from secretariat.association.queries import load_stationery
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
 from secretariat.mailing.rows import MessageRow, OutgoingMessage, format_delivery_mention
 from secretariat.mailing.rules import MessageState
-from secretariat.pdf.concatenation import concatenate_pdfs, is_pdf, sanitize_enclosure, write_with_enclosures
+from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.concatenation_and_reading import (
+    concatenate_pdfs,
+    is_pdf,
+    sanitize_enclosure,
+    write_with_enclosures,
+)
 from secretariat.pdf.letter import write_letters
 from secretariat.pdf.letter_content import Letter, LetterParagraphs
-from secretariat.pdf.output_file import Target
 
 if TYPE_CHECKING:
     from secretariat.application.facade import Application

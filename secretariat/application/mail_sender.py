@@ -10,7 +10,7 @@ from contextvars import Context
 from datetime import datetime, timedelta
 from urllib.parse import quote
 
-from secretariat.application.sent_mail_log import SentMailLog
+from secretariat.application.mail_resend_guard import SentMailLog
 from secretariat.core.clock import Clock
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
@@ -28,7 +28,7 @@ from secretariat.mailing.rules import COPY_MAILING_KIND, MessageState, SendingHa
 from secretariat.mailing.rules.smtp_providers import find_provider_by_smtp_server
 from secretariat.mailing.rules.smtp_replies import BAD_ADDRESS_REPLY
 from secretariat.mailing.service import OutboxService
-from secretariat.mailing.service.send_queue import SendOutcome
+from secretariat.mailing.service.send_claims_and_outcomes import SendOutcome
 
 _HALTS = {
     MailConnectionFault.UNREACHABLE: (SendingHaltReason.NETWORK, 1),

@@ -6,14 +6,14 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
-from secretariat.application.letter_templates import build_example_fields, get_template_type
+from secretariat.application.letter_template_validation import build_example_fields, get_template_type
 from secretariat.association.queries import load_stationery
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.charters.text import REQUEST
 from secretariat.charters.text import TEMPLATES as CHARTERS
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _
-from secretariat.dues.text.templates import (
+from secretariat.dues.text.letter_template_types import (
     CERTIFICATE,
     DUES_CALL,
     DUES_CORRECTION,
@@ -22,7 +22,7 @@ from secretariat.dues.text.templates import (
     HEADCOUNT_REQUEST,
     RECEIPT,
 )
-from secretariat.dues.text.templates import TEMPLATES as DUES
+from secretariat.dues.text.letter_template_types import TEMPLATES as DUES
 from secretariat.events.text import TEMPLATES as EVENTS
 from secretariat.mailing.documents import Correspondence, LetterCorrespondence
 from secretariat.mailing.rows import Addressee, build_addressee

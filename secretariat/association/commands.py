@@ -16,9 +16,8 @@ from secretariat.association.rules import (
     Territory,
     YearKind,
 )
-from secretariat.core.dataclass_fields import UNCHANGED, FieldValidator, Unchanged, with_optional_fields
 from secretariat.core.errors import UserError
-from secretariat.core.geography import check_postcode
+from secretariat.core.field_copying_and_validation import UNCHANGED, FieldValidator, Unchanged, with_optional_fields
 from secretariat.core.i18n import N_
 from secretariat.core.identifier_validation import (
     check_bic,
@@ -30,6 +29,7 @@ from secretariat.core.identifier_validation import (
     check_siret,
 )
 from secretariat.core.money import get_currency
+from secretariat.core.postcode_lookup import check_postcode
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

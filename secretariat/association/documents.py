@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from secretariat.association.rows import AssociationDetail
-from secretariat.core.dataclass_fields import copy_fields
-from secretariat.core.formatting import NO_BREAK, format_phone, format_ridet, format_siret
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import NO_BREAK, format_phone, format_ridet, format_siret
 from secretariat.pdf.letterhead import Letterhead
 
 

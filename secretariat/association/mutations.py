@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from secretariat.association.commands import SetStatute
 from secretariat.association.models import StatuteParameter
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.unit_of_work import WriteUnit
 
 

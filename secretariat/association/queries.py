@@ -21,8 +21,8 @@ from secretariat.association.rows import AssociationDetail, SignatoryRow, Statio
 from secretariat.association.rules import MeetingKind, Statutes, Territory, resolve_statutes
 from secretariat.association.rules.signed_qr_codes import CodeReader
 from secretariat.association.text import load_default_subject, load_default_template
-from secretariat.core.dataclass_fields import copy_fields
 from secretariat.core.errors import NotFoundError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.attachments import attachment, load_attachment_content
 from secretariat.db.change_journal import journal_change, journal_entry

@@ -7,7 +7,7 @@ from datetime import date
 from typing import Any
 
 from secretariat.association.rules import MeetingKind, Territory, YearKind
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.postal_addresses import PostalAddress
 
 

@@ -13,7 +13,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.association import queries
-from secretariat.association.actions import BaseService, query_method
+from secretariat.association.base_service import BaseService, query_method
 from secretariat.association.commands import (
     CreateAssociation,
     SaveSignatory,
@@ -25,8 +25,8 @@ from secretariat.association.models import Association, AssociationSignatory, Cu
 from secretariat.association.mutations import save_statute_rules
 from secretariat.association.rules import PARAMETERS_BY_NAME, MembershipPeriod, compute_membership_period
 from secretariat.association.text import load_default_subject, load_default_template
-from secretariat.core.dataclass_fields import UNCHANGED, copy_fields
 from secretariat.core.errors import NotFoundError, UserError
+from secretariat.core.field_copying_and_validation import UNCHANGED, copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.sandbox import WorkerDiedError
 from secretariat.db.attachments import store_attachment

@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import date
 
 from secretariat.association.rules import Territory
-from secretariat.core import formatting
-from secretariat.core.dates import holiday_name
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing_and_holidays import holiday_name
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _
 from secretariat.core.resources import resource_path
@@ -36,10 +36,10 @@ def load_stock_paragraphs(name: str) -> dict[str, str]:
 def format_date_warning(day: date, today: date, territory: Territory = Territory.METROPOLE) -> str:
     """Return a warning if the date is past or a public holiday, else an empty string."""
     if day < today:
-        return _("{day} is past: check the date.", day=formatting.format_long_date(day).capitalize())
+        return _("{day} is past: check the date.", day=locale_formatting.format_long_date(day).capitalize())
     name = holiday_name(day, territory.value)
     return (
-        _("{day} is a public holiday ({name}).", day=formatting.format_long_date(day).capitalize(), name=name)
+        _("{day} is a public holiday ({name}).", day=locale_formatting.format_long_date(day).capitalize(), name=name)
         if name
         else ""
     )

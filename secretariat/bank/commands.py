@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from secretariat.bank.rules.enums import MatchKind
-from secretariat.bank.rules.match_proposals import BankLineShare
-from secretariat.core.dataclass_fields import FieldValidator
+from secretariat.bank.rules.match_kinds_and_categories import MatchKind
+from secretariat.bank.rules.match_proposal_types import BankLineShare
+from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 
 

@@ -7,7 +7,7 @@ from typing import Any
 from sqlalchemy import BigInteger, ForeignKey, Index, Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
-from secretariat.bank.rules.enums import BankCategory, MatchKind
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.db.column_types import Cents, EnumType, Json
 from secretariat.db.model_base import Record
 

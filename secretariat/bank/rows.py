@@ -7,8 +7,8 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.bank.rules import StatementFinding
-from secretariat.bank.rules.match_proposals import BankLineShare, BankMatchProposal
-from secretariat.bank.rules.matching_context import BankMovement
+from secretariat.bank.rules.match_proposal_types import BankLineShare, BankMatchProposal
+from secretariat.bank.rules.matching_input_types import BankMovement
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

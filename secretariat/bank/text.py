@@ -8,17 +8,23 @@ from decimal import Decimal
 
 from secretariat.bank.rows import AccountFinding, BankImportResult, StatementImportResult
 from secretariat.bank.rules import FindingKind
-from secretariat.bank.rules.enums import BankCategory, MatchKind
-from secretariat.bank.rules.match_proposals import (
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.bank.rules.match_proposal_types import (
     BankLineShare,
     BankMatchProposal,
     Clue,
     MatchProof,
     merge_ticket_shares,
 )
-from secretariat.bank.rules.matching_context import BankMovement
-from secretariat.core.formatting import format_date, format_list, format_money, format_month_year, format_short_date
+from secretariat.bank.rules.matching_input_types import BankMovement
 from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import (
+    format_date,
+    format_list,
+    format_money,
+    format_month_year,
+    format_short_date,
+)
 from secretariat.core.money import EUR, XPF, Currency
 from secretariat.formats.statements.statement_types import StatementQuestion
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass, fields
 from datetime import date
 
 from secretariat.charters.rules import LONGEST_TEXT, CharterKind, SigningMethod
-from secretariat.core.dataclass_fields import FieldValidator
+from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.core.identifier_validation import check_email
 

@@ -18,11 +18,11 @@ from secretariat.charters.text import (
     format_unnamed_count,
 )
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.formatting import format_date, format_short_date
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date, format_short_date
 from secretariat.mailing.documents import LetterCorrespondence
 from secretariat.mailing.rows import Addressee, MailAttachment
-from secretariat.pdf.charters import CharterSigningForm, SignatoryPoster, write_signing_forms
+from secretariat.pdf.charter_form_and_poster import CharterSigningForm, SignatoryPoster, write_signing_forms
 
 SIGNING_FORM_KEY = "sheet"
 """Enclosure key of the signing form made out to the recipient."""

@@ -11,8 +11,8 @@ from secretariat.charters.rows import CharterDetail
 from secretariat.charters.text import format_edition, format_public_signer, format_signatory_count, format_unnamed_count
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import N_, _, get_language
+from secretariat.core.locale_formatting import format_date
 
 _PAGE = """<!DOCTYPE html>
 <html lang="{language}">

@@ -34,8 +34,8 @@ from secretariat.charters.rules import (
     organisation_name_key,
     sort_signatures_as_of,
 )
-from secretariat.core.dataclass_fields import copy_fields
 from secretariat.core.errors import NotFoundError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import sort_name
 from secretariat.mailing.models import Mailing, Message

@@ -6,8 +6,8 @@ from fractions import Fraction
 
 from secretariat.charters.rows import CharterDetail, EditionRow, LobbyingSummary, SignatoryLine
 from secretariat.charters.rules import SIGNATURE_REQUEST_KIND, SignatureStatus
-from secretariat.core.formatting import format_date, format_percent
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_date, format_percent
 from secretariat.mailing.text.merge_fields import add_common_fields
 from secretariat.mailing.text.template_engine import MergeField, MergeFieldOrigin, TemplateType
 

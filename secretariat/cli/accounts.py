@@ -14,10 +14,10 @@ from secretariat.cli.command_context import (
     parse_year_argument,
 )
 from secretariat.cli.console import ConsoleProgress, echo, echo_json, echo_json_rows, echo_table
-from secretariat.core.dates import DateTense, add_months, parse_date
+from secretariat.core.date_parsing_and_holidays import DateTense, add_months, parse_date
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_money, format_short_date
 from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.locale_formatting import format_money, format_short_date
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -22,8 +22,8 @@ from secretariat.cli.command_context import (
 )
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.errors import NotFoundError, SecretariatError
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.text_normalization import normalize
 
 if TYPE_CHECKING:

@@ -5,8 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from secretariat.bank.commands import MatchLine
-from secretariat.bank.rules.enums import BankCategory, MatchKind
-from secretariat.bank.rules.match_proposals import BankLineShare, BankMatchProposal, build_category_share
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.bank.rules.match_proposal_types import BankLineShare, BankMatchProposal, build_category_share
 from secretariat.bank.text import (
     format_accepted_lines,
     format_bank_amount,
@@ -19,8 +19,8 @@ from secretariat.cli.command_context import CommandContext, add_command, parse_p
 from secretariat.cli.console import echo, echo_json, echo_table
 from secretariat.cli.dues import find_due_by_reference
 from secretariat.core.errors import NotFoundError
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_short_date
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -11,10 +11,10 @@ from secretariat.cli.command_context import CommandContext, add_command, check_d
 from secretariat.cli.console import echo, echo_json, echo_saved, echo_table
 from secretariat.cli.dues import find_member_id
 from secretariat.cli.dues_letters import send_letters
-from secretariat.core.dates import DateTense, parse_date
+from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.core.errors import NotFoundError, UserError
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.text_normalization import normalize
 from secretariat.members.rules import Channel
 

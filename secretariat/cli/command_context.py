@@ -13,8 +13,8 @@ from typing import TYPE_CHECKING, Any
 from secretariat.core.credentials import save_password
 from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.i18n import N_, _
-from secretariat.core.safe_file_access import check_not_database
-from secretariat.core.settings import Settings
+from secretariat.core.lock_preserving_file_reads import check_not_database
+from secretariat.core.workstation_settings import Settings
 
 if TYPE_CHECKING:
     from secretariat.application import Application

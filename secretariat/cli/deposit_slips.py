@@ -8,12 +8,12 @@ from secretariat.cli.command_context import CommandContext, add_command, add_com
 from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_saved, echo_table
 from secretariat.cli.payments import find_payment_by_number
 from secretariat.core.errors import NotFoundError
-from secretariat.core.formatting import format_money, format_short_date
 from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_money, format_short_date
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.dues.rows.payment_batches import DepositSlipRow
+    from secretariat.dues.rows.deposit_slips_and_batches import DepositSlipRow
 
 
 def add_commands(commands: Any) -> None:

@@ -6,11 +6,11 @@ from typing import TYPE_CHECKING, Any
 
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group, parse_year_argument
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json_rows, echo_table
-from secretariat.core.dataclass_fields import copy_fields
-from secretariat.core.dates import DateTense, parse_date
+from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.core.errors import DuplicatePaymentError, NotFoundError, UserError
-from secretariat.core.formatting import format_money, format_short_date
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import EUR, get_currency, parse_amount
 from secretariat.dues.commands import AddDueLines, AgreeInstalments, CallDues, RecordPayment
 from secretariat.dues.rows import DueRow, format_due_status

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date
 from typing import Any
 
-from secretariat.cli import participant_import, recurrence
+from secretariat.cli import event_recurrence, participant_import
 from secretariat.cli.command_context import (
     CommandContext,
     add_command,
@@ -14,8 +14,8 @@ from secretariat.cli.command_context import (
     parse_year_argument,
 )
 from secretariat.cli.console import echo, echo_json_rows, echo_table
-from secretariat.core.formatting import format_short_date, format_time
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_short_date, format_time
 
 
 def add_commands(commands: Any) -> None:
@@ -26,7 +26,7 @@ def add_commands(commands: Any) -> None:
     calendar = add_command(events, "ics", write_calendar, _("write a calendar for other programs"))
     calendar.add_argument("target", metavar="TARGET.ics")
     calendar.add_argument("--year", type=parse_year_argument, metavar="Y")
-    recurrence.add_copy_command(events)
+    event_recurrence.add_copy_command(events)
     participant_import.add_import_command(events)
 
 

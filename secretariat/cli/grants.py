@@ -16,8 +16,8 @@ from secretariat.cli.command_context import (
 )
 from secretariat.cli.console import echo, echo_json, echo_table
 from secretariat.core.errors import DuplicatePaymentError, UserError
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.grants.rules import DOSSIER_STEPS, PAYMENT_STEPS, AidType, ExpenseCategory, GrantStepKind
 from secretariat.grants.rules.dossier_requirements import GrantDocumentKind
 
@@ -212,7 +212,7 @@ def record_grant_step(context: CommandContext, arguments: Any) -> None:
 
     Omitted options keep their values. A received advance is matched with an expected one if possible.
     """
-    from secretariat.core.dates import DateTense, parse_date
+    from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
     from secretariat.grants.commands import (
         RecordGrantAgreement,
         RecordGrantDecision,

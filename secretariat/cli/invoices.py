@@ -17,8 +17,8 @@ from secretariat.cli.command_context import (
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_saved, echo_table
 from secretariat.cli.dues import find_due_by_reference
 from secretariat.core.errors import NotFoundError, UserError
-from secretariat.core.formatting import format_money, format_short_date
 from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import EUR, get_currency
 from secretariat.dues.commands import CreditInvoice, IssueInvoices
 from secretariat.dues.rules.invoice_tax import RECOVERY_FEE, Taxation, compute_late_penalty
@@ -72,7 +72,7 @@ def list_invoices(context: CommandContext, arguments: Any) -> None:
 
 def issue_invoices(context: CommandContext, arguments: Any) -> None:
     """Issue invoices for the given dues. A due that is already invoiced keeps its invoice."""
-    from secretariat.dues.text.invoices import format_undeliverable_invoice_warning
+    from secretariat.dues.text.undeliverable_invoice_warning import format_undeliverable_invoice_warning
 
     app = context.app
     dues = [find_due_by_reference(app, reference) for reference in arguments.references]

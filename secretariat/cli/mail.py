@@ -17,11 +17,11 @@ from secretariat.cli.command_context import (
 )
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.credentials import save_password
-from secretariat.core.dates import DateTense, parse_date
+from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.core.errors import InfrastructureError, UserError
-from secretariat.core.formatting import format_list, format_short_date, format_time
 from secretariat.core.i18n import N_, _, ngettext
-from secretariat.core.safe_file_access import read_user_file
+from secretariat.core.locale_formatting import format_list, format_short_date, format_time
+from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.mailing.rows import MailingRow, MessageRow
 from secretariat.mailing.rules import MessageState
 

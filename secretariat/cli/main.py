@@ -16,7 +16,7 @@ from secretariat.cli.command_context import CommandContext, CommandFailedError, 
 from secretariat.cli.console import echo_error
 from secretariat.core.errors import OperationCancelledError, SecretariatError
 from secretariat.core.i18n import N_, _
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -25,11 +25,11 @@ logger = logging.getLogger("secretariat")
 
 # Modules that register commands, in help order. Imported on demand, as each loads its feature's rules.
 _COMMAND_MODULES = (
-    "database",
+    "database_maintenance_and_undo",
     "search",
     "members",
     "meetings",
-    "assemblies",
+    "assembly_proxies_and_decisions",
     "votes",
     "voting_methods",
     "events",

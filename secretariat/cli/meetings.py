@@ -9,8 +9,8 @@ from zoneinfo import ZoneInfo
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group, check_document_path
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_table
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_date_and_time, format_long_date, format_short_date, format_time
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_date_and_time, format_long_date, format_short_date, format_time
 from secretariat.meetings.planning.text import (
     format_deadline_name,
     format_deadline_rule,

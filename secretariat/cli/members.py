@@ -14,11 +14,11 @@ from secretariat.cli.command_context import (
     parse_year_argument,
 )
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
-from secretariat.cli.member_lists import list_saved_lists, parse_member_filter
+from secretariat.cli.member_lists_and_filters import list_saved_lists, parse_member_filter
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_money, format_number
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_money, format_number
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.members.rules.errors import NoNameColumnError
 from secretariat.overview.rules import STATUS_LABELS, MemberStatus

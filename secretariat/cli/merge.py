@@ -1,4 +1,4 @@
-"""Define the ``merge`` command, which merges duplicate members or separates them again."""
+"""Define the command that merges duplicate members or separates them again."""
 
 from __future__ import annotations
 
@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Any
 from secretariat.cli.command_context import CommandContext, CommandFailedError, add_command
 from secretariat.cli.console import echo, echo_error, echo_json, echo_json_rows, echo_table
 from secretariat.core.errors import NotFoundError, UserError
-from secretariat.core.formatting import NOTHING, format_list, format_short_date
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import NOTHING, format_list, format_short_date
 
 if TYPE_CHECKING:
     from secretariat.merge.rows import FieldComparison, MergeEffect, MergePreview

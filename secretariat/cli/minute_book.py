@@ -13,9 +13,9 @@ from secretariat.cli.command_context import (
     check_document_path,
 )
 from secretariat.cli.console import echo, echo_error, echo_json_rows, echo_table
-from secretariat.core.dates import DateTense, parse_date
-from secretariat.core.formatting import format_short_date
+from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_short_date
 
 
 def add_minute_book_commands(commands: Any) -> None:

@@ -7,10 +7,10 @@ from typing import Any
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group, check_document_path
 from secretariat.cli.console import echo, echo_json, echo_table
 from secretariat.cli.dues_letters import send_letters
-from secretariat.core.dates import DateTense, parse_date
+from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_list, format_short_date, format_time
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_list, format_short_date, format_time
 from secretariat.members.rules import Channel
 from secretariat.newsletter.commands import SaveTender
 

@@ -8,11 +8,11 @@ from typing import TYPE_CHECKING, Any
 from secretariat.cli.command_context import CommandContext, add_command, parse_positive_int
 from secretariat.cli.console import echo, echo_error, echo_json, echo_table
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_date, format_money
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_date, format_money
 
 if TYPE_CHECKING:
-    from secretariat.events.rules.participant_import.import_plan import ParticipantImportStep
+    from secretariat.events.rules.participant_import.plan_types import ParticipantImportStep
 
 
 def add_import_command(events: Any) -> None:
@@ -35,13 +35,13 @@ def import_participants(context: CommandContext, arguments: Any) -> None:
 
     Lines that need a choice by the user are reported and skipped.
     """
-    from secretariat.events.commands.tickets import ImportParticipants
+    from secretariat.events.commands.tickets_and_participant_import import ImportParticipants
     from secretariat.events.rules.participant_import import step_labels
-    from secretariat.events.rules.participant_import.import_plan import (
+    from secretariat.events.rules.participant_import.import_planner import plan_participant_import
+    from secretariat.events.rules.participant_import.plan_types import (
         ParticipantImportAction,
         ParticipantImportAnswers,
     )
-    from secretariat.events.rules.participant_import.import_planner import plan_participant_import
     from secretariat.events.text import format_wrong_event_warning
 
     tickets = context.app.tickets

@@ -7,10 +7,10 @@ from typing import TYPE_CHECKING, Any
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group
 from secretariat.cli.console import echo, echo_json_rows, echo_table
 from secretariat.cli.dues import find_due_by_reference, find_member_id
-from secretariat.core.dates import DateTense, parse_date
+from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.core.errors import NotFoundError
-from secretariat.core.formatting import format_money, format_short_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import get_currency, parse_amount
 from secretariat.dues.commands import AllocatePaymentCredit, AssignPayment, BankCheque, CancelPayment, RefundCredit
 from secretariat.dues.rows import PaymentRow

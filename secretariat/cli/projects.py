@@ -14,8 +14,8 @@ from secretariat.cli.command_context import (
 )
 from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_saved, echo_table
 from secretariat.core.errors import NotFoundError
-from secretariat.core.formatting import format_long_date, format_short_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_long_date, format_short_date
 
 if TYPE_CHECKING:
     from secretariat.projects.rows import ProjectRow
@@ -141,7 +141,7 @@ def show_project(context: CommandContext, arguments: Any) -> None:
 
 def show_deadlines(context: CommandContext, arguments: Any) -> None:
     """Print the review deadlines computed back from the closing date of a call for projects."""
-    from secretariat.core.dates import DateTense, parse_date
+    from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
     from secretariat.projects.rules import compute_project_deadlines
 
     app = context.app

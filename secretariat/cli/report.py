@@ -1,4 +1,4 @@
-"""Define the ``report`` command, which shows, exports and freezes the annual report."""
+"""Define the command that shows, exports and freezes the annual report."""
 
 from __future__ import annotations
 
@@ -13,8 +13,8 @@ from secretariat.cli.command_context import (
 )
 from secretariat.cli.console import ConsoleProgress, echo, echo_json, echo_table
 from secretariat.core.errors import NotFoundError, UserError
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
 
 if TYPE_CHECKING:
     from secretariat.reports.rows import AnnualReport, ReportDetail

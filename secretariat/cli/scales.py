@@ -11,11 +11,11 @@ from typing import TYPE_CHECKING, Any
 from secretariat.cli.command_context import CommandContext, add_command, add_command_group, check_document_path
 from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_saved, echo_table
 from secretariat.cli.dues import find_member_id
-from secretariat.core.dataclass_fields import copy_fields
-from secretariat.core.dates import DateTense, parse_date
+from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.core.errors import NotFoundError, UserError
-from secretariat.core.formatting import format_money, format_short_date
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import get_currency, parse_amount
 from secretariat.core.text_normalization import normalize
 from secretariat.dues.commands import CorrectCalls, RecordHeadcounts, SaveScale, SimulateScale

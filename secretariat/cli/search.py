@@ -7,8 +7,8 @@ from typing import Any
 from secretariat.cli.command_context import CommandContext, add_command, parse_positive_int
 from secretariat.cli.console import echo, echo_json
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.search.rules import MatchQuality, SearchGroup
 
 

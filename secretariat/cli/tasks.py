@@ -9,8 +9,8 @@ from secretariat.cli.command_context import CommandContext, add_command, add_com
 from secretariat.cli.console import echo, echo_json, echo_json_rows, echo_table
 from secretariat.cli.dues import find_member_id
 from secretariat.core.errors import NotFoundError
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.notes.rules import EDITABLE_NOTE_KINDS
 
 
@@ -69,7 +69,7 @@ def list_tasks(context: CommandContext, arguments: Any) -> None:
 
 def add_task(context: CommandContext, arguments: Any) -> None:
     """Create a task. Without ``--due``, a date mentioned in its text becomes the due date."""
-    from secretariat.core.dates import DateTense, parse_date
+    from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
     from secretariat.notes.commands import SaveTask
     from secretariat.notes.rules.task_parser import split_due_date
 

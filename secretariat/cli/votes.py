@@ -76,7 +76,7 @@ def import_votes(context: CommandContext, arguments: Any) -> None:
     from secretariat.formats.sandboxed_readers import open_votes
     from secretariat.meetings.voting.commands import ImportOnlineVotes
     from secretariat.meetings.voting.rules.enums import VoteChannel
-    from secretariat.meetings.voting.rules.evoting.ballot_lines import BallotStatus
+    from secretariat.meetings.voting.rules.evoting.ballot_parsing_and_validity import BallotStatus
     from secretariat.meetings.voting.rules.evoting.import_preview import VoteImportOptions, preview_vote_import
     from secretariat.meetings.voting.rules.evoting.summary_text import format_ballot_status, format_turnout
 

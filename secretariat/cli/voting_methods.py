@@ -5,16 +5,16 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from secretariat.cli.assemblies import parse_resolution_numbers
+from secretariat.cli.assembly_proxies_and_decisions import parse_resolution_numbers
 from secretariat.cli.command_context import CommandContext, add_command, check_document_path
 from secretariat.cli.console import ConsoleProgress, echo, echo_json, echo_table
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.meetings.voting.rules.ballot_questions import MIN_PROPOSALS
-from secretariat.meetings.voting.rules.elections import keeps_seat
+from secretariat.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.meetings.voting.rules.enums import ElectionKind, VotingMethod
-from secretariat.meetings.voting.text.proposal_results import format_short_outcome, format_voting_method
+from secretariat.meetings.voting.text.multi_option_vote_results import format_short_outcome, format_voting_method
 
 
 def add_commands(commands: Any) -> None:

@@ -7,8 +7,8 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
-from secretariat.core.dataclass_fields import FieldValidator
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 
 _MAX_MINUTES = 2000 * 60

@@ -10,7 +10,7 @@ from decimal import Decimal
 from typing import Any
 
 from secretariat.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
-from secretariat.committees.rules.mandate_terms import DeclarationDeadline
+from secretariat.committees.rules.mandate_terms_and_deadlines import DeclarationDeadline
 from secretariat.committees.rules.volunteer_valuation import VolunteerRate
 
 

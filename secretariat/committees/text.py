@@ -9,8 +9,8 @@ from secretariat.committees.rules.volunteer_valuation import (
     minutes_to_workdays,
     sum_volunteer_hours,
 )
-from secretariat.core.formatting import format_date, format_duration, format_money, format_number
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_date, format_duration, format_money, format_number
 
 
 def format_hours(minutes: int) -> str:

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.i18n import N_
-from secretariat.core.safe_file_access import check_not_database
+from secretariat.core.lock_preserving_file_reads import check_not_database
 from secretariat.core.tempfiles import register_temp_path
 
 _FULL = N_("The disk is full: “{name}” was not written. Free some space, then try again.")

@@ -7,8 +7,8 @@ from collections.abc import Iterable, Sequence
 from functools import lru_cache
 
 from secretariat.core.errors import UserError
-from secretariat.core.geography import Territory
 from secretariat.core.i18n import N_, _
+from secretariat.core.postcode_lookup import Territory
 from secretariat.core.text_normalization import collapse_spaces, normalize
 
 

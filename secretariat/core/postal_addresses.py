@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from functools import cache, lru_cache
 
 from secretariat.core.errors import UserError
-from secretariat.core.geography import InvalidPostcodeError, check_postcode
 from secretariat.core.i18n import N_
+from secretariat.core.postcode_lookup import InvalidPostcodeError, check_postcode
 from secretariat.core.text_normalization import collapse_spaces, split_words
 
 LINE_LENGTH = 38

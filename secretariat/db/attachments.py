@@ -9,10 +9,10 @@ from sqlalchemy import BigInteger, Column, ForeignKey, LargeBinary, String, Tabl
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import InfrastructureError, NotFoundError, UserError
-from secretariat.core.formatting import format_file_size
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_file_size
+from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.core.progress import Progress
-from secretariat.core.safe_file_access import read_user_file
 from secretariat.db.column_types import Json
 from secretariat.db.model_base import Base
 

@@ -19,7 +19,7 @@ from secretariat.core.errors import InfrastructureError
 from secretariat.core.file_names import ensure_folder
 from secretariat.core.i18n import N_
 from secretariat.core.user_dirs import backups_root
-from secretariat.db.engine import SUFFIX
+from secretariat.db.engines_and_file_checks import SUFFIX
 from secretariat.db.errors import DamagedFileError, WrongFileError, translate_access_error
 from secretariat.db.file_ancestry import (
     JournalEntryKey,

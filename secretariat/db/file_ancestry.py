@@ -11,7 +11,7 @@ from functools import lru_cache
 from pathlib import Path
 
 from secretariat.core.errors import UserError
-from secretariat.core.safe_file_access import read_user_file
+from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.db.raw_sqlite import raw_connection
 
 JournalEntryKey = tuple[int, str, str]  # (id, time, workstation)

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from secretariat.core.safe_file_access import check_not_device
+from secretariat.core.lock_preserving_file_reads import check_not_device
 
 BUSY_MS = 8_000
 

@@ -20,7 +20,7 @@ from secretariat.db.change_feed import ChangeFeed, Changes
 from secretariat.db.change_journal import journal_entry
 from secretariat.db.checkpoint import IdleTaskRunner
 from secretariat.db.checksum import ChecksumStatus, mark_altered, verify_checksum, write_checksum
-from secretariat.db.engine import (
+from secretariat.db.engines_and_file_checks import (
     check_database_file,
     create_database_file,
     create_server_engine,
@@ -39,9 +39,9 @@ from secretariat.db.errors import (
     translating_database_errors,
 )
 from secretariat.db.idempotency import Operation, get_current_operation
-from secretariat.db.open_file_guard import OpenFileGuard
+from secretariat.db.query_table_dependencies import TableReadTracker
 from secretariat.db.raw_sqlite import raw_connection
-from secretariat.db.read_tracking import TableReadTracker
+from secretariat.db.replaced_file_detection import OpenFileGuard
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 
 if TYPE_CHECKING:

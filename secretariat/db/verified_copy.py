@@ -22,7 +22,7 @@ from secretariat.db.checksum import (
     needs_checksum,
     write_checksum,
 )
-from secretariat.db.engine import create_private_file, passes_integrity_check
+from secretariat.db.engines_and_file_checks import create_private_file, passes_integrity_check
 from secretariat.db.errors import WrongFileError, is_corruption_error, translate_access_error
 from secretariat.db.raw_sqlite import has_trigger_or_view, raw_connection
 

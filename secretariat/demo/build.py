@@ -14,12 +14,14 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
 from secretariat.db.backup import delete_backups
-from secretariat.db.engine import check_database_file, check_file_not_open
+from secretariat.db.engines_and_file_checks import check_database_file, check_file_not_open
 from secretariat.db.raw_sqlite import raw_connection
+from secretariat.demo.association_profiles_and_headcounts import PROFILES, DemoProfile
 from secretariat.demo.charters import create_demo_charters
 from secretariat.demo.committees import COMMISSION_SEATS, create_demo_committees, is_woman
+from secretariat.demo.data_access_request import create_demo_privacy_request
 from secretariat.demo.dues import create_demo_dues, create_demo_scale
-from secretariat.demo.event_calendar import compute_report_year, is_year_end_break
+from secretariat.demo.event_and_assembly_dates import compute_report_year, is_year_end_break
 from secretariat.demo.events import (
     DemoAttendee,
     assign_events_to_committees,
@@ -29,16 +31,18 @@ from secretariat.demo.events import (
 from secretariat.demo.grants import create_demo_grants
 from secretariat.demo.meetings import create_demo_meetings
 from secretariat.demo.members import generate_demo_members
-from secretariat.demo.newsletter import create_demo_tenders, send_last_newsletter
-from secretariat.demo.notes import create_demo_notes
+from secretariat.demo.newsletter_and_tenders import create_demo_tenders, send_last_newsletter
+from secretariat.demo.notes_and_tasks import create_demo_notes
 from secretariat.demo.objectives import create_demo_objectives
 from secretariat.demo.past_events import apply_attendance_habits, generate_past_events, restrict_to_commission
 from secretariat.demo.press import create_demo_press, create_earlier_coverage
-from secretariat.demo.privacy import create_demo_privacy_request
-from secretariat.demo.profiles import PROFILES, DemoProfile
 from secretariat.demo.projects import create_demo_projects
 from secretariat.demo.statutes import iter_demo_statutes
-from secretariat.demo.volunteer_hours import create_demo_hours, link_demo_subsidiaries, record_attendance_hours
+from secretariat.demo.volunteer_hours_and_subsidiaries import (
+    create_demo_hours,
+    link_demo_subsidiaries,
+    record_attendance_hours,
+)
 from secretariat.members.commands import NewMemberData, SaveCategory, SaveCollege, SaveList
 from secretariat.members.models import Headcount
 from secretariat.members.rules import State

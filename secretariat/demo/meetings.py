@@ -12,9 +12,10 @@ from typing import Any
 
 from secretariat.association.rules import MeetingKind
 from secretariat.committees.rules import CommitteeKind
-from secretariat.core.dates import next_working_day
+from secretariat.core.date_parsing_and_holidays import next_working_day
+from secretariat.demo.association_profiles_and_headcounts import DemoProfile
 from secretariat.demo.committees import DemoBoard, appoint_bureau_and_co_opt, create_demo_mandates
-from secretariat.demo.event_calendar import (
+from secretariat.demo.event_and_assembly_dates import (
     compute_next_assembly_date,
     compute_past_assembly_date,
     compute_report_year,
@@ -29,10 +30,9 @@ from secretariat.demo.meeting_simulation import (
     simulate_older_assembly,
 )
 from secretariat.demo.placeholder_pdf import build_placeholder_pdf
-from secretariat.demo.profiles import DemoProfile
-from secretariat.demo.volunteer_hours import record_attendance_hours
+from secretariat.demo.volunteer_hours_and_subsidiaries import record_attendance_hours
 from secretariat.meetings.commands import SaveDocument, SaveMeeting
-from secretariat.reports.queries.report_versions import load_report_versions
+from secretariat.reports.queries.draft_and_frozen_reports import load_report_versions
 
 _MAX_MEMBERS_FOR_QUORUM = 240  # above this, the assembly is a second call, which needs no quorum
 _BOARD_MEETING_COUNT, _LAST_SEALED_RANK = 4, 2

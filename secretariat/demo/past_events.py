@@ -8,10 +8,10 @@ from datetime import UTC, date, datetime, timedelta
 from random import Random
 from zoneinfo import ZoneInfo
 
-from secretariat.core.dataclass_fields import copy_fields
-from secretariat.demo.event_calendar import compute_report_year, schedule_events
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.demo.association_profiles_and_headcounts import DemoProfile
+from secretariat.demo.event_and_assembly_dates import compute_report_year, schedule_events
 from secretariat.demo.events import DemoAttendee, build_series_event, estimate_max_attendance
-from secretariat.demo.profiles import DemoProfile
 from secretariat.events.commands import BulkEvent, BulkRegistration, EventFields
 from secretariat.events.rules import EventKind, EventState, RegistrationState
 from secretariat.members.commands import NewMemberData

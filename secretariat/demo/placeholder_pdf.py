@@ -6,7 +6,7 @@ from io import BytesIO
 from typing import Any
 
 from secretariat.association.documents import build_letterhead
-from secretariat.pdf.summary_page import Summary, SummarySection, write_summary
+from secretariat.pdf.sectioned_summary import Summary, SummarySection, write_summary
 
 
 def build_placeholder_pdf(services: Any, title: str) -> bytes:

@@ -8,8 +8,8 @@ from typing import Any
 
 from secretariat.association.rules import Territory
 from secretariat.core.clock import FixedClock
-from secretariat.demo.event_calendar import compute_report_year, find_next_thursday
-from secretariat.demo.profiles import DemoProfile
+from secretariat.demo.association_profiles_and_headcounts import DemoProfile
+from secretariat.demo.event_and_assembly_dates import compute_report_year, find_next_thursday
 from secretariat.press.commands import SaveCoverage, SavePressContact, SaveRelease
 from secretariat.press.rows import ReleaseDefaults
 from secretariat.press.rules import ContactKind

@@ -13,7 +13,7 @@ from secretariat.association.commands import SetStatute
 from secretariat.association.rules import MeetingKind
 from secretariat.committees.rules import CommitteeKind
 from secretariat.core.clock import FixedClock
-from secretariat.core.dates import next_working_day, previous_working_day
+from secretariat.core.date_parsing_and_holidays import next_working_day, previous_working_day
 from secretariat.demo.committees import RAPPORTEUR_SEATS, DemoBoard
 from secretariat.demo.meeting_simulation import SECRETARY, LiveMeetingSimulator
 from secretariat.meetings.live_meeting.commands import OpenLiveMeeting

@@ -10,8 +10,8 @@ from sqlalchemy import and_, select
 
 from secretariat.association.queries import load_time_zone
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_money
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_money
 from secretariat.db.statement_cache import alias
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.dues.models import Due, Invoice

@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import func, or_, select, tuple_
 
 from secretariat.accounting.hooks import check_external_payments_unlocked
-from secretariat.association import queries as association_reads
+from secretariat.association import queries as association_queries
 from secretariat.association.text import format_date_warning
 from secretariat.core.i18n import ngettext
 from secretariat.db.unit_of_work import WriteUnit
@@ -69,7 +69,7 @@ def _build_date_notices(unit: WriteUnit) -> Iterator[str]:
         event = unit.get(Event, event_id)
         zone = ZoneInfo(event.time_zone)
         day, today = event.starts_at.astimezone(zone).date(), unit.now.astimezone(zone).date()
-        if warning := format_date_warning(day, today, association_reads.load_territory(unit.session)):
+        if warning := format_date_warning(day, today, association_queries.load_territory(unit.session)):
             yield warning
 
 
@@ -77,7 +77,7 @@ def _build_departure_notices(unit: WriteUnit) -> Iterator[str]:
     departures = find_departures(unit)
     if departures is None:
         return
-    since = local_time_to_utc(departures.on, time(), association_reads.load_time_zone(unit.session))
+    since = local_time_to_utc(departures.on, time(), association_queries.load_time_zone(unit.session))
     query = (
         select(func.count())
         .select_from(Registration)

@@ -11,7 +11,7 @@ from secretariat.db.column_types import Cents, EnumType, Json, NameKeyType, UtcD
 from secretariat.db.model_base import ANNOUNCED, Record
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.rules import EventGroup, EventKind, EventMode, EventState, RegistrationState
-from secretariat.events.rules.ticket_pricing import RegistrationChannel
+from secretariat.events.rules.ticket_prices_and_balances import RegistrationChannel
 
 
 class CustomEventKind(Record):

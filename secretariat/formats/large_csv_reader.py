@@ -15,8 +15,8 @@ from typing import Any, overload
 from secretariat.core.disk_backed_map import Spool
 from secretariat.core.errors import UserError
 from secretariat.core.gc_control import pause_gc
+from secretariat.core.lock_preserving_file_reads import iter_file_chunks
 from secretariat.core.progress import Progress
-from secretariat.core.safe_file_access import iter_file_chunks
 from secretariat.core.sandbox import SandboxProcess, WorkerDiedError
 from secretariat.formats.table_types import ParsedTable, Row, unpack_rows
 

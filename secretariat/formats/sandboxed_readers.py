@@ -123,7 +123,9 @@ def open_votes(source: Path | bytes, *, file_name: str = "", progress: Progress 
     data = read_import_file(source, progress) if isinstance(source, Path) else source
     name = file_name or (source.name if isinstance(source, Path) else "votes.csv")
     results = _translate_errors(
-        run_in_sandbox("secretariat.formats.evoting_exports:stream_vote_file", data, progress=progress, file_name=name),
+        run_in_sandbox(
+            "secretariat.formats.evoting_results_reader:stream_vote_file", data, progress=progress, file_name=name
+        ),
         name,
     )
     metadata = next(results)

@@ -11,13 +11,13 @@ from typing import Any
 
 from secretariat.core.errors import InfrastructureError
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.lock_preserving_file_reads import is_database, read_user_file
 from secretariat.core.progress import Progress
-from secretariat.core.safe_file_access import is_database, read_user_file
 from secretariat.formats.csv_reader import read_delimited, stream_delimited
 from secretariat.formats.encoding_detection import decode_text, fix_mojibake
 from secretariat.formats.header_detection import HeaderLayout, find_header_layout, split_header_words
 from secretariat.formats.ole_check import is_safe_ole_file
-from secretariat.formats.spreadsheetml import NAMESPACE, read_html_table, read_spreadsheetml
+from secretariat.formats.spreadsheetml_and_html_reader import NAMESPACE, read_html_table, read_spreadsheetml
 from secretariat.formats.statements.format_detection import detect_statement_format
 from secretariat.formats.table_types import ParsedTable, Row, UnreadableFileError, pack_rows
 from secretariat.formats.workbook_reader import (

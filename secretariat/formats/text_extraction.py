@@ -13,8 +13,8 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
 from secretariat.core.sandbox import SandboxProcess, WorkerDiedError, run_in_sandbox
+from secretariat.formats.rfc3161_timestamp_reader import read_stamp
 from secretariat.formats.table_types import UnreadableFileError
-from secretariat.formats.time_stamps import read_stamp
 
 _TIMEOUT_S = 30
 _MAX_CHARACTERS = 1_000_000  # per document: about one book

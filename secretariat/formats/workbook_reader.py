@@ -16,7 +16,7 @@ from typing import Any
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.formats.header_detection import MAX_PREAMBLE_ROWS, find_header_layout
 from secretariat.formats.table_types import Row, UnreadableFileError
-from secretariat.formats.worksheet_metadata import read_worksheet_metadata
+from secretariat.formats.worksheet_annotations_reader import read_worksheet_metadata
 
 UNPACKED_LIMIT = 800_000_000
 """Maximum uncompressed size of a workbook, in bytes."""

@@ -9,9 +9,9 @@ from sqlalchemy import select
 
 from secretariat.association.queries import load_time_zone
 from secretariat.bank.models import BankMatch
-from secretariat.bank.rules.enums import BankCategory
-from secretariat.core.formatting import format_money
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_money
 from secretariat.db.unit_of_work import WriteUnit
 
 

@@ -11,8 +11,8 @@ from typing import TypeVar
 from sqlalchemy import select
 
 from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
-from secretariat.core.formatting import format_money, format_short_date
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import check_amount
 from secretariat.core.text_normalization import is_named_in, name_key, normalize
 from secretariat.db.unit_of_work import WriteUnit

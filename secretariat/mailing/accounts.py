@@ -14,7 +14,7 @@ from secretariat.core.clock import SystemClock
 from secretariat.core.credentials import forget_password, get_password, save_password
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, TextChoices, _
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.formats.eml_writer import ComposedMail, build_eml_bytes, generate_message_id
 from secretariat.formats.imap import PORT, ImapMailbox
 from secretariat.formats.smtp import MailConnectionError, MailConnectionFault, SmtpConnection, SmtpOutcome

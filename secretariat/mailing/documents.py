@@ -15,8 +15,8 @@ from typing import Any, ClassVar, Self
 from secretariat.association.documents import build_letterhead
 from secretariat.association.rows import SignatoryRow, Stationery
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
 from secretariat.mailing.rows import Addressee, Enclosure, MailAttachment
 from secretariat.mailing.text.merge_fields import MEMBER_FACT_FIELDS, build_association_values, build_recipient_values
@@ -36,11 +36,11 @@ from secretariat.mailing.text.template_parser import (
 )
 from secretariat.members.rows import MemberAddressee
 from secretariat.members.rules import Channel, infer_gender
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.letter import ExtraPagesFactory, ExtraPageWriter, build_letter_pdfs, write_letters
 from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart
 from secretariat.pdf.letterhead import Letterhead
-from secretariat.pdf.output_file import Target
-from secretariat.pdf.signatures import DocumentSignatory
+from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.writer import PdfWriter
 
 LETTER = "letter"
@@ -336,7 +336,7 @@ class LetterCorrespondence(Correspondence):
     def write_pages(
         self, target: Target, addressees: Sequence[Addressee], keys: Collection[str], progress: Progress | None = None
     ) -> None:
-        from secretariat.pdf.concatenation import is_pdf, write_with_enclosures
+        from secretariat.pdf.concatenation_and_reading import is_pdf, write_with_enclosures
 
         printed_keys = self.filter_printed_keys(keys)
         write_with_enclosures(

@@ -16,7 +16,7 @@ from sqlalchemy import ColumnElement, Select, bindparam, distinct, exists, func,
 from sqlalchemy.orm import Session
 
 from secretariat.association.queries import load_time_zone
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.text_normalization import normalize
 from secretariat.db.blob_dedup import assemble_blobs, prefetch_small_blob_pieces
 from secretariat.db.change_journal import journal_change

@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from datetime import date, datetime
 from typing import Any
 
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import N_, Reason, _
+from secretariat.core.locale_formatting import format_date
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.core.text_normalization import sort_name
 from secretariat.mailing.rules import BounceReason, MessageState, SendingHaltReason

@@ -6,12 +6,12 @@ from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 
 from secretariat.association.rules import MeetingKind
-from secretariat.core.dataclass_fields import FieldValidator
-from secretariat.core.dates import compute_end_datetime
+from secretariat.core.date_parsing_and_holidays import compute_end_datetime
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.meetings.rules import AssemblyPart, AttendanceStatus, Ballot
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 
 _MAX_DURATION = timedelta(hours=14)
 

@@ -9,8 +9,8 @@ from typing import Any
 
 from secretariat.association.rows import AssociationDetail, SignatoryRow
 from secretariat.association.rules import MeetingKind, Statutes
-from secretariat.core.formatting import format_list, format_short_date
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.mailing.rows import Addressee
 from secretariat.mailing.rules import MANUAL_SEND_STATES, MessageState
@@ -26,7 +26,7 @@ from secretariat.meetings.rules import (
     Reason,
     RollEntry,
 )
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.members.rules import Channel
 
 

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from secretariat.association.rules.signed_qr_codes import build_card_code
-from secretariat.core.dataclass_fields import copy_fields
-from secretariat.core.formatting import format_short_date
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.members.rows import CardRow, CardsDraft
 from secretariat.pdf.membership_card import CardIssuer, MembershipCard
 

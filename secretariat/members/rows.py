@@ -7,7 +7,7 @@ from datetime import date
 from typing import Any
 
 from secretariat.association.rows import AssociationDetail
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import Reason, _
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State

@@ -8,7 +8,7 @@ from typing import Any
 
 from sqlalchemy import select
 
-from secretariat.association.actions import BaseService, query_method
+from secretariat.association.base_service import BaseService, query_method
 from secretariat.core.i18n import N_, _
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
@@ -24,7 +24,7 @@ from secretariat.merge.mutations import change_employer
 from secretariat.merge.mutations.merge_records import apply_merge
 from secretariat.merge.mutations.record_death import PromoteWaiting, record_death
 from secretariat.merge.mutations.unmerge_records import unmerge_records
-from secretariat.merge.queries import departure_impact, merge_preview, unmerge_preview
+from secretariat.merge.queries import employer_change_impact, merge_preview, unmerge_preview
 from secretariat.merge.queries.death_impact import load_death_impact
 from secretariat.merge.queries.field_comparison import compare_fields
 from secretariat.merge.rows import DepartureImpact, MergePreview, Namesake
@@ -134,12 +134,12 @@ class MergeService(BaseService):
         """List the roles affected if a contact leaves on ``on`` (default: today). Raises ``NotFoundError``."""
         with self._store.read() as unit:
             today = self._today(unit)
-            return departure_impact.load_departure_impact(unit.session, contact_id, on or today, today, joins_id)
+            return employer_change_impact.load_departure_impact(unit.session, contact_id, on or today, today, joins_id)
 
     def find_namesakes(self, name: str, excluded_id: int) -> tuple[Namesake, ...]:
         """Return the contacts with this name in organisations other than ``excluded_id``."""
         with self._store.read() as unit:
-            return departure_impact.find_namesake_contacts(unit.session, name, excluded_id, self._today(unit))
+            return employer_change_impact.find_namesake_contacts(unit.session, name, excluded_id, self._today(unit))
 
     def change_firm(self, command: ChangeFirm) -> None:
         """Move a contact to another organisation.

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date
 
-from secretariat.core.dataclass_fields import UNCHANGED, FieldValidator, Unchanged
+from secretariat.core.field_copying_and_validation import UNCHANGED, FieldValidator, Unchanged
 from secretariat.core.i18n import N_
 from secretariat.newsletter.rules import STANDARD_BLOCKS, BlockKind
 

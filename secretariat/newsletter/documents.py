@@ -9,7 +9,7 @@ from functools import cached_property
 from typing import Any, Self
 from urllib.parse import quote
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.mailing.documents import LetterCorrespondence
 from secretariat.mailing.rows import Addressee, MailAttachment
@@ -86,7 +86,7 @@ class NewsletterLetters(LetterCorrespondence):
                 self._build_unsubscribe_part(addressee, by_email=by_email),
             ),
             place_and_date=_(
-                "{city}, {date}", city=stationery.association.city, date=formatting.format_date(stationery.on)
+                "{city}, {date}", city=stationery.association.city, date=locale_formatting.format_date(stationery.on)
             ),
             address_lines=addressee.address_lines or (addressee.name,),
             sender_lines=(stationery.association.name, *self.head.address_lines) if by_email else (),
@@ -154,7 +154,7 @@ class NewsletterLetters(LetterCorrespondence):
         subject = _("Registration: {event}", event=line.title)
         return NewsItem(
             day=format_programme_date(line.on),
-            text=f"{line.title}, {formatting.format_time(line.at)}",
+            text=f"{line.title}, {locale_formatting.format_time(line.at)}",
             note=note,
             actions=((_("register"), self._build_mailto(subject)),) if may_register else (),
         )
@@ -165,7 +165,11 @@ class NewsletterLetters(LetterCorrespondence):
         reader = self.readers[addressee.party_id]
         has_place = people.get(reader.representative if reader.is_organisation else reader.name)
         if has_place is None:
-            return _("{names} will be there", names=formatting.format_list([*people])) if any(people.values()) else ""
+            return (
+                _("{names} will be there", names=locale_formatting.format_list([*people]))
+                if any(people.values())
+                else ""
+            )
         if not has_place:
             return _("you are on the waiting list")
         return {
@@ -178,7 +182,7 @@ class NewsletterLetters(LetterCorrespondence):
         """Build the closing part, with unsubscribe links or the association's contact details."""
         association = self.stationery.association
         if not by_email or not association.email:
-            phone = formatting.format_phone(association.phone) if association.phone else ""
+            phone = locale_formatting.format_phone(association.phone) if association.phone else ""
             contact = ", ".join(filter(None, (phone, association.email))) or association.name
             return LetterParagraphs(
                 paragraphs=(_("To register, or to receive this letter no more: {contact}", contact=contact),)
@@ -194,9 +198,14 @@ class NewsletterLetters(LetterCorrespondence):
 
 
 def _build_tender_item(tender: TenderRow, domains: tuple[str, ...], *, by_email: bool) -> NewsItem:
-    until = _("Answer before {date}", date=formatting.format_day_month(tender.answer_by)) if tender.answer_by else ""
+    until = (
+        _("Answer before {date}", date=locale_formatting.format_day_month(tender.answer_by)) if tender.answer_by else ""
+    )
     concerned = ngettext(
-        "for your domain {domains}", "for your domains {domains}", len(domains), domains=formatting.format_list(domains)
+        "for your domain {domains}",
+        "for your domains {domains}",
+        len(domains),
+        domains=locale_formatting.format_list(domains),
     )
     summary = " · ".join(filter(None, (until, concerned)))
     page = "" if by_email else re.sub(r"^https?://(www\.)?|/$", "", tender.link)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import normalize
 from secretariat.mailing.text.merge_fields import add_common_fields
@@ -35,4 +35,5 @@ def parse_unsubscribe_subject(subject: str) -> Purpose | None:
 
 def format_programme_date(on: date) -> str:
     """Format a date with its short weekday, as in « jeu. 7 janv. »."""
-    return f"{formatting.format_weekday(on)[:3]}.{formatting.NO_BREAK}{formatting.format_short_day_month(on)}"
+    weekday = locale_formatting.format_weekday(on)[:3]
+    return f"{weekday}.{locale_formatting.NO_BREAK}{locale_formatting.format_short_day_month(on)}"

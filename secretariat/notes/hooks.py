@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from secretariat.core.formatting import format_list
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_list
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.members.models import Membership, Party
 from secretariat.members.rules import State

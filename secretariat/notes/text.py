@@ -4,8 +4,13 @@ from __future__ import annotations
 
 from datetime import date
 
-from secretariat.core.formatting import format_day_month, format_long_date, format_short_day_month, format_weekday
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import (
+    format_day_month,
+    format_long_date,
+    format_short_day_month,
+    format_weekday,
+)
 from secretariat.notes.rules import ParsedTask
 
 

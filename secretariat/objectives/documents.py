@@ -6,11 +6,11 @@ from collections.abc import Sequence
 
 from secretariat.association.documents import build_letterhead
 from secretariat.association.rows import Stationery
-from secretariat.core.formatting import format_date, format_short_date
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_date, format_short_date
 from secretariat.objectives import text as objectives_text
 from secretariat.objectives.rows import ActionPlan, ActionRow
-from secretariat.pdf.summary_page import Summary, SummarySection
+from secretariat.pdf.sectioned_summary import Summary, SummarySection
 from secretariat.pdf.table_layout import PdfColumn
 
 

@@ -8,7 +8,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.association.rules import ASSEMBLIES, MeetingKind
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.meetings.decisions.rules import DecisionHorizon, decision_sort_key, is_late
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.rules import MeetingState

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import io
 
-from secretariat.association.actions import BaseService
+from secretariat.association.base_service import BaseService
 from secretariat.association.queries import load_stationery
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.core.errors import UserError, ValidationError
@@ -20,8 +20,8 @@ from secretariat.objectives import documents, queries
 from secretariat.objectives.commands import SaveAction, SaveObjective
 from secretariat.objectives.models import Action, Objective
 from secretariat.objectives.rows import ActionPlan, ActionRow
-from secretariat.pdf.output_file import Target
-from secretariat.pdf.summary_page import write_summary
+from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.sectioned_summary import write_summary
 
 
 class ObjectiveInUseError(UserError):

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date
 from secretariat.meetings.decisions.rules import DecisionState
 from secretariat.objectives.rows import ActionRow, ObjectiveRow
 

@@ -16,8 +16,8 @@ from functools import partial
 from typing import Any
 
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_number, format_short_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_number, format_short_date
 from secretariat.core.text_normalization import collapse_spaces, matches_search_key, name_key
 from secretariat.members.importing.importable_fields import BY_KEY
 from secretariat.members.rules.extra_fields import ExtraField, ExtraKind

@@ -8,8 +8,8 @@ from datetime import date
 from functools import cached_property
 from typing import Any, Self
 
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date
 from secretariat.mailing.documents import LetterCorrespondence
 from secretariat.mailing.rows import Addressee, MailAttachment
 from secretariat.mailing.text.template_engine import find_custom_merge_fields

@@ -11,7 +11,7 @@ from typing import Any, Generic, TypeVar
 
 from sqlalchemy.orm import Session
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import matches_search_key
@@ -19,18 +19,18 @@ from secretariat.formats.table_writer import EXTENSIONS, UnknownExtensionError, 
 from secretariat.formats.vcards import VCard, VCardAddress, VCardContactPoint, write_vcards
 from secretariat.formats.workbook_writer import CELL_LIMIT
 from secretariat.members.importing.consent_cells import format_consent_cells
-from secretariat.members.importing.existing_members import (
-    MAX_IDS_IN_QUERY,
-    ExistingMember,
-    format_field_value,
-    load_existing_members,
-)
 from secretariat.members.importing.importable_fields import (
     FIELDS,
     MAX_CONTACTS,
     format_extra_header,
     get_export_header,
     get_mail_merge_headers,
+)
+from secretariat.members.importing.stored_values_and_edits import (
+    MAX_IDS_IN_QUERY,
+    ExistingMember,
+    format_field_value,
+    load_existing_members,
 )
 from secretariat.members.importing.vcard_table import EXTRA_KEY_PREFIX, extract_vcard_cells
 from secretariat.members.queries.addressees import load_addressees
@@ -192,9 +192,9 @@ def _format_cell(name: str, value: Any) -> Value:
     if value is None or value == "":
         return None
     if name in ("phone", "mobile"):
-        return _use_plain_spaces(formatting.format_phone(value)) if value.startswith("+33") else str(value)
+        return _use_plain_spaces(locale_formatting.format_phone(value)) if value.startswith("+33") else str(value)
     if name == "siret":
-        return _use_plain_spaces(formatting.format_siret(value))
+        return _use_plain_spaces(locale_formatting.format_siret(value))
     if name == "domains":
         # A name may contain a comma; a semicolon shows the import that commas are not separators.
         joined = "; ".join(value)

@@ -8,12 +8,12 @@ from dataclasses import dataclass
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import PARAGRAPH
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.canvas import PdfCanvas
 from secretariat.pdf.fonts import Face
-from secretariat.pdf.label_sheets import LabelSheet, check_label_placement, get_label_sheet, locate_cell
+from secretariat.pdf.label_sheet_geometry import LabelSheet, check_label_placement, get_label_sheet, locate_cell
 from secretariat.pdf.logo import draw_demonstration_tag
 from secretariat.pdf.membership_card import draw_outlines
-from secretariat.pdf.output_file import Target
 from secretariat.pdf.styles import MM
 from secretariat.pdf.text_wrapping import fit_line
 from secretariat.pdf.writer import NothingToPrintError, create_pdf

@@ -6,13 +6,13 @@ from dataclasses import dataclass, replace
 
 from secretariat.pdf.accessibility_tags import CHAPTER, PARAGRAPH, PART, TITLE
 from secretariat.pdf.annual_report_charts import AnnualReportPart, KeyFigureTile, build_part_strips, build_tiles_strip
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.block_layout import Block, BlockSlice, Strip, gap, paginate, paragraph
 from secretariat.pdf.canvas import PdfCanvas
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead, draw_footer, draw_running_head
 from secretariat.pdf.logo import draw_demonstration_tag, draw_emblem
 from secretariat.pdf.multipage_document import NEXT_TOP
-from secretariat.pdf.output_file import Target
 from secretariat.pdf.styles import ACCENT, FOOTER_HEIGHT, INK, INK_FAINT, INK_SOFT, MARGIN, PAGE_HEIGHT, RIGHT
 from secretariat.pdf.text_wrapping import fit_line
 from secretariat.pdf.writer import PdfWriter, create_pdf

@@ -16,12 +16,12 @@ from secretariat.pdf.accessibility_tags import (
     ITEM_PARAGRAPH,
     NEXT_ITEM,
 )
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.block_layout import Block, PlacedBox, PlacedText, Strip, gap, paragraph
 from secretariat.pdf.fonts import Face, measure_text
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import build_heading_strips, paginate_document, write_block_pages
-from secretariat.pdf.output_file import Target
-from secretariat.pdf.signatures import DocumentSignatory, build_signature_strips
+from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
 from secretariat.pdf.styles import BORDER, HAIRLINE, INK, INK_SOFT, MARGIN, MM, PANEL, RIGHT, TEXT_WIDTH
 from secretariat.pdf.table_layout import PdfColumn, PdfTableLayout, add_background
 from secretariat.pdf.text_wrapping import TextLine, fit_line, fit_lines

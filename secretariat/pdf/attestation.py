@@ -5,12 +5,12 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from secretariat.pdf.accessibility_tags import TITLE
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.block_layout import Block, gap, paragraph
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import write_block_pages
-from secretariat.pdf.output_file import Target
-from secretariat.pdf.signatures import DocumentSignatory, build_signature_strips
+from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
 from secretariat.pdf.styles import INK_SOFT, MARGIN, TEXT_WIDTH
 from secretariat.pdf.writer import create_pdf
 

@@ -8,12 +8,12 @@ from dataclasses import dataclass
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import PARAGRAPH, picture_mark
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.canvas import PdfCanvas
 from secretariat.pdf.fonts import Face
-from secretariat.pdf.label_sheets import LabelSheet, check_label_placement, get_label_sheet
+from secretariat.pdf.label_sheet_geometry import LabelSheet, check_label_placement, get_label_sheet
 from secretariat.pdf.logo import draw_demonstration_tag, draw_emblem
 from secretariat.pdf.membership_card import CARD_PADDING, QR_SIDE, CardIssuer, fill_card_sheets
-from secretariat.pdf.output_file import Target
 from secretariat.pdf.qr import QUIET_MODULES, qr_code
 from secretariat.pdf.styles import INK, INK_SOFT, PAGE_HEIGHT, PANEL, WHITE
 from secretariat.pdf.text_wrapping import fit_line, fit_lines

@@ -7,9 +7,9 @@ from typing import NamedTuple
 
 from secretariat.pdf.accessibility_tags import TITLE, StructureMark
 from secretariat.pdf.canvas import PdfCanvas, build_rounded_rect_path
+from secretariat.pdf.font_subset_encoding import PdfTextEncoder, format_pdf_colour
 from secretariat.pdf.fonts import Face, measure_text
 from secretariat.pdf.styles import INK, MM, PAGE_HEIGHT
-from secretariat.pdf.text_encoding import PdfTextEncoder, format_pdf_colour
 from secretariat.pdf.text_wrapping import fit_line
 from secretariat.pdf.writer import PdfWriter
 

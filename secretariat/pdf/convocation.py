@@ -6,11 +6,11 @@ from collections.abc import Callable, Iterable
 
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
-from secretariat.pdf.convocation_texts import Convocation, ConvocationRecipient
+from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.convocation_content import Convocation, ConvocationRecipient
 from secretariat.pdf.letter import LetterPageWriter, build_series_pdfs, write_series
 from secretariat.pdf.letter_content import Letter, LetterList, LetterParagraphs
-from secretariat.pdf.output_file import Target
-from secretariat.pdf.proxy_form import ProxyPages
+from secretariat.pdf.reply_and_proxy_form import ProxyPages
 from secretariat.pdf.writer import PdfWriter
 
 

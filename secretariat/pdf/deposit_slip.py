@@ -5,12 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.block_layout import Block, gap, paragraph
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
-from secretariat.pdf.output_file import Target
-from secretariat.pdf.signatures import DocumentSignatory, build_signature_strips
+from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
 from secretariat.pdf.styles import INK_SOFT, MARGIN, PANEL, TEXT_WIDTH
 from secretariat.pdf.table_layout import PdfColumn, PdfTableLayout, add_background, fit_column_widths
 from secretariat.pdf.writer import create_pdf

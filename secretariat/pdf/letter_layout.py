@@ -41,9 +41,9 @@ from secretariat.pdf.letter_content import (
     PaymentInstructions,
     ReplyCoupon,
 )
-from secretariat.pdf.proxy_form import draw_cut_line
 from secretariat.pdf.qr import qr_code
-from secretariat.pdf.signatures import DocumentSignatory, build_signature_strips
+from secretariat.pdf.reply_and_proxy_form import draw_cut_line
+from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
 from secretariat.pdf.styles import BORDER, INK, INK_SOFT, MARGIN, MM, RIGHT, TEXT_WIDTH, WHITE
 from secretariat.pdf.table_layout import Align, PdfColumn, PdfTableLayout, fit_column_widths
 from secretariat.pdf.text_wrapping import break_lines

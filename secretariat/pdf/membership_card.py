@@ -10,11 +10,11 @@ from typing import TypeVar
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import PARAGRAPH, StructureMark, picture_mark
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.canvas import PdfCanvas, SharedDrawing
 from secretariat.pdf.fonts import Face, measure_text
-from secretariat.pdf.label_sheets import LabelSheet, check_label_placement, get_label_sheet, locate_cell
+from secretariat.pdf.label_sheet_geometry import LabelSheet, check_label_placement, get_label_sheet, locate_cell
 from secretariat.pdf.logo import draw_demonstration_tag, draw_emblem
-from secretariat.pdf.output_file import Target
 from secretariat.pdf.qr import QUIET_MODULES, qr_code
 from secretariat.pdf.styles import ACCENT, HAIRLINE, INK, INK_SOFT, MARK, MM, PAGE_HEIGHT, PAGE_WIDTH
 from secretariat.pdf.text_wrapping import FittedText, fit_line, fit_lines, text_fits

@@ -10,17 +10,17 @@ from enum import Enum
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import CHAPTER, FIRST_CHOICE, FIRST_ITEM, ITEM_BODY, NEXT_CHOICE, NEXT_ITEM
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.block_layout import Block, PlacedText, Strip, gap, paragraph
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.markdown import lay_out_markdown
-from secretariat.pdf.metadata import EmbeddedFile
 from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
-from secretariat.pdf.output_file import Target
-from secretariat.pdf.signatures import DocumentSignatory, build_signature_strips
+from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
 from secretariat.pdf.styles import INK, INK_SOFT, MARGIN, TEXT_WIDTH
 from secretariat.pdf.text_wrapping import break_lines, break_spans
 from secretariat.pdf.writer import create_pdf
+from secretariat.pdf.xmp_and_embedded_files import EmbeddedFile
 
 _LABEL_WIDTH = 42.0
 _COLUMN_GAP = 5.0

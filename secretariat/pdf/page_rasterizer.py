@@ -8,8 +8,8 @@ from typing import Any, NamedTuple
 
 from secretariat.core.progress import Progress
 from secretariat.core.sandbox import WorkerDiedError, run_in_sandbox
-from secretariat.pdf.concatenation import A4, pdfium_lock
-from secretariat.pdf.output_file import is_generated_pdf
+from secretariat.pdf.atomic_output import is_generated_pdf
+from secretariat.pdf.concatenation_and_reading import A4, pdfium_lock
 
 _TIMEOUT_SECONDS = 20
 _MAX_SIDE_PIXELS = 7_000

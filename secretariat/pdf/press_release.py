@@ -7,11 +7,11 @@ from functools import partial
 
 from secretariat.core.i18n import _
 from secretariat.pdf.accessibility_tags import CHAPTER, TITLE
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.block_layout import Block, PlacedBox, Strip, gap, paragraph
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import paginate_document, write_block_pages
-from secretariat.pdf.output_file import Target
 from secretariat.pdf.styles import HAIRLINE, INK_SOFT, MARGIN, TEXT_WIDTH, WARNING
 from secretariat.pdf.writer import create_pdf
 

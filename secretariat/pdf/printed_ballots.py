@@ -7,9 +7,9 @@ from dataclasses import dataclass
 
 from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import FIRST_CHOICE, NEXT_CHOICE, PARAGRAPH, TITLE
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.canvas import PdfCanvas
 from secretariat.pdf.fonts import Face
-from secretariat.pdf.output_file import Target
 from secretariat.pdf.styles import INK, INK_SOFT, MARK, PAGE_HEIGHT, PAGE_WIDTH
 from secretariat.pdf.text_wrapping import break_lines, fit_lines
 from secretariat.pdf.writer import NothingToPrintError, create_pdf

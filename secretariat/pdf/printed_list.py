@@ -6,10 +6,10 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from secretariat.core.progress import Progress
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.block_layout import Block
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
-from secretariat.pdf.output_file import Target
 from secretariat.pdf.styles import MARGIN, PANEL
 from secretariat.pdf.table_layout import Align, PdfColumn, PdfTableLayout, add_background, fit_column_widths
 from secretariat.pdf.writer import create_pdf

@@ -6,12 +6,12 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from secretariat.core.progress import Progress
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.block_layout import Block, Strip, gap, paragraph
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
-from secretariat.pdf.output_file import Target
-from secretariat.pdf.signatures import DocumentSignatory, build_signature_strips
+from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
 from secretariat.pdf.styles import INK_SOFT, MARGIN, PANEL, TEXT_WIDTH
 from secretariat.pdf.table_layout import PdfColumn, PdfTableLayout, add_background
 from secretariat.pdf.writer import PdfWriter, create_pdf

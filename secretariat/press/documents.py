@@ -10,8 +10,8 @@ from typing import Any
 
 from secretariat.association.rows import AssociationDetail
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date
 from secretariat.core.text_normalization import add_non_breaking_spaces
 from secretariat.mailing.documents import LetterCorrespondence
 from secretariat.mailing.rows import Addressee, MailAttachment

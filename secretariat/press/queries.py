@@ -11,7 +11,7 @@ from sqlalchemy import Select, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.association.queries import load_time_zone
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.text_normalization import name_key, normalize
 from secretariat.mailing.models import Mailing, Message
 from secretariat.mailing.queries import PendingMessage

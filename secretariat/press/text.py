@@ -6,8 +6,14 @@ from collections.abc import Collection
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from secretariat.core.formatting import format_date, format_date_and_time, format_list, format_number, format_time
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import (
+    format_date,
+    format_date_and_time,
+    format_list,
+    format_number,
+    format_time,
+)
 from secretariat.core.text_normalization import drop_repeated_association, name_key
 from secretariat.mailing.text.merge_fields import add_common_fields
 from secretariat.mailing.text.template_engine import MergeField, MergeFieldOrigin, Placeholder, TemplateType

@@ -6,8 +6,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
 
-from secretariat.core.dataclass_fields import FieldValidator
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.core.identifier_validation import check_email
 from secretariat.privacy.rules import MAX_RETENTION_YEARS, DataSubjectRight, RetentionCategory

@@ -9,10 +9,10 @@ from collections.abc import Iterator
 from secretariat.association.documents import build_letterhead
 from secretariat.association.rows import Stationery
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.formatting import NOTHING, format_date
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import NOTHING, format_date
 from secretariat.mailing.rows import MailAttachment
-from secretariat.pdf import summary_page
+from secretariat.pdf import sectioned_summary
 from secretariat.pdf.styles import TEXT_WIDTH
 from secretariat.pdf.table_layout import PdfColumn, fit_column_widths
 from secretariat.privacy.rows import DossierSection, PersonalDataDossier
@@ -30,17 +30,17 @@ def build_dossier_pdf(dossier: PersonalDataDossier, stationery: Stationery) -> M
     """Build the PDF of a person's data: a table per category, then the legally required notices."""
     dateline = _("As it stood on {date}", date=format_date(dossier.on))
     notes = (" · ".join(filter(None, (dateline, stationery.actor and _("Handled by {name}", name=stationery.actor)))),)
-    ending = summary_page.SummarySection(
+    ending = sectioned_summary.SummarySection(
         title=_("Why, for how long, and your rights"), texts=tuple(_iter_rights_notices(dossier, stationery))
     )
-    document = summary_page.Summary(
+    document = sectioned_summary.Summary(
         letterhead=build_letterhead(stationery.association, stationery.logo),
         title=format_dossier_title(dossier),
         notes=notes,
         parts=(*map(_build_table, dossier.parts), ending),
     )
     pages = io.BytesIO()
-    summary_page.write_summary(pages, document)
+    sectioned_summary.write_summary(pages, document)
     return MailAttachment(name=f"{safe_file_name(format_dossier_title(dossier))}.pdf", content=pages.getvalue())
 
 
@@ -67,7 +67,7 @@ def build_dossier_json(dossier: PersonalDataDossier, stationery: Stationery) -> 
     )
 
 
-def _build_table(part: DossierSection) -> summary_page.SummarySection:
+def _build_table(part: DossierSection) -> sectioned_summary.SummarySection:
     """Build a section's table, merging the columns that do not fit the page into the last one."""
     titles, rows = part.titles, [tuple(row) for row in part.rows]
     if len(titles) > _MAX_COLUMNS:
@@ -82,7 +82,7 @@ def _build_table(part: DossierSection) -> summary_page.SummarySection:
     # aligns the dates across tables
     widths[-1:] = [max(widths[-1], _LINE_WIDTH - sum(widths[:-1]))] if widths else []
     columns = [PdfColumn(title=title, width=width) for title, width in zip(titles, widths, strict=True)]
-    return summary_page.SummarySection(
+    return sectioned_summary.SummarySection(
         title=part.title, columns=fit_column_widths(columns, rows, wide=TEXT_WIDTH), rows=rows if titles else ()
     )
 

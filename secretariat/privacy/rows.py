@@ -13,7 +13,7 @@ from secretariat.members.rows import ConsentRow
 from secretariat.privacy.rules import DataSubjectRight, RetentionCategory, compute_answer_deadline
 
 if TYPE_CHECKING:
-    from secretariat.privacy.rules.identifier_matching import TraceMatcher
+    from secretariat.privacy.rules.pii_matching_and_redaction import TraceMatcher
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from datetime import date
 
-from secretariat.core.formatting import format_date, format_short_date
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_date, format_short_date
 from secretariat.privacy.rows import DataRequestRow, DataSubjectRow, ErasurePlan
 
 

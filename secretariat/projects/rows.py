@@ -20,8 +20,8 @@ from secretariat.projects.rules import (
     ProjectProgress,
     ProjectStage,
     ProjectStopReason,
+    next_follow_up,
 )
-from secretariat.projects.rules import next_follow_up as _year_after
 from secretariat.projects.rules.scoring_grid import ScoringGrid
 
 
@@ -225,7 +225,7 @@ class ProjectRow:
         """Return the date when the next progress report is due, or None."""
         if self.stage is not ProjectStage.FOLLOWED or self.label is None:
             return None
-        return _year_after(self.follow_ups[-1].noted_on if self.follow_ups else self.label.given_on)
+        return next_follow_up(self.follow_ups[-1].noted_on if self.follow_ups else self.label.given_on)
 
     @property
     def news_reference(self) -> str:

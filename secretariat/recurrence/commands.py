@@ -6,9 +6,9 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 from datetime import date, time
 
-from secretariat.core.dataclass_fields import FieldValidator
-from secretariat.core.dates import add_months
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.events.rows.kinds_and_venues import VenueRow
 from secretariat.recurrence.rules.date_conflicts import PlannedOccurrence, SchedulingIssue

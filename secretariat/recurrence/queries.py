@@ -11,11 +11,11 @@ from sqlalchemy.orm import Session
 
 from secretariat.association.models import Association
 from secretariat.association.rules import ASSEMBLIES
-from secretariat.core import formatting
-from secretariat.core.dataclass_fields import copy_fields
-from secretariat.core.dates import compute_end_datetime
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing_and_holidays import compute_end_datetime
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _
-from secretariat.events import queries as event_reads
+from secretariat.events import queries as event_queries
 from secretariat.events.models import Event, OfficeClosure
 from secretariat.events.queries.kinds_and_venues import load_venues
 from secretariat.events.rows import EventRow
@@ -39,8 +39,8 @@ def load_association_calendar(session: Session, today: date) -> AssociationCalen
             ClosingRow,
             closing,
             name=(
-                f"{formatting.format_short_day_month(closing.starts_on)} "
-                f"– {formatting.format_short_day_month(closing.ends_on)}"
+                f"{locale_formatting.format_short_day_month(closing.starts_on)} "
+                f"– {locale_formatting.format_short_day_month(closing.ends_on)}"
             ),
         )
         for closing in session.scalars(select(OfficeClosure).order_by(OfficeClosure.id))
@@ -66,12 +66,12 @@ def load_recurrence_context(session: Session, since: date, today: date, *, now: 
 
 def load_occasions(session: Session, since: date, *, now: datetime) -> tuple[ScheduledOccasion, ...]:
     """Load the events and meetings from a date on, by start, except cancelled or postponed ones."""
-    start = datetime.combine(since, time(), ZoneInfo(event_reads.load_zone_and_currency(session)[0]))
+    start = datetime.combine(since, time(), ZoneInfo(event_queries.load_zone_and_currency(session)[0]))
     copies = select(Event.id, Event.copied_from_id).where(Event.copied_from_id.is_not(None), Event.ends_at > start)
     models = {row.id: f"{EVENT_KEY_PREFIX}:{row.copied_from_id}" for row in session.execute(copies)}
     events = (
         event_to_occasion(row, models.get(row.id, ""))
-        for row in event_reads.load_event_rows(session, since, _FAR_FUTURE, now=now)
+        for row in event_queries.load_event_rows(session, since, _FAR_FUTURE, now=now)
         if row.state not in _UNSCHEDULED_STATES
     )
     return tuple(

@@ -8,16 +8,16 @@ from dataclasses import dataclass, replace
 from datetime import date, datetime, time, timedelta
 from typing import Any
 
-from secretariat.association import queries as association_reads
-from secretariat.association.actions import BaseService
+from secretariat.association import queries as association_queries
+from secretariat.association.base_service import BaseService
 from secretariat.association.models import Association
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
-from secretariat.events import queries as event_reads
+from secretariat.events import queries as event_queries
 from secretariat.events.models import Event, OfficeClosure
-from secretariat.events.queries.child_records import load_event_child_records
+from secretariat.events.queries.records_to_copy import load_event_child_records
 from secretariat.events.rules import EventState, local_time_to_utc
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.queries.convening_authority import load_convener_label
@@ -131,7 +131,7 @@ def _parse_key_id(key: str) -> int:
 def _load_occasion(unit: ReadUnit, key: str, now: datetime) -> ScheduledOccasion:
     if key.startswith(MEETING_KEY_PREFIX):
         return queries.meeting_to_occasion(unit.get(Meeting, _parse_key_id(key)))
-    return queries.event_to_occasion(event_reads.load_event_row(unit.session, _parse_key_id(key), now=now))
+    return queries.event_to_occasion(event_queries.load_event_row(unit.session, _parse_key_id(key), now=now))
 
 
 def _build_planned_occasion(model: ScheduledOccasion, copy: OccasionCopy) -> ScheduledOccasion:
@@ -188,7 +188,7 @@ def _copy_meeting(unit: WriteUnit, model: ScheduledOccasion, copy: OccasionCopy,
     series = f"meeting-{year}-{SERIES[source.kind]}"
     number = unit.take_number(series)
     unit.reserve_undoable_numbers(series, number, number)
-    rules = association_reads.load_statutes_on(unit.session, source.kind, copy.day)
+    rules = association_queries.load_statutes_on(unit.session, source.kind, copy.day)
     meeting = Meeting(
         reference=format_meeting_reference(source.kind, year, number),
         body_id=source.body_id,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date, timedelta
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
 from secretariat.recurrence.rules import LAST_IN_MONTH, NthWeekday
 from secretariat.recurrence.rules.date_conflicts import PlannedOccurrence, SchedulingIssue, SchedulingRemark
@@ -16,7 +16,7 @@ _WHOLE_DAY = timedelta(hours=7)
 
 def format_nth_weekday(rank: NthWeekday) -> str:
     """Format a weekday of the month, such as « 2e jeudi » or « dernier vendredi »."""
-    weekday = formatting.format_weekday(_A_MONDAY + timedelta(days=rank.weekday))
+    weekday = locale_formatting.format_weekday(_A_MONDAY + timedelta(days=rank.weekday))
     return {
         1: _("1st {weekday}", weekday=weekday),
         2: _("2nd {weekday}", weekday=weekday),
@@ -28,7 +28,7 @@ def format_nth_weekday(rank: NthWeekday) -> str:
 
 def format_month_name(day: date) -> str:
     """Return the name of a date's month, such as « juillet »."""
-    return formatting.format_month_year(day).rpartition(" ")[0]
+    return locale_formatting.format_month_year(day).rpartition(" ")[0]
 
 
 def summarize_date_issue(line: PlannedOccurrence) -> str:
@@ -41,9 +41,9 @@ def summarize_date_issue(line: PlannedOccurrence) -> str:
         case SchedulingIssue.MOVED:
             is_same_month = remark.day.month == line.day.month
             day = (
-                formatting.format_date(remark.day).split()[0]
+                locale_formatting.format_date(remark.day).split()[0]
                 if is_same_month
-                else formatting.format_short_day_month(remark.day)
+                else locale_formatting.format_short_day_month(remark.day)
             )
             return _("The {day} is a holiday: moved", day=day)
         case SchedulingIssue.HOLIDAY:
@@ -59,11 +59,13 @@ def summarize_date_issue(line: PlannedOccurrence) -> str:
         case SchedulingIssue.ASSEMBLY:
             return _("The board sets its date")
         case SchedulingIssue.PLANNED:
-            return _("Planned already on {day}", day=formatting.format_short_day_month((remark.other or remark).day))
+            return _(
+                "Planned already on {day}", day=locale_formatting.format_short_day_month((remark.other or remark).day)
+            )
         case SchedulingIssue.PAST:
             return _("This day is past")
         case SchedulingIssue.UNUSUAL_MONTH:
-            return _("None planned in {month}", month=formatting.format_month_year(remark.day))
+            return _("None planned in {month}", month=locale_formatting.format_month_year(remark.day))
         case SchedulingIssue.CLOSED:
             return _("The office is closed")
 
@@ -71,12 +73,14 @@ def summarize_date_issue(line: PlannedOccurrence) -> str:
 def describe_date_issues(line: PlannedOccurrence) -> str:
     """Describe all issues of a planned date in sentences, or state that it has none."""
     sentences = [_describe_remark(remark, line) for remark in line.remarks]
-    return " ".join(sentences) or _("{day}: nothing stands in the way.", day=formatting.format_day_month(line.day))
+    return " ".join(sentences) or _(
+        "{day}: nothing stands in the way.", day=locale_formatting.format_day_month(line.day)
+    )
 
 
 def _describe_remark(remark: SchedulingRemark, line: PlannedOccurrence) -> str:
     day, venue, other = (
-        formatting.format_day_month(remark.day),
+        locale_formatting.format_day_month(remark.day),
         line.request.model.place,
         _format_other_occasion(remark.other),
     )
@@ -95,7 +99,7 @@ def _describe_remark(remark: SchedulingRemark, line: PlannedOccurrence) -> str:
             return _("The board sets the date of an assembly: it is created among the meetings.")
         case SchedulingIssue.PLANNED:
             assert remark.other is not None
-            day = formatting.format_day_month(remark.other.day)
+            day = locale_formatting.format_day_month(remark.other.day)
             if line.themeless_draft:
                 return _("The draft of {day} waits for its theme: no second event is made.", day=day)
             return _("“{title}” is planned already on {day}.", title=remark.other.title, day=day)
@@ -103,7 +107,8 @@ def _describe_remark(remark: SchedulingRemark, line: PlannedOccurrence) -> str:
             return _("{day} is past.", day=day)
         case SchedulingIssue.UNUSUAL_MONTH:
             return _(
-                "The calendar has none a year earlier, in {month}.", month=formatting.format_month_year(remark.day)
+                "The calendar has none a year earlier, in {month}.",
+                month=locale_formatting.format_month_year(remark.day),
             )
         case SchedulingIssue.CLOSED:
             return _("The office is closed on {day}.", day=day)
@@ -114,4 +119,4 @@ def _format_other_occasion(other: ScheduledOccasion | None) -> str:
         return ""
     if other.ends - other.starts >= _WHOLE_DAY:
         return _("{title} all day", title=other.title)
-    return _("{title} at {hour}", title=other.title, hour=formatting.format_time(other.starts.time()))
+    return _("{title} at {hour}", title=other.title, hour=locale_formatting.format_time(other.starts.time()))

@@ -11,8 +11,8 @@ from sqlalchemy.orm import Session
 
 from secretariat.association.queries import load_association
 from secretariat.bank.models import BankAccount, BankLine, BankMatch
-from secretariat.core import formatting
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core import locale_formatting
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.text_normalization import name_key, split_words
 from secretariat.dues.models import Allocation, Due, Payment
 from secretariat.meetings.live_meeting.queries import load_live_meeting_detail
@@ -175,7 +175,12 @@ def _iter_record_facts(parties: dict[int, Party], voters: Collection[int]) -> It
         sponsor, domain = str(party.extra.get("sponsor") or ""), get_private_domain(party.email)
         street = " ".join(filter(None, (party.street, party.postcode, party.city)))
         yield from (
-            (id_, MemberRelationKind.COMPANY, party.siret[:9], f"SIREN {formatting.format_siren(party.siret[:9])}"),
+            (
+                id_,
+                MemberRelationKind.COMPANY,
+                party.siret[:9],
+                f"SIREN {locale_formatting.format_siren(party.siret[:9])}",
+            ),
             (id_, MemberRelationKind.COMPANY, party.ridet[:7], f"RID {party.ridet[:7]}"),
             (id_, MemberRelationKind.PARENT, head.id, head.name),
             (id_, MemberRelationKind.DOMAIN, domain, domain),

@@ -7,8 +7,8 @@ from fractions import Fraction
 from string import ascii_uppercase
 
 from secretariat.association.rules import Statutes
-from secretariat.core.formatting import format_date, format_list, format_percent, format_short_date
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_date, format_list, format_percent, format_short_date
 from secretariat.core.text_normalization import sort_name
 from secretariat.related_members.rows import FindingsChapter, FindingText, RelatedVotersReport, VoterGroupWeight
 from secretariat.related_members.rules import MemberRelationKind, SharedMemberFact

@@ -6,7 +6,7 @@ from sqlalchemy import select
 
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.meetings.voting.models import Resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
 
@@ -27,21 +27,21 @@ def sync_report_approvals(unit: WriteUnit) -> None:
 
 def _sync_approval(unit: WriteUnit, item: MeetingAgendaItem, meeting: Meeting) -> None:
     from secretariat.reports import mutations
-    from secretariat.reports.queries import report_versions
+    from secretariat.reports.queries import draft_and_frozen_reports
     from secretariat.reports.queries.attendance_and_membership import load_held_events, load_year_span
 
     session = unit.session
-    if meeting.kind not in report_versions.REPORT_MEETING_KINDS:
+    if meeting.kind not in draft_and_frozen_reports.REPORT_MEETING_KINDS:
         return
     states = session.scalars(select(Resolution.state).where(Resolution.agenda_item_id == item.id))
     is_adopted, year = (
         ResolutionState.ADOPTED in set(states),
-        report_versions.find_meeting_report_year(session, meeting, item),
+        draft_and_frozen_reports.find_meeting_report_year(session, meeting, item),
     )
-    version = report_versions.find_attached_version(session, meeting, year)
+    version = draft_and_frozen_reports.find_attached_version(session, meeting, year)
     if version is None and is_adopted:
         if not (
-            report_versions.load_report_versions(session, year)
+            draft_and_frozen_reports.load_report_versions(session, year)
             or load_held_events(session, load_year_span(session, year), unit.now)
         ):
             return  # no data for that year: the approved report was written elsewhere

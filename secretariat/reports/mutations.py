@@ -11,7 +11,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.reports.models import ReportFigure, ReportText, ReportVersion
-from secretariat.reports.queries import report_versions
+from secretariat.reports.queries import draft_and_frozen_reports
 from secretariat.reports.rules import ReportCard
 
 
@@ -26,9 +26,11 @@ def get_or_create_report_version(unit: WriteUnit, year: int) -> ReportVersion:
     """
     session = unit.session
     session.execute(select(Association.id).with_for_update())
-    if existing := report_versions.load_report_versions(session, year):
+    if existing := draft_and_frozen_reports.load_report_versions(session, year):
         return existing[-1]
-    report_versions.load_elapsed_span(session, year, report_versions.to_association_date(session, unit.now))
+    draft_and_frozen_reports.load_elapsed_span(
+        session, year, draft_and_frozen_reports.to_association_date(session, unit.now)
+    )
     return unit.add(ReportVersion(year=year, number=1))
 
 
@@ -63,17 +65,21 @@ def add_next_version(unit: WriteUnit, last: ReportVersion) -> ReportVersion:
 
 def is_outdated_partial_version(unit: WriteUnit, version: ReportVersion) -> bool:
     """Return whether a version was frozen before the end of its year, which is now over."""
-    if version.frozen_at is None or report_versions.is_frozen_full_year(version):
+    if version.frozen_at is None or draft_and_frozen_reports.is_frozen_full_year(version):
         return False
     return (
-        report_versions.find_association_year(unit.session, report_versions.to_association_date(unit.session, unit.now))
+        draft_and_frozen_reports.find_association_year(
+            unit.session, draft_and_frozen_reports.to_association_date(unit.session, unit.now)
+        )
         > version.year
     )
 
 
 def freeze(unit: WriteUnit, version: ReportVersion, compared_year: int | None = None) -> None:
     """Store the current figures and sentences of a draft report and mark it as frozen."""
-    report, _lines = report_versions.compute_report(unit.session, unit.now, version.year, compared_year, version)
+    report, _lines = draft_and_frozen_reports.compute_report(
+        unit.session, unit.now, version.year, compared_year, version
+    )
     unit.insert_rows(
         ReportFigure,
         [

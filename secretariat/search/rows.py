@@ -7,8 +7,8 @@ from datetime import date
 from functools import cached_property
 from typing import NamedTuple
 
-from secretariat.core.formatting import format_phone
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_phone
 from secretariat.meetings.rules import MinutesState
 from secretariat.overview.routes import MeetingRoute, MeetingStep, MinutesQuote, Route
 from secretariat.search.rules import MatchQuality, SearchGroup, SearchRank

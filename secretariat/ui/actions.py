@@ -20,7 +20,7 @@ from secretariat.ui.double_click_guard import block_pressed_button
 if TYPE_CHECKING:
     from secretariat.ui.background_jobs import Job, Lane
     from secretariat.ui.context import UiContext
-    from secretariat.ui.widgets.form_submission import FormSubmission
+    from secretariat.ui.widgets.double_submit_guard import FormSubmission
 
 T = TypeVar("T")
 C = TypeVar("C")

@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QApplication
 
 from secretariat import __version__
 from secretariat.core.gc_control import collect_garbage_if_due, disable_automatic_gc
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.ui.double_click_guard import DoubleClickGuard
 from secretariat.ui.ensure_visible import FocusScroller
 from secretariat.ui.main_window import MainWindow
@@ -121,7 +121,7 @@ def _disable_pyside_source_scan() -> None:
 
 
 def _install_bug_reporter(window: MainWindow) -> None:
-    from secretariat.ui.dialogs.bug_report import BugReporter
+    from secretariat.ui.dialogs.uncaught_exception_dialog import BugReporter
 
     BugReporter(window).install()
 

@@ -18,13 +18,17 @@ from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.ui.actions import act
-from secretariat.ui.association_summary import OpenedAssociation, format_file_location_warning, load_association_summary
+from secretariat.ui.opened_association_loader import (
+    OpenedAssociation,
+    format_file_location_warning,
+    load_association_summary,
+)
 
 if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.ui.background_jobs import Job
     from secretariat.ui.home.file_repair import AlteredFileBanner
-    from secretariat.ui.home.unsafe_location import UnsafeLocationBanner
+    from secretariat.ui.home.unsafe_database_location_banner import UnsafeLocationBanner
 
 SUFFIX = ".secretariat"
 MEMBER_LIST_PATTERNS = "*.csv *.txt *.xlsx *.ods *.xls *.vcf"
@@ -99,7 +103,7 @@ class AssociationOpener(QObject):
                 raise _RepairableFileError(error.message, **error.values) from error
 
         def on_error(error: UserError) -> None:
-            from secretariat.ui.dialogs.prompts import ask_password
+            from secretariat.ui.dialogs.confirmation_and_password import ask_password
 
             if isinstance(error, _RepairableFileError):
                 from secretariat.ui.home.file_repair import offer_repair
@@ -150,7 +154,7 @@ class AssociationOpener(QObject):
         if suffix == SUFFIX:
             self.open_target(str(file))
         elif self._window.context.app is not None and suffix in (".eml", ".msg"):
-            from secretariat.ui.mailing.dropped_email import import_dropped_email
+            from secretariat.ui.mailing.bounce_unsubscribe_file_drop import import_dropped_email
 
             import_dropped_email(self._window.context, file)
         elif self._window.context.app is not None:
@@ -177,7 +181,7 @@ class AssociationOpener(QObject):
         self._source, self._is_new = source, True
         settings = self._window.settings
         if format_file_location_warning(file):  # the wizard has already warned about this folder
-            from secretariat.ui.home.unsafe_location import dismiss_location_warning
+            from secretariat.ui.home.unsafe_database_location_banner import dismiss_location_warning
 
             dismiss_location_warning(settings, str(file))
 
@@ -371,7 +375,10 @@ class AssociationOpener(QObject):
 
             self._file_warning = AlteredFileBanner(self._window)
         elif opened.location_warning:
-            from secretariat.ui.home.unsafe_location import UnsafeLocationBanner, is_location_warning_dismissed
+            from secretariat.ui.home.unsafe_database_location_banner import (
+                UnsafeLocationBanner,
+                is_location_warning_dismissed,
+            )
 
             if not is_location_warning_dismissed(self._window.settings, opened.app.store.target):
                 self._file_warning = UnsafeLocationBanner(self._window, opened.location_warning)
@@ -392,6 +399,6 @@ def _close_previous(app: Application) -> None:
 
 
 def _demonstration_file() -> Path:
-    from secretariat.ui.home.unsafe_location import get_default_database_folder
+    from secretariat.ui.home.unsafe_database_location_banner import get_default_database_folder
 
     return get_default_database_folder() / f"demonstration{SUFFIX}"

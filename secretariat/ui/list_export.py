@@ -12,8 +12,8 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.association.documents import build_letterhead
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
 from secretariat.pdf.printed_list import Align, PrintedList, write_listing
 from secretariat.pdf.printed_list import PdfColumn as PrintedColumn

@@ -12,14 +12,14 @@ from PySide6.QtGui import QCloseEvent, QDragEnterEvent, QDropEvent, QKeyEvent, Q
 from PySide6.QtWidgets import QMainWindow, QStackedWidget, QTextEdit, QVBoxLayout, QWidget
 
 from secretariat.core.i18n import _, set_language
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.ui.barcode_scanner import ScanHandler, install_scan_filter
+from secretariat.ui.dialog_and_theme_actions import WindowDialogsMixin
 from secretariat.ui.loading_page import LoadingPage
 from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.ampersand_safe_controls import as_navigation_button
 from secretariat.ui.widgets.basic_controls import fill_layout
-from secretariat.ui.widgets.literal_text_controls import as_navigation_button
-from secretariat.ui.widgets.tab_order import TabKeyWatcher, focus_next_tab_stop
-from secretariat.ui.window_dialogs import WindowDialogsMixin
+from secretariat.ui.widgets.tab_order_focus_ring import TabKeyWatcher, focus_next_tab_stop
 from secretariat.ui.window_navigation import WindowPagesMixin
 from secretariat.ui.window_undo_and_polling import WindowChangesMixin
 
@@ -90,7 +90,7 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
 
     def _build(self) -> None:
         from secretariat.ui.menus import Menus
-        from secretariat.ui.notice_overlay import NoticeOverlay
+        from secretariat.ui.notice_and_progress_overlay import NoticeOverlay
         from secretariat.ui.widgets.basic_controls import divider_line
         from secretariat.ui.window_header import WindowHeader
 

@@ -11,8 +11,8 @@ from PySide6.QtCore import QTimer
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.gc_control import freeze_loaded_objects
-from secretariat.core.geography import find_communes
 from secretariat.core.i18n import N_
+from secretariat.core.postcode_lookup import find_communes
 from secretariat.overview.routes import (
     ChartersRoute,
     ComposerRoute,
@@ -55,9 +55,14 @@ class PageSpec:
 
 # These modules must not use Qt, whose types must first be loaded in the GUI thread.
 _DASHBOARD_MODULES = ("secretariat.overview.dashboard.todo_list", "secretariat.newsletter.text")
-_PRELOADED_MODULES = ("secretariat.pdf.printed_list", "secretariat.pdf.concatenation", "email_validator", "pypdfium2")
+_PRELOADED_MODULES = (
+    "secretariat.pdf.printed_list",
+    "secretariat.pdf.concatenation_and_reading",
+    "email_validator",
+    "pypdfium2",
+)
 TABS = (
-    PageSpec(key="home", route_type=HomeRoute, label=N_("Home"), icon="home", page="home.page:HomePage"),
+    PageSpec(key="home", route_type=HomeRoute, label=N_("Home"), icon="home", page="home.dashboard_page:HomePage"),
     PageSpec(
         key="members", route_type=MembersRoute, label=N_("Members"), icon="people", page="members.page:MembersPage"
     ),

@@ -10,7 +10,7 @@ from PySide6.QtGui import QColor, QFont, QFontDatabase, QPalette
 from PySide6.QtWidgets import QApplication, QWidget
 
 from secretariat.core.resources import resource_path
-from secretariat.ui.stylesheet import high_contrast, load_design_tokens
+from secretariat.ui.design_tokens_and_stylesheet import high_contrast, load_design_tokens
 
 FAMILY = "Inter"
 FALLBACKS = ["Segoe UI Variable", "Segoe UI", "Noto Sans", "DejaVu Sans"]
@@ -151,8 +151,8 @@ class Theme(QObject):
 
     def restyle(self) -> None:
         """Apply the palette, fonts and style sheet to all widgets, then emit ``changed``."""
-        from secretariat.ui import draw, icons
-        from secretariat.ui.stylesheet import build_stylesheet
+        from secretariat.ui import badge_and_gauge_painting, icons
+        from secretariat.ui.design_tokens_and_stylesheet import build_stylesheet
 
         app = _application()
         self._is_applying = True
@@ -162,7 +162,7 @@ class Theme(QObject):
         qss = build_stylesheet(self, self._write_icon_files())
         if qss != app.styleSheet():  # setting it restyles every widget, even if it is unchanged
             app.setStyleSheet(qss)
-        draw.clear_pixmap_cache()
+        badge_and_gauge_painting.clear_pixmap_cache()
         for widget in app.allWidgets():
             icons.refresh_icon(widget)
             widget.update()

@@ -12,10 +12,10 @@ from secretariat.core.i18n import _
 from secretariat.ui.page_base import Page
 
 if TYPE_CHECKING:  # routes and tabs are imported once the window is painted
-    from secretariat.core.settings import Settings
+    from secretariat.core.workstation_settings import Settings
     from secretariat.overview.routes import Route, WindowRoute
     from secretariat.ui.context import UiContext
-    from secretariat.ui.notice_overlay import NoticeOverlay
+    from secretariat.ui.notice_and_progress_overlay import NoticeOverlay
     from secretariat.ui.search.palette import SearchPalette
     from secretariat.ui.window_header import WindowHeader
 
@@ -191,7 +191,7 @@ class WindowPagesMixin:
         self._step_focus_area(-1)
 
     def _step_focus_area(self, step: int) -> None:
-        from secretariat.ui.notice_overlay import filter_visible_areas, focus_into
+        from secretariat.ui.notice_and_progress_overlay import filter_visible_areas, focus_into
         from secretariat.ui.page_registry import get_page_spec
 
         inner = self.current_page().focus_areas()

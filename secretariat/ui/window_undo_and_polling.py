@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from secretariat.ui.context import Notice, NoticeKind, UiContext
     from secretariat.ui.field_undo import UndoKeyRouter
     from secretariat.ui.menus import Menus
-    from secretariat.ui.notice_overlay import NoticeOverlay
+    from secretariat.ui.notice_and_progress_overlay import NoticeOverlay
 
 
 class WindowChangesMixin:

@@ -10,7 +10,7 @@ from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
-from secretariat.core.formatting import format_money
+from secretariat.core.locale_formatting import format_money
 from tests.helpers.cli.runner import Run
 from tests.helpers.proofreading import extract_pdf_text
 

@@ -14,8 +14,8 @@ from xlsxwriter import Workbook
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.association.rules import Territory
-from secretariat.core.settings import Settings
-from secretariat.db.engine import create_database_file
+from secretariat.core.workstation_settings import Settings
+from secretariat.db.engines_and_file_checks import create_database_file
 from secretariat.db.store import Store
 from secretariat.dues.commands import SaveScale
 from secretariat.dues.rules.scale_brackets import ScaleLineRow

@@ -15,7 +15,7 @@ from secretariat.application import Application
 from secretariat.application.mail_sender import MailSender
 from secretariat.core import credentials
 from secretariat.core.clock import FixedClock, SystemClock
-from secretariat.core.settings import load_settings
+from secretariat.core.workstation_settings import load_settings
 from secretariat.formats import imap
 from secretariat.mailing import accounts
 from secretariat.mailing.rules.smtp_providers import MailProvider

@@ -10,7 +10,7 @@ import pytest
 
 from secretariat import bootstrap
 from secretariat.association.commands import CreateAssociation
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.events.rules import EventKind
 from tests.helpers.cli.runner import Run
 from tests.helpers.season_sample import add_events, build_event

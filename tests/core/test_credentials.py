@@ -11,7 +11,7 @@ import keyring
 import pytest
 
 from secretariat.core import credentials
-from secretariat.core.settings import load_settings
+from secretariat.core.workstation_settings import load_settings
 
 
 class MemoryKeyring:

@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.core.dates import (
+from secretariat.core.date_parsing_and_holidays import (
     FIRST_DAY,
     LAST_DAY,
     DateTense,
@@ -26,8 +26,8 @@ from secretariat.core.dates import (
     parse_time,
     previous_working_day,
 )
-from secretariat.core.formatting import format_date, format_long_date, format_short_date, format_time
-from secretariat.core.geography import Territory
+from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date, format_time
+from secretariat.core.postcode_lookup import Territory
 
 TODAY = date(2026, 11, 21)
 days = st.dates(min_value=date(1900, 1, 1), max_value=date(2199, 12, 31))

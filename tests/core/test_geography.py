@@ -6,8 +6,8 @@ import gzip
 
 import pytest
 
-from secretariat.core import geography
-from secretariat.core.geography import (
+from secretariat.core import postcode_lookup
+from secretariat.core.postcode_lookup import (
     InvalidPostcodeError,
     check_postcode,
     departement_label,
@@ -72,12 +72,12 @@ def test_the_city_settles_a_mixed_postcode(postcode: str, city: str, code: str) 
 
 
 def test_every_mixed_postcode_names_a_commune_of_the_table() -> None:
-    for postcode, key in geography._MIXED_POSTCODES:
-        assert key in {geography._commune_key(commune) for commune in find_communes(postcode)}
+    for postcode, key in postcode_lookup._MIXED_POSTCODES:
+        assert key in {postcode_lookup._commune_key(commune) for commune in find_communes(postcode)}
 
 
 def test_every_postcode_of_the_table_has_a_departement() -> None:
-    postcodes = list(geography._load_commune_lines())
+    postcodes = list(postcode_lookup._load_commune_lines())
     assert len(postcodes) == 6310
     assert {code for code in postcodes if find_departement(code) is None} <= {"98000"}
     for code in postcodes:
@@ -106,7 +106,7 @@ def test_the_communes_of_a_postcode_come_with_the_largest_first() -> None:
 
 def test_the_first_look_up_costs_little_more_than_reading_the_table() -> None:
     def look_up() -> None:
-        geography._load_commune_lines.cache_clear()
+        postcode_lookup._load_commune_lines.cache_clear()
         assert find_communes("75011") == ("Paris",)
 
     def read() -> None:
@@ -153,6 +153,8 @@ def test_a_caledonian_postcode_gives_its_province(postcode: str, city: str, labe
 
 
 def test_every_caledonian_commune_has_its_province() -> None:
-    names = [name for code in geography._load_commune_lines() if code.startswith("988") for name in find_communes(code)]
+    names = [
+        name for code in postcode_lookup._load_commune_lines() if code.startswith("988") for name in find_communes(code)
+    ]
     assert len(names) == 33
     assert all(find_province("988", name) for name in names)

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.core.formatting import format_money
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import (
     EUR,
     XPF,

@@ -34,7 +34,7 @@ def test_a_long_list_is_the_same_read_in_parts(
     monkeypatch.setattr(sandboxed_readers, "LARGE_FILE_BYTES", 1)
     monkeypatch.setattr(large_csv_reader, "_SPOOL_THRESHOLD", 1)
     monkeypatch.setattr(large_csv_reader, "_CHUNK_BYTES", 3_000)
-    monkeypatch.setattr("secretariat.core.safe_file_access._CHUNK_SIZE", 1_000)
+    monkeypatch.setattr("secretariat.core.lock_preserving_file_reads._CHUNK_SIZE", 1_000)
     file = tmp_path / "liste.csv"
     file.write_bytes(text.encode(encoding))
     if is_in_parts is None:

@@ -15,26 +15,26 @@ import secretariat.core.disk_backed_map
 import secretariat.formats.bounce_parser
 import secretariat.formats.csv_reader
 import secretariat.formats.eml_reader
-import secretariat.formats.evoting_exports
+import secretariat.formats.evoting_results_reader
 import secretariat.formats.facturx
 import secretariat.formats.link_preview
-import secretariat.formats.spreadsheetml
+import secretariat.formats.spreadsheetml_and_html_reader
 import secretariat.formats.statements.camt
 import secretariat.formats.table_reader
 import secretariat.formats.text_extraction
 import secretariat.formats.vcards
 import secretariat.formats.workbook_reader
-import secretariat.formats.worksheet_metadata
+import secretariat.formats.worksheet_annotations_reader
 import secretariat.grants.documents.dossier_bundle
-import secretariat.mailing.service.enqueueing
-import secretariat.pdf.concatenation
+import secretariat.mailing.service.enqueue_pause_and_withdraw
+import secretariat.pdf.concatenation_and_reading
 import secretariat.pdf.fonts
 import secretariat.pdf.image_sanitizing
 import secretariat.pdf.page_rasterizer
 import secretariat.pdf.writer
 import secretariat.selftest
-import secretariat.ui.home.help
-import secretariat.ui.settings.signatories
+import secretariat.ui.home.help_and_about_dialogs
+import secretariat.ui.settings.logo_and_signatories
 import secretariat.ui.theme
 from secretariat.formats.csv_reader import read_delimited
 from secretariat.formats.sandboxed_readers import open_list_file
@@ -42,7 +42,7 @@ from secretariat.formats.table_reader import read_table
 from secretariat.formats.table_types import Row, UnreadableFileError
 from secretariat.formats.vcards import VCardAddress, VCardContactPoint, read_vcards
 from secretariat.formats.workbook_reader import read_workbook
-from secretariat.pdf.concatenation import rewritten
+from secretariat.pdf.concatenation_and_reading import rewritten
 from secretariat.pdf.image_sanitizing import drawn
 from tests.helpers.discovery import (
     find_importers,
@@ -103,30 +103,34 @@ SANDBOXED_MODULES = {
     secretariat.pdf.page_rasterizer,
     secretariat.pdf.image_sanitizing,
     secretariat.formats.csv_reader,
-    secretariat.formats.worksheet_metadata,
+    secretariat.formats.worksheet_annotations_reader,
     secretariat.formats.statements.camt,
-    secretariat.formats.spreadsheetml,
+    secretariat.formats.spreadsheetml_and_html_reader,
     secretariat.formats.table_reader,
     secretariat.formats.vcards,
     secretariat.formats.workbook_reader,
     secretariat.formats.link_preview,
     secretariat.formats.bounce_parser,
-    secretariat.formats.evoting_exports,
+    secretariat.formats.evoting_results_reader,
     secretariat.formats.text_extraction,
 }
 OWN = {
     secretariat.core.disk_backed_map: "values written here a moment ago, in a file without a name",
     secretariat.accounting.documents: "writes an archive, and reads none",
     secretariat.pdf.fonts: "the program's own fonts",
-    secretariat.pdf.concatenation: "counts and binds, unread, pages written here or anew by the process apart",
+    secretariat.pdf.concatenation_and_reading: (
+        "counts and binds, unread, pages written here or anew by the process apart"
+    ),
     secretariat.pdf.writer: "pictures drawn anew when they were chosen",
     secretariat.formats.facturx: "writes XML, and reads none",
-    secretariat.mailing.service.enqueueing: "messages written here a moment ago, in a file without a name",
+    secretariat.mailing.service.enqueue_pause_and_withdraw: (
+        "messages written here a moment ago, in a file without a name"
+    ),
     secretariat.selftest: "PDFs written here",
     secretariat.grants.documents.dossier_bundle: "writes an archive, and reads none",
     secretariat.ui.theme: "the program's own fonts",
-    secretariat.ui.home.help: "names libraries",
-    secretariat.ui.settings.signatories: "pictures drawn anew when they were chosen",
+    secretariat.ui.home.help_and_about_dialogs: "names libraries",
+    secretariat.ui.settings.logo_and_signatories: "pictures drawn anew when they were chosen",
 }
 
 

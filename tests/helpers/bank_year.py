@@ -10,10 +10,10 @@ from decimal import Decimal
 from itertools import count, product
 from random import Random
 
-from secretariat.bank.rules.enums import BankCategory, MatchKind
-from secretariat.bank.rules.match_proposals import BankLineShare, BankMatchProposal, build_category_share
-from secretariat.bank.rules.matching import propose_matches
-from secretariat.bank.rules.matching_context import (
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.bank.rules.match_proposal_types import BankLineShare, BankMatchProposal, build_category_share
+from secretariat.bank.rules.matching_engine import propose_matches
+from secretariat.bank.rules.matching_input_types import (
     BankMovement,
     MatchableDue,
     MatchableMember,

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from secretariat.application import Application
 from secretariat.dues.models import Payment
-from secretariat.dues.queries.deposit_slips import load_batch_lines
-from secretariat.dues.rows.payment_batches import PaymentBatchLine
+from secretariat.dues.queries.deposit_slips_and_batches import load_batch_lines
+from secretariat.dues.rows.deposit_slips_and_batches import PaymentBatchLine
 
 
 def read_deposit_slip_lines(app: Application, slip_id: int) -> tuple[PaymentBatchLine, ...]:

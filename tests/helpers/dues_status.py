@@ -7,8 +7,8 @@ from dataclasses import dataclass, replace
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.formatting import format_date, format_money
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.dues.rules import ZERO, Charge, DuesStatusResult, Reason, compute_dues_status
 
 

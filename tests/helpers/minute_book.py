@@ -12,7 +12,7 @@ from secretariat.db.attachments import store_attachment
 from secretariat.mailing.documents import Correspondence
 from secretariat.meetings.commands import SaveMinutes
 from secretariat.meetings.minute_book.models import Seal, SignedDocument
-from secretariat.meetings.minute_book.queries.meeting_snapshot import build_meeting_snapshot
+from secretariat.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
 from secretariat.meetings.minute_book.rows import SealRow
 from secretariat.meetings.minute_book.rules import compute_chain_fingerprint, to_canonical_json
 from secretariat.meetings.minutes.documents import build_full_minutes

@@ -19,8 +19,8 @@ from secretariat.association.commands import CreateAssociation
 from secretariat.association.rules import MeetingKind
 from secretariat.committees.models import Committee
 from secretariat.committees.rules import CommitteeKind
-from secretariat.core.settings import Settings
 from secretariat.core.text_normalization import normalize, sort_name, split_words
+from secretariat.core.workstation_settings import Settings
 from secretariat.db.attachments import store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.demo.sample_names import COMMUNES, COMPANY_PREFIXES, COMPANY_SUFFIXES, FIRST_NAMES

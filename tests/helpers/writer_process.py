@@ -12,7 +12,7 @@ from time import monotonic
 
 from secretariat import bootstrap
 from secretariat.application import Application
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.members.commands import AddMember
 
 # A preloaded fork server makes child processes start quickly.

@@ -16,7 +16,7 @@ from secretariat.pdf.convocation import write_convocations
 from secretariat.pdf.membership_card import CardIssuer, write_cards
 from secretariat.pdf.officers_list import OfficersList, OfficersSection, PdfColumn, write_officers
 from secretariat.pdf.printed_ballots import PrintedBallot, write_ballots_pdf
-from secretariat.pdf.signatures import DocumentSignatory
+from secretariat.pdf.signature_blocks import DocumentSignatory
 from tests.helpers.pdf.other_documents import _attendance_sheet, _listing, _minutes
 from tests.helpers.pdf.pdf_samples import HEAD, card, convocation, fonts, picture, recipient
 from tests.helpers.pdf.tagged_pdf import read_tagged_elements

@@ -14,8 +14,8 @@ import zxingcpp
 from secretariat.core.errors import OperationCancelledError
 from secretariat.core.progress import Progress
 from secretariat.pdf.convocation import build_convocation_pdfs, write_convocations
-from secretariat.pdf.convocation_texts import ConvocationRecipient, LetterListItem
-from secretariat.pdf.signatures import DocumentSignatory
+from secretariat.pdf.convocation_content import ConvocationRecipient, LetterListItem
+from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.writer import NothingToPrintError
 from tests.helpers.pdf.pdf_samples import (
     HEAD,

@@ -8,7 +8,7 @@ from xml.etree import ElementTree
 
 import pytest
 
-from secretariat.pdf.label_sheets import (
+from secretariat.pdf.label_sheet_geometry import (
     LABEL_SHEETS,
     OffsetTooLargeError,
     StartCellOutsideError,

@@ -23,7 +23,7 @@ from secretariat.pdf.letter_content import (
     ReplyCoupon,
 )
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
-from secretariat.pdf.signatures import DocumentSignatory
+from secretariat.pdf.signature_blocks import DocumentSignatory
 from tests.helpers.pdf.pdf_samples import HEAD, find_printed_bounds, flat, render_grey_page, texts
 from tests.helpers.pdf.tagged_pdf import read_tagged_elements
 

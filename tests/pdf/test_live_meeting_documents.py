@@ -15,7 +15,7 @@ from secretariat.pdf.attendance_sheet import (
 )
 from secretariat.pdf.minutes import MinutesContent, write_minutes
 from secretariat.pdf.printed_ballots import PrintedBallot, write_ballots_pdf
-from secretariat.pdf.signatures import DocumentSignatory
+from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.writer import NothingToPrintError
 from tests.helpers.pdf.pdf_samples import HEAD, flat, texts
 

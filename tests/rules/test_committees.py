@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from secretariat.association.rules import Territory
 from secretariat.committees.rules import CommitteeKind, MandateFunction
-from secretariat.committees.rules.mandate_terms import (
+from secretariat.committees.rules.mandate_terms_and_deadlines import (
     MandateTerm,
     compute_declaration_deadline,
     compute_planned_end,

@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.association.rules import TieBreak
-from secretariat.meetings.voting.rules.elections import (
+from secretariat.meetings.voting.rules.election_winners import (
     Contender,
     ElectionTie,
     InconsistentCountsError,

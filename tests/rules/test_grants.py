@@ -11,10 +11,10 @@ from hypothesis import strategies as st
 
 from secretariat.core.money import EUR, XPF, Currency
 from secretariat.grants.rules import (
-    calculations,
     compute_assembly_delay,
     compute_grant_payment_due_date,
     compute_report_due_date,
+    shares_and_funding_limits,
 )
 
 
@@ -40,30 +40,34 @@ def test_the_assembly_must_leave_five_days() -> None:
 
 
 def test_full_time_and_ceiling_are_those_of_the_notice_tv_net_05() -> None:
-    assert calculations.parse_full_time_equivalent("100 % + 80 % + 80 % 6 mois") == Decimal("2.2")
+    assert shares_and_funding_limits.parse_full_time_equivalent("100 % + 80 % + 80 % 6 mois") == Decimal("2.2")
     assert [
-        calculations.compute_funding_ceiling(Decimal(3000), Decimal(free), 60, EUR) for free in (0, 1000, 9000)
+        shares_and_funding_limits.compute_funding_ceiling(Decimal(3000), Decimal(free), 60, EUR)
+        for free in (0, 1000, 9000)
     ] == [1800, 2400, 3000]
 
 
 @pytest.mark.parametrize("typed", ["", "2,2", "trois", "120 %", "80 % 14 mois"])
 def test_what_is_no_list_of_posts_is_not_counted(typed: str) -> None:
-    assert calculations.parse_full_time_equivalent(typed) is None
+    assert shares_and_funding_limits.parse_full_time_equivalent(typed) is None
 
 
 def test_thresholds_are_in_francs_at_the_fixed_parity() -> None:
-    assert (calculations.convert_threshold(153_000, EUR), calculations.convert_threshold(480, XPF)) == (153_000, 57_279)
+    assert (
+        shares_and_funding_limits.convert_threshold(153_000, EUR),
+        shares_and_funding_limits.convert_threshold(480, XPF),
+    ) == (153_000, 57_279)
 
 
 @given(st.integers(0, 10**10), st.lists(st.integers(1, 100), min_size=1, max_size=6), st.sampled_from((EUR, XPF)))
 def test_shares_neither_make_nor_lose_a_cent(units: int, percents: list[int], currency: Currency) -> None:
     least = Decimal(1).scaleb(-currency.decimals)
     paid = units * least
-    parts = calculations.split_expense(paid, percents, currency)
+    parts = shares_and_funding_limits.split_expense(paid, percents, currency)
     assert all(
         abs(part - paid * percent / 100) <= least and not part % least
         for part, percent in zip(parts, percents, strict=True)
     )
-    assert sum(percents) > 100 or not calculations.compute_overclaimed_amount(paid, percents, currency)
+    assert sum(percents) > 100 or not shares_and_funding_limits.compute_overclaimed_amount(paid, percents, currency)
     if sum(percents) < 100:
-        assert sum(calculations.split_expense(paid, [*percents, 100 - sum(percents)], currency)) == paid
+        assert sum(shares_and_funding_limits.split_expense(paid, [*percents, 100 - sum(percents)], currency)) == paid

@@ -11,7 +11,6 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from secretariat.core import identifier_validation
-from secretariat.core.geography import Territory
 from secretariat.core.identifier_validation import (
     InvalidIdentifierError,
     check_email,
@@ -19,6 +18,7 @@ from secretariat.core.identifier_validation import (
     check_phone,
     check_phone_fully,
 )
+from secretariat.core.postcode_lookup import Territory
 
 _LETTERS = string.ascii_letters + string.digits
 _pieces = st.lists(st.text(_LETTERS, min_size=1, max_size=7), min_size=1, max_size=3)

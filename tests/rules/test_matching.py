@@ -9,10 +9,15 @@ from typing import Any
 
 import pytest
 
-from secretariat.bank.rules.enums import BankCategory, MatchKind
-from secretariat.bank.rules.match_proposals import PROBABLE_SCORE, BankMatchProposal, MatchProof, needs_explicit_choice
-from secretariat.bank.rules.matching import propose_matches
-from secretariat.bank.rules.matching_context import (
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.bank.rules.match_proposal_types import (
+    PROBABLE_SCORE,
+    BankMatchProposal,
+    MatchProof,
+    needs_explicit_choice,
+)
+from secretariat.bank.rules.matching_engine import propose_matches
+from secretariat.bank.rules.matching_input_types import (
     BankMovement,
     ExpectedTicketPayment,
     MatchableDue,

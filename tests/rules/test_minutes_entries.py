@@ -8,9 +8,9 @@ from zoneinfo import ZoneInfo
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.core.dates import find_nearest_datetime
-from secretariat.meetings.minutes.rules.entry_generation import build_minutes_entries
-from secretariat.meetings.minutes.rules.fact_references import (
+from secretariat.core.date_parsing_and_holidays import find_nearest_datetime
+from secretariat.meetings.minutes.rules.chronological_entries import build_minutes_entries
+from secretariat.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
     expand_fact_references,
     format_fact_reference,

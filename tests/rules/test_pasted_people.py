@@ -11,17 +11,17 @@ from hypothesis import strategies as st
 
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.rules import RegistrationState
-from secretariat.events.rules.catering import count_catering_requests
+from secretariat.events.rules.catering_counts import count_catering_requests
 from secretariat.events.rules.participant_import.directory_index import DirectoryIndex, IndexedFirm, IndexedPerson
-from secretariat.events.rules.participant_import.import_plan import (
+from secretariat.events.rules.participant_import.import_planner import plan_participant_import
+from secretariat.events.rules.participant_import.person_matching import ParticipantMatchReason, match_participants
+from secretariat.events.rules.participant_import.plan_types import (
     ParticipantImportAction,
     ParticipantImportAnswers,
     ParticipantImportContext,
 )
-from secretariat.events.rules.participant_import.import_planner import plan_participant_import
-from secretariat.events.rules.participant_import.person_matching import ParticipantMatchReason, match_participants
 from secretariat.events.rules.participant_import.text_parser import parse_participant_text
-from secretariat.events.rules.ticket_pricing import TicketPaymentEntry, TicketType, sum_ticket_payments
+from secretariat.events.rules.ticket_prices_and_balances import TicketPaymentEntry, TicketType, sum_ticket_payments
 
 TODAY = date(2027, 6, 1)
 DIRECTORY = DirectoryIndex(

@@ -12,8 +12,12 @@ from hypothesis import strategies as st
 from secretariat.core import amount_in_words
 from secretariat.core.amount_in_words import spell_amount
 from secretariat.core.money import EUR, XPF
+from secretariat.dues.rules.batch_amount_checks import (
+    ControlTotalStatus,
+    compare_control_total,
+    compute_expected_amounts,
+)
 from secretariat.dues.rules.instalments import ScheduledInstalment
-from secretariat.dues.rules.payment_batches import ControlTotalStatus, compare_control_total, compute_expected_amounts
 from tests.helpers.rules.dues_allocation import charge
 
 TODAY = date(2027, 6, 1)

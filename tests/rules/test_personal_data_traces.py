@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.members.rules import is_sole_trader
-from secretariat.privacy.rules.identifier_matching import (
+from secretariat.privacy.rules.pii_matching_and_redaction import (
     TraceMatcher,
     iter_address_traces,
     iter_name_traces,

@@ -10,7 +10,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.core.dates import is_working_day
+from secretariat.core.date_parsing_and_holidays import is_working_day
 from secretariat.projects.rules import (
     Opinion,
     ProjectDeadlines,

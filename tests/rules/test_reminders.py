@@ -14,7 +14,7 @@ from secretariat.dues.rules.reminders import (
     find_reminder_hold,
     list_reminder_dates,
 )
-from secretariat.dues.text.templates import TEMPLATES
+from secretariat.dues.text.letter_template_types import TEMPLATES
 from secretariat.mailing.rules import BILLING_MAILING_KINDS
 from tests.helpers.dues_status import reason_text
 

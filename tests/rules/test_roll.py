@@ -10,7 +10,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.association.rules import MeetingKind, NoticeMode, QuorumBase, ReferenceDay, Territory
-from secretariat.meetings.documents.minutes import format_quorum_result
+from secretariat.meetings.documents.minutes_and_attendance_sheet import format_quorum_result
 from secretariat.meetings.rows import MeetingAttendanceRow
 from secretariat.meetings.rules import (
     AttendanceStatus,

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from secretariat.core.i18n import set_language
 from secretariat.search.rules.excerpts import build_excerpt, highlight_matches, iter_plain_paragraphs, split_sentences
 from secretariat.search.rules.query_parser import parse_search_query
-from secretariat.search.rules.tokenizer import generate_typos, generate_word_forms, tokenize
+from secretariat.search.rules.tokens_and_word_variants import generate_typos, generate_word_forms, tokenize
 
 
 @pytest.fixture(autouse=True)

@@ -26,7 +26,7 @@ from secretariat.association.rules import (
     compute_sending_deadline,
     resolve_statutes,
 )
-from secretariat.core.dates import is_working_day
+from secretariat.core.date_parsing_and_holidays import is_working_day
 
 DAYS = st.dates(date(2020, 1, 1), date(2040, 12, 31))
 

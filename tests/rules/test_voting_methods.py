@@ -16,7 +16,7 @@ from secretariat.meetings.voting.rules.ballot_questions import (
     VoteQuestion,
     VoteStage,
 )
-from secretariat.meetings.voting.rules.elections import (
+from secretariat.meetings.voting.rules.election_winners import (
     Contender,
     InconsistentCountsError,
     RoundCount,
@@ -28,7 +28,7 @@ from secretariat.meetings.voting.rules.majority import MajorityRule, VoteTally
 from secretariat.meetings.voting.rules.majority_judgment import compute_majority_grade, find_grade_difference
 from secretariat.meetings.voting.rules.resolution_outcome import CountingRules, decide_stage, find_missing_grades
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally, ProposalRanking, VoteDecision
-from secretariat.meetings.voting.text.proposal_results import (
+from secretariat.meetings.voting.text.multi_option_vote_results import (
     explain_majority_judgment,
     format_belenios_ranking,
     format_outcome_title,

@@ -19,7 +19,7 @@ from secretariat.accounting.text import format_gift_declaration_reminder
 from secretariat.application import Application
 from secretariat.association.models import Association
 from secretariat.association.rules import Territory, YearKind
-from secretariat.bank.rules.enums import BankCategory, MatchKind
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import InfrastructureError, OperationCancelledError, ValidationError
 from secretariat.core.progress import Progress
@@ -27,7 +27,7 @@ from secretariat.dues.commands import AddDueLines, CancelDue, CancelPayment, Cre
 from secretariat.dues.rules import PaymentMethod, PaymentReversal
 from secretariat.dues.rules.invoice_tax import Taxation
 from secretariat.events.commands import RegisterParticipant
-from secretariat.events.commands.tickets import RecordTicketPayment
+from secretariat.events.commands.tickets_and_participant_import import RecordTicketPayment
 from secretariat.members.commands import ChangeState
 from secretariat.members.models import Party
 from secretariat.members.rules import State

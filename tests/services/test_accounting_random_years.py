@@ -20,7 +20,7 @@ from secretariat.accounting.rules.bank_discrepancy import compute_bank_discrepan
 from secretariat.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.application import Application
-from secretariat.bank.rules.enums import BankCategory, MatchKind
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.db.store import Store

@@ -9,7 +9,7 @@ from pathlib import Path
 from secretariat.accounting.documents.export_tables import build_accounting_tables
 from secretariat.accounting.rows import AccountingDocument, ClosingIssueKind
 from secretariat.accounting.rules.chart_of_accounts import LedgerAccount
-from secretariat.accounting.rules.dues_balance import DuesBalanceTerm
+from secretariat.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm
 from secretariat.accounting.text import format_balance_term, format_closing_issue
 from secretariat.application import Application
 from secretariat.dues.rules import PaymentMethod

@@ -13,7 +13,7 @@ from secretariat.application import Application
 from secretariat.core.errors import UserError
 from secretariat.dues.commands import RecordPayment
 from secretariat.events.commands import RegisterParticipant
-from secretariat.events.commands.tickets import ImportParticipants
+from secretariat.events.commands.tickets_and_participant_import import ImportParticipants
 from secretariat.mailing.models import Message
 from secretariat.mailing.rules import MessageState, StaleReason
 from secretariat.members.commands import AddContact, NewContact

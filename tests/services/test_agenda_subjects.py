@@ -14,7 +14,11 @@ from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.meetings.planning.rules import PlanningStep
 from secretariat.meetings.rules import AssemblyPart, Ballot
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject, guess_subject, omit_standard_text
+from secretariat.meetings.rules.subjects_and_standard_resolutions import (
+    AgendaSubject,
+    guess_subject,
+    omit_standard_text,
+)
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.meetings_sample import build_assembly, prepare

@@ -13,8 +13,8 @@ import pytest
 from python_calamine import CalamineWorkbook
 
 from secretariat.application import Application
-from secretariat.application.grant_figures import load_grant_year_figures
 from secretariat.application.press_release_figures import load_press_release_figures
+from secretariat.application.report_figures_for_grants import load_grant_year_figures
 from secretariat.association.commands import CreateAssociation
 from secretariat.association.rules import MeetingKind, YearKind
 from secretariat.core.clock import FixedClock
@@ -28,7 +28,7 @@ from secretariat.grants.models import Expense
 from secretariat.grants.rules import ExpenseCategory
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.meetings.rules.agenda_subjects import parse_report_year
+from secretariat.meetings.rules.subjects_and_standard_resolutions import parse_report_year
 from secretariat.members.commands import ChangeState, NewMemberData, SaveCategory, SetHeadcount
 from secretariat.members.models import Consent
 from secretariat.members.rules import Purpose, State

@@ -14,8 +14,8 @@ from secretariat.bank.importing import AmbiguousAccountError, UnansweredImportQu
 from secretariat.bank.models import BankStatement
 from secretariat.bank.rows import BankImportResult
 from secretariat.bank.rules import is_same_account
-from secretariat.bank.rules.enums import MatchKind
 from secretariat.bank.rules.line_text_parsing import are_line_texts_compatible
+from secretariat.bank.rules.match_kinds_and_categories import MatchKind
 from secretariat.bank.service.statement_removal import LineStillMatchedError, SharedLinesError
 from secretariat.bank.text import format_bank_import_result, format_statement_issue
 from secretariat.core.errors import OperationCancelledError, UserError

@@ -14,14 +14,14 @@ from secretariat.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.application import Application
 from secretariat.bank.commands import MatchLine
-from secretariat.bank.rules.enums import BankCategory, MatchKind
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.bank.service.match_consistency import BankMatchConflictError
 from secretariat.bank.service.match_recording import AlreadyMatchedError
 from secretariat.core.errors import ValidationError
 from secretariat.dues.commands import CancelPayment, RefundCredit
 from secretariat.dues.rules import PaymentMethod, PaymentReversal
 from secretariat.dues.rules.reminders import ReminderHoldReason
-from secretariat.dues.service.deposit_slips import DepositSlipFinalError
+from secretariat.dues.service.deposit_slips_and_batches import DepositSlipFinalError
 from secretariat.dues.service.payments import PaymentNotEditableError
 from tests.helpers.services.accounting_sample import YEAR, match_bank_line, pay
 from tests.helpers.services.bank_sample import BRUME, accept_first_proposals, import_bank_lines

@@ -12,8 +12,8 @@ import pytest
 from secretariat.application import Application
 from secretariat.bank.commands import MatchLine
 from secretariat.bank.rows import MatchRow
-from secretariat.bank.rules.enums import BankCategory, MatchKind
-from secretariat.bank.rules.match_proposals import BankLineShare, build_category_share
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.bank.rules.match_proposal_types import BankLineShare, build_category_share
 from secretariat.bank.service.match_recording import AlreadyMatchedError
 from secretariat.bank.service.reconciliation import LineNotMatchedError, PaymentReversedError
 from secretariat.bank.text import format_bank_amount

@@ -13,7 +13,7 @@ import keyring
 import pytest
 
 from secretariat.application import Application
-from secretariat.application.bounces import MailReader
+from secretariat.application.bounces_and_unsubscribes import MailReader
 from secretariat.core import credentials
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError

@@ -20,7 +20,7 @@ from secretariat.members.commands import ChangeState
 from secretariat.members.rules import State
 from secretariat.pdf.letter_content import Letter, LetterLink, LetterList, LetterParagraphs
 from secretariat.pdf.letter_to_email import render_letter_text
-from tests.helpers.proofreading import proofread_letter as read_over
+from tests.helpers.proofreading import proofread_letter
 from tests.helpers.services.convening import board, issue, page_count, pdf
 from tests.helpers.services.convocations import text_of
 from tests.helpers.services.meetings_sample import build_assembly, mark_convocations_sent, prepare
@@ -115,7 +115,7 @@ def test_nobody_reads_a_gap_a_wrong_article_or_a_passage_of_others(app: Applicat
         for is_erratum in (False, True):
             letters = app.meetings.convocation_letters(meeting, is_erratum=is_erratum)
             for addressee in letters.addressees:
-                read_over(letters, addressee, 1)
+                proofread_letter(letters, addressee, 1)
 
 
 def test_an_e_mail_is_signed_by_the_association(app: Application) -> None:

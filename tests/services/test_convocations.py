@@ -19,7 +19,7 @@ from secretariat.committees.rules import CommitteeKind
 from secretariat.core.errors import OperationCancelledError
 from secretariat.core.progress import Progress
 from secretariat.mailing.rules import MessageState
-from secretariat.mailing.service.enqueueing import NothingToSendError
+from secretariat.mailing.service.enqueue_pause_and_withdraw import NothingToSendError
 from secretariat.mailing.text.template_engine import CompiledTemplate, InvalidTemplateError, check_template
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.meetings.documents import ConvocationBuilder, ConvocationOptions
@@ -31,7 +31,7 @@ from secretariat.meetings.text.letter_templates import CONVOCATION
 from secretariat.members.commands import AddMember, ChangeState, NewAddress, NewContact
 from secretariat.members.models import Membership
 from secretariat.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
-from secretariat.pdf.output_file import PdfWriteError
+from secretariat.pdf.atomic_output import PdfWriteError
 from tests.helpers.services.convocations import text_of
 from tests.helpers.services.meetings_sample import (
     COMPANIES,

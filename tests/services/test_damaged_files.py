@@ -34,14 +34,14 @@ import secretariat.dues.service.headcounts
 import secretariat.events.service.participant_import
 import secretariat.formats.bounce_parser
 import secretariat.formats.eml_reader
-import secretariat.formats.evoting_exports
+import secretariat.formats.evoting_results_reader
 import secretariat.formats.link_preview
 import secretariat.formats.statements.statement_reader
 import secretariat.formats.table_reader
 import secretariat.formats.text_extraction
 import secretariat.grants.service.expenses
 import secretariat.members.importing.service
-import secretariat.pdf.concatenation
+import secretariat.pdf.concatenation_and_reading
 import secretariat.pdf.image_sanitizing
 import secretariat.pdf.page_rasterizer
 from secretariat.application import Application
@@ -50,16 +50,16 @@ from secretariat.core.errors import SecretariatError
 from secretariat.core.progress import Progress
 from secretariat.core.sandbox import SandboxProcess
 from secretariat.db.checksum import compute_checksum_in_worker
-from secretariat.dues.commands.scales import RecordHeadcounts
-from secretariat.events.commands.tickets import ImportParticipants
+from secretariat.dues.commands.scales_and_headcounts import RecordHeadcounts
+from secretariat.events.commands.tickets_and_participant_import import ImportParticipants
 from secretariat.formats import link_preview
 from secretariat.formats.sandboxed_readers import open_list_file, open_table, open_votes
 from secretariat.formats.table_writer import write_table
 from secretariat.formats.text_extraction import extract_all_text, extract_document_pages
 from secretariat.meetings.voting.rules.evoting.import_preview import VoteImportOptions, preview_vote_import
 from secretariat.members.models import Membership
-from secretariat.newsletter.service.personalised_letters import UnknownReaderError
-from secretariat.pdf.concatenation import insert_enclosures
+from secretariat.newsletter.service.letters_and_unsubscribes import UnknownReaderError
+from secretariat.pdf.concatenation_and_reading import insert_enclosures
 from secretariat.pdf.page_rasterizer import render_pdf_page
 from tests.helpers import bounce_samples
 from tests.helpers.discovery import (
@@ -337,7 +337,7 @@ def test_a_damaged_statement_is_taken_whole_or_refused(app: Application, kind: s
 
 
 @pytest.mark.parametrize("name", ["limesurvey.csv", "zoom-sondage.csv", "loomio.csv", "belenios-resultat.json"])
-@reads(secretariat.formats.evoting_exports.stream_vote_file)
+@reads(secretariat.formats.evoting_results_reader.stream_vote_file)
 def test_a_damaged_vote_file_is_taken_whole_or_refused(app: Application, clock: FixedClock, name: str) -> None:
     held = prepare_evoting(app, clock)
     context, times = app.voting.load_import_context(held.meeting), itertools.count()
@@ -365,7 +365,7 @@ def test_a_damaged_picture_is_drawn_or_refused(app: Application, kind: str) -> N
     tried(kind, buffer.getvalue(), app.association.set_logo)
 
 
-@reads(secretariat.pdf.concatenation.rewritten, secretariat.pdf.page_rasterizer.parts)
+@reads(secretariat.pdf.concatenation_and_reading.rewritten, secretariat.pdf.page_rasterizer.parts)
 def test_a_damaged_pdf_is_drawn_and_goes_behind_letters_or_is_named(tmp_path: Path) -> None:
     canvas = Canvas(buffer := io.BytesIO(), pageCompression=0, invariant=1)  # damage reaches what the page draws
     canvas.beginForm("head")
@@ -449,7 +449,7 @@ DOCUMENT_BUILDERS = {"pdf": _build_pdf, "eml": _saved_email, "tsr": STAMP.read_b
 DOCUMENTS = {"pdf": _build_pdf, "docx": _build_docx, "xlsx": LISTS["xlsx"], "txt": LISTS["csv"], "eml": _saved_email}
 
 
-@reads(secretariat.pdf.concatenation.texts)
+@reads(secretariat.pdf.concatenation_and_reading.texts)
 def test_damaged_statutes_are_kept_or_refused(app: Application) -> None:
     create_association(app)
     tried("statutes", statutes_pdf(), lambda data: app.statutes.attach_pdf(data, "statuts.pdf", date(2026, 1, 1)))

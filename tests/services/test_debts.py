@@ -10,8 +10,8 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.dues.commands import RecordPayment
-from secretariat.dues.queries.letter_recipients import load_debtors
-from secretariat.dues.rows.debtors import Debtor
+from secretariat.dues.queries.letter_recipients_and_staleness import load_debtors
+from secretariat.dues.rows.reminder_debtors import Debtor
 from secretariat.dues.rules.reminders import NOTICE, REMINDER, PastReminder
 from secretariat.mailing.models import Mailing, Message
 from secretariat.mailing.rules import MessageState

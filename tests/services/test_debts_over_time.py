@@ -23,7 +23,7 @@ from secretariat.db.store import Store
 from secretariat.dues.commands import AdjustDue, CallMissingDues, CancelDue, CancelPayment, RecordPayment
 from secretariat.dues.models import Allocation, Payment
 from secretariat.dues.queries import load_dues_statuses
-from secretariat.dues.queries.ledger import is_allocation_active
+from secretariat.dues.queries.balance_sql import is_allocation_active
 from secretariat.dues.rules import DueLineKind, DuesStatus
 from secretariat.members.commands import ChangeState
 from secretariat.members.models import Membership

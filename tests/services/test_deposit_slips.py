@@ -15,11 +15,11 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.bank.models import BankAccount, BankLine, BankMatch, BankStatement
-from secretariat.bank.rules.enums import MatchKind
+from secretariat.bank.rules.match_kinds_and_categories import MatchKind
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import DuplicatePaymentError
 from secretariat.dues.commands import CancelPayment, CorrectPayment, RecordPayment
-from secretariat.dues.service.deposit_slips import DepositSlipFinalError
+from secretariat.dues.service.deposit_slips_and_batches import DepositSlipFinalError
 from secretariat.dues.service.duplicate_payments import DuplicateChequeError
 from secretariat.dues.service.payments import NoFundsAvailableError, PaymentNotEditableError
 from tests.helpers.deposit_slips import read_deposit_slip_lines

@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 
 from secretariat.core.errors import OperationCancelledError, UserError
+from secretariat.core.lock_preserving_file_reads import check_not_database, read_user_file
 from secretariat.core.progress import Progress
-from secretariat.core.safe_file_access import check_not_database, read_user_file
 from secretariat.db.backup import export_database_copy
 from secretariat.db.backup_restore import restore_backup
 from secretariat.db.repair import can_be_repaired, repair_file

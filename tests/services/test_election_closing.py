@@ -14,15 +14,15 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.meetings.commands import SaveMinutes
 from secretariat.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut
-from secretariat.meetings.minutes.queries.votes import load_ballot_choices
-from secretariat.meetings.service.base import MeetingEndedError
+from secretariat.meetings.minutes.queries.resolutions_and_elections import load_ballot_choices
+from secretariat.meetings.service.base_and_state_checks import MeetingEndedError
 from secretariat.meetings.service.minutes_lock import MeetingSealedError
 from secretariat.meetings.text import format_reasons
 from secretariat.meetings.voting.commands import RecordCounts, SaveResolution
 from secretariat.meetings.voting.models import Candidate, Election
 from secretariat.meetings.voting.rules.majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
-from secretariat.meetings.voting.service.base import VoteStateError
+from secretariat.meetings.voting.service.base_and_state_checks import VoteStateError
 from secretariat.meetings.voting.service.election_closing import SeatNotAllowedError
 from secretariat.meetings.voting.text import format_round_explanation
 from tests.helpers.meetings import generate_minutes

@@ -14,7 +14,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import NotFoundError, ValidationError
 from secretariat.events.commands import RegisterParticipant
 from secretariat.events.rules import RegistrationState
-from secretariat.events.service.registration_checkin import (
+from secretariat.events.service.registration_and_check_in import (
     InvalidRegistrationStateError,
     ParticipantAlreadyPresentError,
 )

@@ -12,12 +12,12 @@ from sqlalchemy import event as sql_event
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.events.commands import RegisterParticipant
-from secretariat.events.commands.tickets import ImportParticipants
+from secretariat.events.commands.tickets_and_participant_import import ImportParticipants
 from secretariat.events.rules import RegistrationState
 from secretariat.events.rules.participant_import.column_detection import ParticipantColumn
-from secretariat.events.rules.participant_import.import_plan import ParticipantImportAction, ParticipantImportAnswers
+from secretariat.events.rules.participant_import.plan_types import ParticipantImportAction, ParticipantImportAnswers
 from secretariat.events.rules.participant_import.table_parser import InvalidParticipantListError
-from secretariat.events.service.registration_checkin import RegistrationsClosedError
+from secretariat.events.service.registration_and_check_in import RegistrationsClosedError
 from secretariat.formats.table_writer import write_table
 from secretariat.members.models import Contact, Membership
 from secretariat.members.rules.errors import TicketListError

@@ -11,10 +11,10 @@ import pytest
 from secretariat.accounting.rules import PeriodLockedError
 from secretariat.application import Application
 from secretariat.bank.commands import MatchLine
-from secretariat.bank.rules.match_proposals import MatchProof
+from secretariat.bank.rules.match_proposal_types import MatchProof
 from secretariat.core.errors import DuplicatePaymentError, ValidationError
 from secretariat.events.commands import RegisterParticipant
-from secretariat.events.commands.tickets import (
+from secretariat.events.commands.tickets_and_participant_import import (
     EditRegistration,
     ImportParticipants,
     RenameReason,
@@ -22,8 +22,8 @@ from secretariat.events.commands.tickets import (
 )
 from secretariat.events.queries.registration_balances import load_period_ticket_payments
 from secretariat.events.rows import RegistrationRow
-from secretariat.events.rules.ticket_pricing import TicketType
-from secretariat.events.service.tickets import NoOverpaymentError
+from secretariat.events.rules.ticket_prices_and_balances import TicketType
+from secretariat.events.service.ticket_edits_and_payments import NoOverpaymentError
 from secretariat.events.text import REGISTRATION, REMINDER
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 from tests.helpers.services.event_tickets import again, listed, pay

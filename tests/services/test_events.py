@@ -24,7 +24,7 @@ from secretariat.events.commands import (
 )
 from secretariat.events.rules import EventKind, EventState, EventStatus, RegistrationState
 from secretariat.events.service import EventHasRegistrationsError, InvalidEventTransitionError
-from secretariat.events.service.registration_checkin import (
+from secretariat.events.service.registration_and_check_in import (
     AlreadyRegisteredError,
     InvalidRegistrationStateError,
     ParticipantAlreadyPresentError,

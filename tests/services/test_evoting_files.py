@@ -18,7 +18,7 @@ from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
 from secretariat.meetings.voting.rules.enums import ElectionKind, VoteProcedure, VotingMethod
-from secretariat.meetings.voting.rules.evoting.ballot_lines import SET_ASIDE, BallotStatus
+from secretariat.meetings.voting.rules.evoting.ballot_parsing_and_validity import SET_ASIDE, BallotStatus
 from secretariat.meetings.voting.rules.evoting.column_detection import VoteColumnRole
 from secretariat.meetings.voting.rules.evoting.import_preview import VoteImportBlocker, VoteImportPreview
 from secretariat.meetings.voting.rules.evoting.timestamp_parsing import parse_vote_timestamps

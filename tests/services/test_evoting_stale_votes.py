@@ -20,7 +20,7 @@ from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.rules.enums import VoteProcedure
 from secretariat.meetings.voting.rules.majority import VoteTally
 from secretariat.meetings.voting.service.advance_vote_rulings import ChairRulingRequiredError
-from secretariat.meetings.voting.service.base import VoteStateError
+from secretariat.meetings.voting.service.base_and_state_checks import VoteStateError
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.evoting_sample import EVENING, EvotingSample, build_vote_file, prepare_evoting
 

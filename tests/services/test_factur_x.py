@@ -13,7 +13,7 @@ from secretariat.application import Application
 from secretariat.core.i18n import _
 from secretariat.dues.commands import AdjustDue, CreditInvoice
 from secretariat.dues.rules.invoice_tax import Taxation
-from secretariat.dues.text.invoices import format_undeliverable_invoice_warning
+from secretariat.dues.text.undeliverable_invoice_warning import format_undeliverable_invoice_warning
 from secretariat.mailing.documents import LETTER
 from secretariat.members.models import Party
 from tests.helpers.services.dues_letters_sample import create_debtors, pay

@@ -11,7 +11,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.dates import InvalidDateError
+from secretariat.core.date_parsing_and_holidays import InvalidDateError
 from secretariat.dues.commands import CallDues, SaveScale
 from secretariat.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.members.commands import AddMember, BulkChange, ChangeState, SaveCategory

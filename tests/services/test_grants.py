@@ -17,8 +17,8 @@ from secretariat.application import Application
 from secretariat.association.models import Association, StatuteText
 from secretariat.association.rules import MeetingKind, YearKind
 from secretariat.bank.commands import MatchLine
-from secretariat.bank.rules.enums import BankCategory, MatchKind
-from secretariat.bank.rules.match_proposals import BankLineShare
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.bank.rules.match_proposal_types import BankLineShare
 from secretariat.committees.models import Committee, Mandate
 from secretariat.committees.rules import CommitteeKind, MandateFunction
 from secretariat.core.clock import FixedClock
@@ -37,15 +37,15 @@ from secretariat.grants.commands import (
 from secretariat.grants.queries.grant_details import load_accounts_votes
 from secretariat.grants.rules import AidType, ExpenseCategory, GrantStatus, GrantStepKind
 from secretariat.grants.rules.dossier_requirements import GAP_KEY_PREFIX, GrantDocumentKind
-from secretariat.grants.service.base import GrantSettledError
+from secretariat.grants.service.actions_base_class import GrantSettledError
 from secretariat.grants.text.dossier_checklist import list_dossier_warnings
 from secretariat.meetings.commands import SaveDocument, SaveMeeting
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.rules import MeetingState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.members.models import Party
 from secretariat.overview.dashboard import DashboardContext, MemberFigures
-from secretariat.overview.dashboard.grants import iter_grant_todos
+from secretariat.overview.dashboard.grant_deadline_todos import iter_grant_todos
 from secretariat.overview.routes import GrantsRoute
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.grants import NOTIFIED, PAID_ON, TODAY, asked, granted, row

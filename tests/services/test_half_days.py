@@ -23,14 +23,17 @@ from secretariat.events.commands import EditEvent, PostponeEvent, RegisterPartic
 from secretariat.events.commands.half_days import SaveHalfDay
 from secretariat.events.rules import EventKind, RegistrationState
 from secretariat.events.rules.half_days import HalfDayHours, count_event_days, guess_half_days, sum_half_day_minutes
-from secretariat.events.service.attendance import (
+from secretariat.events.service.attendance_badges_and_certificates import (
     CertificateUnavailableError,
     HalfDayNotRemovableError,
     HalfDayNotStartedError,
 )
-from secretariat.events.service.registration_checkin import ParticipantAlreadyPresentError, ParticipantNotPresentError
+from secretariat.events.service.registration_and_check_in import (
+    ParticipantAlreadyPresentError,
+    ParticipantNotPresentError,
+)
 from secretariat.pdf.badges import Badge, EventBadges, write_badges
-from secretariat.pdf.label_sheets import LABEL_SHEETS, locate_cell
+from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS, locate_cell
 from secretariat.pdf.membership_card import CARD_PADDING, CardIssuer
 from tests.helpers.pdf.pdf_samples import find_printed_bounds, render_grey_page, texts
 from tests.helpers.pdf.tagged_pdf import read_tagged_elements

@@ -21,7 +21,7 @@ from secretariat.dues.commands import (
     RecordHeadcounts,
     RecordPayment,
 )
-from secretariat.dues.importing.headcount_answers import NoHeadcountsError
+from secretariat.dues.importing.headcount_spreadsheet import NoHeadcountsError
 from secretariat.dues.rows.headcounts import DueHeadcountRow
 from secretariat.dues.rules import DueLineKind, DuesStatus
 from secretariat.dues.rules.headcount_corrections import CORRECTION, REQUEST, HeadcountOutcome

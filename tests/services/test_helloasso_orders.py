@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
-from secretariat.bank.rules.enums import BankCategory, MatchKind
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.dues.commands import CorrectCalls, RecordHeadcounts
 from secretariat.members.importing.rows import ImportMembers
 from tests.helpers.services.bank_sample import accept_first_proposals

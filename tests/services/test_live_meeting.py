@@ -14,19 +14,19 @@ from secretariat.core.errors import NotFoundError, ValidationError
 from secretariat.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting, TakeNote
 from secretariat.meetings.live_meeting.rules import ParticipationMode
 from secretariat.meetings.live_meeting.service import LiveMeetingStateError
-from secretariat.meetings.live_meeting.service.base import InvalidMeetingTimeError
-from secretariat.meetings.live_meeting.service.check_in import (
+from secretariat.meetings.live_meeting.service.attendance_and_roll_corrections import (
     AlreadyPresentError,
     DepartureProxyError,
     NotOnRollError,
     NotPresentError,
 )
+from secretariat.meetings.live_meeting.service.locking_and_time_checks import InvalidMeetingTimeError
 from secretariat.meetings.live_meeting.service.proxies import InvalidProxyError, NoProxyToDistributeError
 from secretariat.meetings.planning.commands import CallSecondMeeting
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.proxies.rules import ProxyStatus
 from secretariat.meetings.rules import AttendanceStatus, MeetingState
-from secretariat.meetings.service.base import MeetingEndedError
+from secretariat.meetings.service.base_and_state_checks import MeetingEndedError
 from secretariat.meetings.voting.commands import SaveResolution
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.board_sample import at, check_in_all_and_open, prepare_board

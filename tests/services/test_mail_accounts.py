@@ -10,7 +10,7 @@ import keyring
 import pytest
 
 from secretariat.core import credentials
-from secretariat.core.settings import Settings, load_settings
+from secretariat.core.workstation_settings import Settings, load_settings
 from secretariat.formats import imap
 from secretariat.formats.smtp import MailConnectionError, MailConnectionFault
 from secretariat.mailing import accounts

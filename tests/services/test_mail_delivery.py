@@ -20,7 +20,7 @@ from secretariat.core import credentials
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.core.progress import Progress
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.db.backup_restore import restore_backup
 from secretariat.db.change_feed import Changes
 from secretariat.db.raw_sqlite import raw_connection

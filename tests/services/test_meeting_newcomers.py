@@ -12,8 +12,8 @@ from secretariat.association.rules import MeetingKind
 from secretariat.core.clock import FixedClock
 from secretariat.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.meetings.live_meeting.rules import ParticipationMode
-from secretariat.meetings.live_meeting.service.base import VoteDecidedError
-from secretariat.meetings.live_meeting.service.check_in import NotOnRollError
+from secretariat.meetings.live_meeting.service.attendance_and_roll_corrections import NotOnRollError
+from secretariat.meetings.live_meeting.service.locking_and_time_checks import VoteDecidedError
 from secretariat.meetings.rules import ENDED_MEETING_STATES, MeetingState
 from secretariat.meetings.service import MeetingStateError
 from tests.helpers.services.board_sample import at

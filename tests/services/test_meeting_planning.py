@@ -27,7 +27,7 @@ from secretariat.meetings.planning.rules import DeadlineStatus, PlanningStep
 from secretariat.meetings.planning.rules.default_agendas import AgendaSuggestionKind
 from secretariat.meetings.planning.service import NoSecondMeetingError, NoSuggestionError, SecondMeetingTooEarlyError
 from secretariat.meetings.rules import AssemblyPart, Ballot, MeetingState, MinutesState
-from secretariat.meetings.service.agenda import AgendaFixedError
+from secretariat.meetings.service.agenda_and_documents import AgendaFixedError
 from secretariat.meetings.voting.models import Candidate, Election, Resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.members.commands import AddMember

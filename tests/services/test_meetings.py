@@ -16,7 +16,7 @@ from secretariat.core.errors import NotFoundError, StaleRecordError, ValidationE
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
 from secretariat.meetings.rules import DocumentState, MeetingState
 from secretariat.meetings.service import MeetingInUseError, MeetingStateError
-from secretariat.meetings.service.base import MeetingEndedError
+from secretariat.meetings.service.base_and_state_checks import MeetingEndedError
 from tests.helpers.services.board_sample import prepare_board
 from tests.helpers.services.meetings_sample import build_assembly, prepare
 from tests.helpers.tables import assert_undoable

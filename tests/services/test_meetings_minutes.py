@@ -12,7 +12,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import StaleRecordError
 from secretariat.meetings.commands import RecordPresence, SaveMinutes
-from secretariat.meetings.documents.minutes import build_minutes_document
+from secretariat.meetings.documents.minutes_and_attendance_sheet import build_minutes_document
 from secretariat.meetings.rules import AttendanceStatus, MinutesState
 from secretariat.meetings.service import MeetingStateError
 from secretariat.meetings.service.minutes_lock import MinutesLockedError

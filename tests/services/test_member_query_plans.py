@@ -10,7 +10,7 @@ from typing import Any
 from sqlalchemy import event
 
 from secretariat.bootstrap import open_association
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.db.model_base import Base
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.dues.commands import RecordPayment

@@ -10,7 +10,7 @@ from sqlalchemy import event
 
 from secretariat.application import Application
 from secretariat.association.rules import Territory
-from secretariat.core.dates import InvalidDateError
+from secretariat.core.date_parsing_and_holidays import InvalidDateError
 from secretariat.core.errors import NotFoundError, StaleRecordError, ValidationError
 from secretariat.members.commands import (
     AddConsent,

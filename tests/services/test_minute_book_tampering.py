@@ -17,10 +17,10 @@ from secretariat.association.rules import MeetingKind
 from secretariat.bootstrap import open_association
 from secretariat.core.clock import FixedClock
 from secretariat.core.sandbox import reuse_sandbox_processes
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.db.attachments import store_attachment
+from secretariat.formats.rfc3161_timestamp_reader import read_stamp
 from secretariat.formats.table_types import UnreadableFileError
-from secretariat.formats.time_stamps import read_stamp
 from secretariat.meetings.commands import SaveMeeting, SaveMinutes
 from secretariat.meetings.minute_book.models import Seal
 from secretariat.meetings.minute_book.queries import find_last_seal

@@ -26,7 +26,7 @@ from secretariat.meetings.minutes.commands import (
     RecordExternalConvocation,
     WriteResolution,
 )
-from secretariat.meetings.minutes.rules.fact_references import strip_fact_references, sync_fact_references
+from secretariat.meetings.minutes.rules.fact_placeholders import strip_fact_references, sync_fact_references
 from secretariat.meetings.minutes.rules.three_way_merge import split_paragraphs
 from secretariat.meetings.minutes.service.vote_recalculation import ResultWouldChangeError
 from secretariat.meetings.rules import AttendanceStatus, MeetingState

@@ -27,7 +27,7 @@ from secretariat.meetings.minutes.commands import (
 from secretariat.meetings.minutes.service.vote_recalculation import ResultWouldChangeError
 from secretariat.meetings.voting.commands import RecordCounts, RecordNamedVotes, RecordRound
 from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
-from secretariat.meetings.voting.rules.elections import InconsistentCountsError
+from secretariat.meetings.voting.rules.election_winners import InconsistentCountsError
 from secretariat.meetings.voting.rules.enums import (
     BallotChoice,
     ElectionKind,
@@ -37,8 +37,8 @@ from secretariat.meetings.voting.rules.enums import (
 )
 from secretariat.meetings.voting.rules.majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
-from secretariat.meetings.voting.service.base import NotAVoterError, VoteStateError
-from secretariat.meetings.voting.service.resolution_voting import TooManyVotesError, VoteCountMismatchError
+from secretariat.meetings.voting.service.base_and_state_checks import NotAVoterError, VoteStateError
+from secretariat.meetings.voting.service.open_recuse_and_proclaim import TooManyVotesError, VoteCountMismatchError
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.evoting_sample import EVENING, EvotingSample, prepare_evoting
 from tests.helpers.services.voting_sample import set_rule

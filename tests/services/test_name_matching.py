@@ -12,7 +12,7 @@ from secretariat.core.text_normalization import matches_search_key
 from secretariat.meetings.live_meeting.rules import Elector
 from secretariat.members.commands import SaveCategory
 from secretariat.members.importing.rows import LineStatus
-from secretariat.ui.live_meeting.voter_search import VoterSearchIndex
+from secretariat.ui.live_meeting.voter_search_index import VoterSearchIndex
 from tests.helpers.services.import_files import counts, create_association, csv_file
 
 pytestmark = pytest.mark.both_databases

@@ -10,13 +10,13 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import get_language, set_language
-from secretariat.meetings.live_meeting import queries as sitting_reads
+from secretariat.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.meetings.live_meeting.commands import MeetingCheckOut, OpenLiveMeeting
-from secretariat.meetings.live_meeting.service.base import InvalidMeetingTimeError, VoteDecidedError
+from secretariat.meetings.live_meeting.service.locking_and_time_checks import InvalidMeetingTimeError, VoteDecidedError
 from secretariat.meetings.voting.commands import RecordNamedVotes
 from secretariat.meetings.voting.rules.enums import BallotChoice, VoteProcedure
 from secretariat.meetings.voting.rules.majority import Verdict
-from secretariat.meetings.voting.service.vote_timeline import LaterVoteConflictError
+from secretariat.meetings.voting.service.timeline_and_undo_guard import LaterVoteConflictError
 from tests.helpers.meetings import generate_minutes, vote_all_for
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.voting_sample import VotingSample, add_resolution, board_in_session
@@ -51,7 +51,7 @@ def chairs(board: VotingSample, *hours: datetime) -> list[str]:
     """Return the chair's first name at each of the given times."""
     names = {person: name for name, person in board.people.items()}
     with board.app.store.read() as unit:
-        chair_ids = [sitting_reads.find_chair_at(unit.session, board.meeting, hour) for hour in hours]
+        chair_ids = [live_meeting_queries.find_chair_at(unit.session, board.meeting, hour) for hour in hours]
     return [names[chair_id] for chair_id in chair_ids if chair_id is not None]
 
 

@@ -9,7 +9,7 @@ import pytest
 
 from secretariat.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.application import Application
-from secretariat.bank.rules.enums import MatchKind
+from secretariat.bank.rules.match_kinds_and_categories import MatchKind
 from secretariat.core.errors import ValidationError
 from secretariat.dues.commands import AssignPayment, CancelPayment
 from secretariat.dues.rules import PartlyRefundedError, PaymentMethod

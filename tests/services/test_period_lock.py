@@ -18,7 +18,7 @@ from secretariat.accounting.service.period_locks import InvalidLockDateError
 from secretariat.application import Application
 from secretariat.association.models import Association
 from secretariat.bank.models import BankAccount, BankLine, BankMatch, BankStatement
-from secretariat.bank.rules.enums import BankCategory, MatchKind
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import ValidationError
 from secretariat.core.i18n import _

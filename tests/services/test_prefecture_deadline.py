@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 
 from secretariat.association.rules import Territory
-from secretariat.overview.dashboard.prefecture import find_pending_declaration
+from secretariat.overview.dashboard.prefecture_declaration_todos import find_pending_declaration
 
 AMENDED = date(2027, 6, 17)
 TERRITORY = next(iter(Territory))

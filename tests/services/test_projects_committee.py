@@ -20,12 +20,12 @@ from secretariat.meetings.rules import AttendanceStatus, MeetingState
 from secretariat.meetings.voting.commands import GroupTally, SaveResolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.meetings.voting.rules.majority import VoteTally
-from secretariat.meetings.voting.service.base import NoQuorumError
+from secretariat.meetings.voting.service.base_and_state_checks import NoQuorumError
 from secretariat.members.rules import Channel
 from secretariat.projects.commands import ScheduleProject
 from secretariat.projects.queries import load_opinions_between
 from secretariat.projects.rules import Opinion, ProjectStage
-from secretariat.projects.service.common import ProjectStageError
+from secretariat.projects.service.locking_and_resolution_sync import ProjectStageError
 from secretariat.projects.text import format_project_state, parse_opinion_resolution
 from secretariat.search.rules import SearchGroup
 from tests.helpers.meetings import generate_minutes

@@ -15,12 +15,12 @@ from secretariat.db.model_base import Base
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
 from secretariat.meetings.commands import RecordPresence
-from secretariat.meetings.documents.minutes import build_minutes_document
+from secretariat.meetings.documents.minutes_and_attendance_sheet import build_minutes_document
 from secretariat.meetings.live_meeting.commands import MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.meetings.live_meeting.service.proxies import InvalidProxyError, NoProxyToDistributeError
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.rules import AssemblyPart, AttendanceStatus
-from secretariat.meetings.voting.service.base import NoQuorumError
+from secretariat.meetings.voting.service.base_and_state_checks import NoQuorumError
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.revisions import create_at_revision

@@ -11,8 +11,8 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.association.documents import build_letterhead
-from secretariat.core.dataclass_fields import copy_fields
 from secretariat.core.errors import ValidationError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.money import EUR
 from secretariat.dues.commands import (
     DeleteScale,

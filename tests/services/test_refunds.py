@@ -11,7 +11,7 @@ import pytest
 from secretariat.accounting.rules import PeriodLockedError
 from secretariat.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.application import Application
-from secretariat.bank.rules.enums import MatchKind
+from secretariat.bank.rules.match_kinds_and_categories import MatchKind
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import StaleRecordError, UserError, ValidationError
 from secretariat.dues.commands import (

@@ -9,7 +9,7 @@ import keyring
 import pytest
 
 from secretariat.application import Application
-from secretariat.application.letter_templates import TEMPLATES
+from secretariat.application.letter_template_validation import TEMPLATES
 from secretariat.application.mail_sender import MailSender
 from secretariat.application.stale_mail import STALE_CHECKS
 from secretariat.charters.commands import WithdrawSignature
@@ -28,9 +28,8 @@ from secretariat.members.models import Headcount
 from secretariat.members.rules import Channel, State
 from secretariat.newsletter.text import NEWSLETTER
 from tests.helpers.mail_server import CERTIFICATE, PASSWORD, USER, MailServer, SmtpBehaviour, mail_server
-from tests.helpers.services import charters, press
+from tests.helpers.services import charters, newsletter_sample, press
 from tests.helpers.services import newsletter as letter
-from tests.helpers.services import newsletter_sample as few
 from tests.helpers.services.dues_letters_sample import create_debtors, pay
 from tests.helpers.services.events import TODAY, draft, edited
 from tests.helpers.services.mail_sample import account, add_association, states
@@ -225,7 +224,7 @@ def test_no_receipt_leaves_for_a_payment_that_was_cancelled(app: Application, po
 
 
 def test_who_leaves_the_letter_while_it_waits_does_not_get_it(app: Application, post: MailServer) -> None:
-    few.add_newsletter_readers(app)
+    newsletter_sample.add_newsletter_readers(app)
     letter.tender(app)
     text = app.newsletter.letters()
     chosen = {addressee.party_id: (Channel.EMAIL,) for addressee in text.addressees if addressee.email}
@@ -257,7 +256,7 @@ def held(app: Application, text: Correspondence, meanwhile: Callable[[], object]
 
 @pytest.mark.usefixtures("post")
 def test_nobody_is_asked_to_sign_a_former_text_or_what_he_has_signed(app: Application) -> None:
-    first = few.add_newsletter_readers(app)[few.WOMAN]
+    first = newsletter_sample.add_newsletter_readers(app)[newsletter_sample.WOMAN]
     charter, ask = charters.write(app), app.charter_documents.build_requests
     assert held(app, ask(charter), lambda: charters.write(app, charter)) == [StaleReason.TEXT] * 2
     assert held(app, ask(charter), lambda: charters.sign(app, charter, first)) == ["", StaleReason.ANSWERED]
@@ -265,7 +264,10 @@ def test_nobody_is_asked_to_sign_a_former_text_or_what_he_has_signed(app: Applic
 
 @pytest.mark.usefixtures("post")
 def test_a_signature_that_was_taken_back_is_not_certified(app: Application) -> None:
-    first, charter = few.add_newsletter_readers(app)[few.WOMAN], charters.write(app, is_open=True)
+    first, charter = (
+        newsletter_sample.add_newsletter_readers(app)[newsletter_sample.WOMAN],
+        charters.write(app, is_open=True),
+    )
     charters.sign(app, charter, first)
     gone, _stays = (charters.sign(app, charter, name=name, email=f"a@{name}.example") for name in ("aube", "brise"))
     back = WithdrawSignature(id=gone, withdrawn_on=app.today)
@@ -276,7 +278,7 @@ def test_a_signature_that_was_taken_back_is_not_certified(app: Application) -> N
 @pytest.mark.usefixtures("post")
 @pytest.mark.parametrize("changes", [{"refuses": True, "accepts_embargo": True}, {"accepts_embargo": False}])
 def test_a_release_stays_once_corrected_and_for_who_refused_since(app: Application, changes: dict[str, bool]) -> None:
-    few.add_newsletter_readers(app)
+    newsletter_sample.add_newsletter_readers(app)
     first, _other = (press.contact(app, name, accepts_embargo=True) for name in ("Aube", "Brise"))
     release_id, letters = press.release(app), app.press_documents.build_letters
     embargo = {"embargo_on": app.today + timedelta(days=1), "embargo_time": time(6)}
@@ -292,9 +294,9 @@ def test_a_release_stays_once_corrected_and_for_who_refused_since(app: Applicati
 @pytest.mark.usefixtures("post")
 @pytest.mark.parametrize("kind", ["welcome", "membership_certificate"])
 def test_who_has_left_since_is_not_told_that_he_is_a_member(app: Application, kind: str) -> None:
-    ids = few.add_newsletter_readers(app)
-    leaves = ChangeState(party_id=ids[few.WOMAN], state=State.RESIGNED, since=app.today)
-    text = app.member_letters.build_letters([ids[few.WOMAN], ids[few.MAN]], kind)
+    ids = newsletter_sample.add_newsletter_readers(app)
+    leaves = ChangeState(party_id=ids[newsletter_sample.WOMAN], state=State.RESIGNED, since=app.today)
+    text = app.member_letters.build_letters([ids[newsletter_sample.WOMAN], ids[newsletter_sample.MAN]], kind)
     assert held(app, text, lambda: app.members.change_state(leaves)) == ["", StaleReason.LEFT]
 
 

@@ -17,7 +17,7 @@ from secretariat.core.i18n import _
 from secretariat.meetings.commands import RecordPresence, SaveMeeting
 from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.meetings.live_meeting.rules import ParticipationMode
-from secretariat.meetings.live_meeting.service.check_in import RemoteAttendanceForbiddenError
+from secretariat.meetings.live_meeting.service.attendance_and_roll_corrections import RemoteAttendanceForbiddenError
 from secretariat.meetings.live_meeting.service.proxies import InvalidProxyError
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.proxies.commands import RecordProxy
@@ -32,7 +32,7 @@ from secretariat.meetings.queries.applicable_statutes import load_statutes_for_p
 from secretariat.meetings.rules import AssemblyPart, AttendanceStatus
 from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.meetings.voting.rules.enums import VoteProcedure
-from secretariat.meetings.voting.service.base import VotingNotAllowedError
+from secretariat.meetings.voting.service.base_and_state_checks import VotingNotAllowedError
 from tests.helpers.services.board_sample import at, prepare_board
 from tests.helpers.services.evoting_sample import EVENING, prepare_evoting
 from tests.helpers.services.meetings_sample import prepare

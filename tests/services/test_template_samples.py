@@ -7,7 +7,7 @@ from io import BytesIO
 import pytest
 
 from secretariat.application import Application
-from secretariat.application.letter_templates import TEMPLATES
+from secretariat.application.letter_template_validation import TEMPLATES
 from secretariat.application.template_samples import build_template_sample
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.mail_sample import add_association

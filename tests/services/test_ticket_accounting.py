@@ -11,10 +11,10 @@ from secretariat.accounting.rows import ClosingIssueKind
 from secretariat.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.application import Application
 from secretariat.bank.commands import MatchLine
-from secretariat.bank.rules.enums import BankCategory, MatchKind
-from secretariat.bank.rules.match_proposals import build_category_share, needs_explicit_choice
-from secretariat.bank.rules.matching import propose_matches
-from secretariat.bank.rules.matching_context import (
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.bank.rules.match_proposal_types import build_category_share, needs_explicit_choice
+from secretariat.bank.rules.matching_engine import propose_matches
+from secretariat.bank.rules.matching_input_types import (
     BankMovement,
     ExpectedTicketPayment,
     MatchingContext,

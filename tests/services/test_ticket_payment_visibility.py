@@ -10,8 +10,8 @@ from secretariat.accounting.documents.export_tables import build_accounting_tabl
 from secretariat.accounting.rows import AccountingDocument
 from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.application import Application
-from secretariat.core.settings import Settings
-from secretariat.ui.home.page import DashboardLoader
+from secretariat.core.workstation_settings import Settings
+from secretariat.ui.home.dashboard_page import DashboardLoader
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 from tests.helpers.services.event_tickets import listed, pay
 

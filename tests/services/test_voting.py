@@ -18,7 +18,7 @@ from secretariat.meetings.voting.models import NamedVote
 from secretariat.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel, VoteProcedure
 from secretariat.meetings.voting.rules.majority import MajorityRule, Verdict, VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
-from secretariat.meetings.voting.service.base import (
+from secretariat.meetings.voting.service.base_and_state_checks import (
     AlreadyVotedError,
     InvalidVoteTimeError,
     MeetingNotInSessionError,
@@ -26,7 +26,7 @@ from secretariat.meetings.voting.service.base import (
     NotAVoterError,
     VoteStateError,
 )
-from secretariat.meetings.voting.service.resolution_voting import (
+from secretariat.meetings.voting.service.open_recuse_and_proclaim import (
     AlreadyRecusedError,
     AnotherVoteOpenError,
     NoCastingVoteError,
@@ -34,7 +34,7 @@ from secretariat.meetings.voting.service.resolution_voting import (
     UnsettledTieError,
     VoteCountMismatchError,
 )
-from secretariat.meetings.voting.service.vote_counting import SecretVoteError
+from secretariat.meetings.voting.service.vote_count_entry import SecretVoteError
 from secretariat.search.rules import SearchGroup
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.board_sample import at, check_in_all_and_open, prepare_board

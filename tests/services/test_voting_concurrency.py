@@ -13,7 +13,7 @@ from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.meetings.voting.commands import MarkVoted
 from secretariat.meetings.voting.rules.enums import ResolutionState, VoteProcedure
-from secretariat.meetings.voting.service.base import AlreadyVotedError, VoteStateError
+from secretariat.meetings.voting.service.base_and_state_checks import AlreadyVotedError, VoteStateError
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.voting_sample import board_in_session, open_vote_by
 

@@ -14,9 +14,9 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import ValidationError
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.voting.commands import MarkVoted, SaveCandidate, SaveElection
-from secretariat.meetings.voting.rules.elections import InconsistentCountsError
+from secretariat.meetings.voting.rules.election_winners import InconsistentCountsError
 from secretariat.meetings.voting.rules.enums import ElectionKind, RoundState
-from secretariat.meetings.voting.service.base import (
+from secretariat.meetings.voting.service.base_and_state_checks import (
     AlreadyVotedError,
     InvalidVoteTimeError,
     MeetingNotInSessionError,
@@ -30,7 +30,7 @@ from secretariat.meetings.voting.service.election_setup import (
     DuplicateCandidateError,
     IneligibleCandidateError,
 )
-from secretariat.meetings.voting.service.resolution_voting import AnotherVoteOpenError
+from secretariat.meetings.voting.service.open_recuse_and_proclaim import AnotherVoteOpenError
 from secretariat.meetings.voting.text import format_round_explanation
 from secretariat.members.models import Party
 from secretariat.members.rules import PartyKind

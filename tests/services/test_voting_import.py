@@ -18,7 +18,7 @@ from secretariat.meetings.rules import MeetingState
 from secretariat.meetings.voting.commands import RecordRound
 from secretariat.meetings.voting.models import BallotMark, NamedVote, OnlineVote
 from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
-from secretariat.meetings.voting.rules.elections import InconsistentCountsError
+from secretariat.meetings.voting.rules.election_winners import InconsistentCountsError
 from secretariat.meetings.voting.rules.enums import (
     ElectionKind,
     ResolutionState,
@@ -26,11 +26,11 @@ from secretariat.meetings.voting.rules.enums import (
     VoteProcedure,
     VotingMethod,
 )
-from secretariat.meetings.voting.rules.evoting.ballot_lines import BallotStatus
+from secretariat.meetings.voting.rules.evoting.ballot_parsing_and_validity import BallotStatus
 from secretariat.meetings.voting.rules.evoting.import_preview import VoteImportBlocker, VoteImportOptions
 from secretariat.meetings.voting.rules.evoting.voter_list_export import VotingTool
 from secretariat.meetings.voting.rules.majority import VoteTally
-from secretariat.meetings.voting.service.base import NoQuorumError, VotingNotAllowedError
+from secretariat.meetings.voting.service.base_and_state_checks import NoQuorumError, VotingNotAllowedError
 from secretariat.meetings.voting.service.evoting_import import VoteFileRejectedError
 from secretariat.meetings.voting.service.vote_reset import VotesAlreadyCountedError
 from tests.helpers.meetings import vote_all_for

@@ -17,14 +17,14 @@ from secretariat.meetings.models import MeetingAgendaItem
 from secretariat.meetings.planning.commands import AcceptAgendaSuggestions
 from secretariat.meetings.planning.rules.default_agendas import AgendaSuggestionKind
 from secretariat.meetings.rules import AssemblyPart, Ballot, MeetingState
-from secretariat.meetings.service.base import MeetingEndedError
+from secretariat.meetings.service.base_and_state_checks import MeetingEndedError
 from secretariat.meetings.voting.commands import MarkVoted, RecordCounts, SaveElection, SaveResolution
 from secretariat.meetings.voting.rules.enums import VoteChannel, VoteProcedure
 from secretariat.meetings.voting.rules.majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
-from secretariat.meetings.voting.service.base import NoQuorumError
-from secretariat.meetings.voting.service.resolution_voting import NotOnAgendaError
-from secretariat.meetings.voting.service.resolutions import VoteSkipReasonRequiredError
+from secretariat.meetings.voting.service.base_and_state_checks import NoQuorumError
+from secretariat.meetings.voting.service.open_recuse_and_proclaim import NotOnAgendaError
+from secretariat.meetings.voting.service.resolution_setup import VoteSkipReasonRequiredError
 from secretariat.members.commands import AddMember
 from secretariat.members.rules import PartyKind
 from tests.helpers.meetings import vote_all_for

@@ -9,7 +9,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import set_language
 from secretariat.meetings.voting.commands import RecordNamedVotes
 from secretariat.meetings.voting.rules.enums import BallotChoice, VoteProcedure
-from secretariat.meetings.voting.service.base import VoteStateError, VotingNotAllowedError
+from secretariat.meetings.voting.service.base_and_state_checks import VoteStateError, VotingNotAllowedError
 from secretariat.meetings.voting.service.secret_ballot_request import TooFewRequestersError, TooManyRequestersError
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.voting_sample import board_in_session, open_vote_by

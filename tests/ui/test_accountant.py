@@ -13,17 +13,17 @@ from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.accounting.documents.export_tables import build_accounting_tables
 from secretariat.accounting.rows import AccountingDocument, ClosingIssue, ClosingIssueKind
-from secretariat.accounting.rules.dues_balance import DuesBalanceTerm
+from secretariat.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm
 from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.accounting.text import format_closing_issue
-from secretariat.core.formatting import format_money, format_short_date
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.dues.commands import CancelPayment, RecordPayment
 from secretariat.dues.rules import PaymentMethod
 from secretariat.formats.table_reader import read_table
 from secretariat.overview.routes import AccountingRoute, PaymentsRoute
-from secretariat.ui.accounting.view import AccountsView
+from secretariat.ui.accounting.export_and_lock_page import AccountsView
 from secretariat.ui.context import Notice
-from secretariat.ui.dialogs.bug_report import BugDialog
+from secretariat.ui.dialogs.uncaught_exception_dialog import BugDialog
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.main_window import MainWindow
 from tests.helpers.ui.forms import find_open_form
@@ -126,7 +126,9 @@ def test_whatever_may_be_missing_has_its_own_words_and_its_button(opened: MainWi
 def test_two_ways_of_counting_that_differ_say_so_in_the_place_of_the_link(
     opened: MainWindow, hands: SimulatedUser, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("secretariat.accounting.queries.period_listings.load_unpaid_dues", lambda _session, _on: ())
+    monkeypatch.setattr(
+        "secretariat.accounting.queries.period_transactions_and_totals.load_unpaid_dues", lambda _session, _on: ()
+    )
     link = shown(opened).totals.links[DuesBalanceTerm.OWED_AFTER]
     assert link.text().endswith("d’écart · Signaler")
     hands.click(link)
@@ -184,7 +186,9 @@ def test_ctrl_e_makes_the_file_of_what_is_ticked_and_offers_the_e_mail(
 ) -> None:
     view, handed = shown(opened), list[Path]()
     opened.context.ask_save = lambda _parent, _title, name, _kinds: home / name
-    monkeypatch.setattr("secretariat.ui.accounting.view.open_file", lambda _context, path: handed.append(path))
+    monkeypatch.setattr(
+        "secretariat.ui.accounting.export_and_lock_page.open_file", lambda _context, path: handed.append(path)
+    )
     hands.click(view.pieces.lines[AccountingDocument.DUES].tick)
     hands.press("Ctrl+E")
     settle(opened)

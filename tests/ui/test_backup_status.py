@@ -9,7 +9,7 @@ import pytest
 
 from secretariat.application.backup_manager import BackupStatus
 from secretariat.ui.home.backup_status_text import format_backup_status, format_last_backup
-from secretariat.ui.home.page import HomePage
+from secretariat.ui.home.dashboard_page import HomePage
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.settings.backups import BackupsSection
 from secretariat.ui.settings.dialog import open_settings

@@ -11,9 +11,9 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QAbstractButton
 
 from secretariat.application import Application
-from secretariat.bank.rules.enums import BankCategory, MatchKind
-from secretariat.bank.rules.match_proposals import build_category_share
-from secretariat.core.formatting import format_date, format_month_year
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.bank.rules.match_proposal_types import build_category_share
+from secretariat.core.locale_formatting import format_date, format_month_year
 from secretariat.core.money import EUR
 from secretariat.dues.commands import AdjustDue, CancelPayment
 from secretariat.dues.rows import DueRow

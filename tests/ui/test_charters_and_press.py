@@ -19,9 +19,9 @@ from secretariat.overview.routes import (
     PreviousPageRoute,
 )
 from secretariat.ui.charters.page import ChartersPage
-from secretariat.ui.home.page import DashboardLoader
+from secretariat.ui.home.dashboard_page import DashboardLoader
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.widgets.form import set_control_value
+from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.ui.forms import find_open_form, get_members_page, open_charters_page, open_press_page
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import preview_shown, settle, until

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QLineEdit
 from pytestqt.qtbot import QtBot
 
 from secretariat.ui.widgets.autocomplete import make_completer
-from secretariat.ui.widgets.form import FormWidget
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.ui.simulated_user import SimulatedUser
 
 

@@ -14,7 +14,7 @@ from sqlalchemy import update
 from secretariat.application import Application
 from secretariat.association.commands import SetTemplate
 from secretariat.core.clock import FixedClock
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.db.change_journal import journal_entry
 from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.rules import MeetingState

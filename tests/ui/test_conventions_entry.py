@@ -13,8 +13,8 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.settings.dialog import SettingsDialog, open_settings
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.value_fields import MoneyEdit
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.ui.windows import settle
 
 pytestmark = pytest.mark.leaves_home

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from secretariat.application import Application
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.members.commands import SaveCustomField
 from secretariat.members.rules.extra_fields import ExtraKind
 from secretariat.ui.list_export import build_exportable_list

@@ -22,7 +22,7 @@ from secretariat.mailing.rules import MessageState
 from secretariat.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.meetings.rules import ConvocationDeadline, MeetingState, MinutesState
 from secretariat.members.rules import State
-from secretariat.members.rules.history_coverage import MemberCoverage
+from secretariat.members.rules.membership_history_completeness import MemberCoverage
 from secretariat.newsletter.rows import IssueDetail
 from secretariat.newsletter.rules import IssueState
 from secretariat.overview.dashboard import DashboardContext, MemberFigures, TodoOwner, Urgency

@@ -8,9 +8,9 @@ import pytest
 from PySide6.QtWidgets import QPushButton
 
 from secretariat.application import Application
-from secretariat.core.dataclass_fields import copy_fields
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_money
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.locale_formatting import format_money
 from secretariat.dues.commands import CallDues, CancelDue, CancelPayment, IssueInvoices, RecordPayment, SetDueFollowUp
 from secretariat.dues.rows.debt_collection import CollectionStatus
 from secretariat.dues.rules import PaymentMethod

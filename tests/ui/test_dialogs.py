@@ -25,20 +25,20 @@ from secretariat.overview.routes import (
     ScalesRoute,
 )
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.dialogs.bug_report import BugDialog
+from secretariat.ui.dialogs.confirmation_and_password import ConfirmationDialog, PasswordDialog
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.dialogs.prompts import ConfirmationDialog, PasswordDialog
-from secretariat.ui.dues.call_dues_dialog import CallMissingDialog, CallYearDialog
+from secretariat.ui.dialogs.uncaught_exception_dialog import BugDialog
+from secretariat.ui.dues.request_dues_dialog import CallMissingDialog, CallYearDialog
 from secretariat.ui.dues.scale_forecast import ScaleComparisonDialog
-from secretariat.ui.events.attendance_actions import open_badges, open_half_days
-from secretariat.ui.events.badges import BadgesDialog
-from secretariat.ui.events.half_days_dialog import HalfDaysDialog
+from secretariat.ui.events.attendance_dialog_launchers import open_badges, open_half_days
+from secretariat.ui.events.badge_print_dialog import BadgesDialog
+from secretariat.ui.events.half_day_attendance_dialog import HalfDaysDialog
 from secretariat.ui.events.participant_import.dialog import ParticipantImportDialog
 from secretariat.ui.events.participant_import.event_picker import WhichEventDialog
-from secretariat.ui.evoting.dialog import EvotingDialog
+from secretariat.ui.evoting.export_import_dialog import EvotingDialog
 from secretariat.ui.grants.attachments import GrantFilesDialog
 from secretariat.ui.grants.dossier_dialog import GrantDossierDialog
-from secretariat.ui.home.help import AboutDialog, HelpDialog
+from secretariat.ui.home.help_and_about_dialogs import AboutDialog, HelpDialog
 from secretariat.ui.home.new_association_wizard import NewAssociationWizard
 from secretariat.ui.mailing.account_dialog import MailAccountDialog, open_account_dialog
 from secretariat.ui.mailing.mark_sent_dialog import MarkSentDialog, open_mark_sent_dialog
@@ -46,13 +46,13 @@ from secretariat.ui.mailing.message_list_dialog import MessageListDialog, open_m
 from secretariat.ui.mailing.returned_letter_dialog import ReturnedLetterDialog, open_returned_letter_dialog
 from secretariat.ui.mailing.sent_message_dialog import SentMessageDialog, open_sent_message
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.candidates_dialog import CandidatesDialog
-from secretariat.ui.meetings.minutes_fact_form import FactDialog
-from secretariat.ui.meetings.minutes_signing_dialogs import ApproveDialog, ErratumDialog, SignDialog
+from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
+from secretariat.ui.meetings.minutes_generic_fact_dialog import FactDialog
 from secretariat.ui.meetings.prefecture_pack_dialog import PrefecturePackDialog
 from secretariat.ui.meetings.print_actions import ExtractDialog
 from secretariat.ui.meetings.related_voters_dialog import RelatedVotersDialog
 from secretariat.ui.meetings.second_meeting_dialog import SecondCallDialog
+from secretariat.ui.meetings.sign_approve_erratum_dialogs import ApproveDialog, ErratumDialog, SignDialog
 from secretariat.ui.members.address_labels_dialog import LabelsDialog
 from secretariat.ui.members.admission_dialog import AdmissionDialog
 from secretariat.ui.members.bulk_edit_dialog import BulkEditDialog
@@ -65,11 +65,11 @@ from secretariat.ui.members.unmerge_dialog import UnmergeDialog, open_unmerge_di
 from secretariat.ui.newsletter.readers_dialog import NewsletterReadersDialog
 from secretariat.ui.notes.timeline_entry_dialog import JournalLineDialog
 from secretariat.ui.printing import PrintPreview
-from secretariat.ui.privacy.dialog import PrivacyDialog
 from secretariat.ui.privacy.erasure_dialog import ErasureDialog, open_erasure_dialog
-from secretariat.ui.recurrence.dialog import RepeatDialog
+from secretariat.ui.privacy.personal_data_main_dialog import PrivacyDialog
+from secretariat.ui.recurrence.repeat_event_dialog import RepeatDialog
 from secretariat.ui.settings.dialog import SettingsDialog
-from secretariat.ui.statutes.dialog import StatutesDialog
+from secretariat.ui.statutes.questionnaire_dialog import StatutesDialog
 from tests.helpers.discovery import (
     find_subclasses,
 )

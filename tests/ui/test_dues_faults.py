@@ -9,14 +9,14 @@ from typing import Any
 import pytest
 from PySide6.QtWidgets import QAbstractButton
 
-from secretariat.core.dataclass_fields import copy_fields
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_money
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.core.locale_formatting import format_money
 from secretariat.dues.commands import CallDues, CancelPayment, RecordPayment
 from secretariat.dues.rules import PaymentMethod
 from secretariat.overview.routes import LateDuesRoute, MembersRoute, PaymentsRoute, Route
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.members.list_footer import format_member_totals
+from secretariat.ui.members.footer_and_empty_state import format_member_totals
 from secretariat.ui.settings.dialog import open_settings
 from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.screens import get_app

@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QApplication, QDialog, QLabel, QMenu, QWidget
 from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.dues.commands import RecordPayment, SetDueFollowUp
 from secretariat.dues.rules import DuesStatus, PaymentMethod
 from secretariat.overview.routes import (
@@ -27,8 +27,8 @@ from secretariat.overview.routes import (
     SendRemindersRoute,
 )
 from secretariat.ui.context import make_context
-from secretariat.ui.dues.call_dues_dialog import CallDuesDialog
 from secretariat.ui.dues.page import DuesPage
+from secretariat.ui.dues.request_dues_dialog import CallDuesDialog
 from secretariat.ui.dues.side_form import SideForm
 from secretariat.ui.list_export import build_exportable_list
 from secretariat.ui.theme import Theme

@@ -19,7 +19,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.events.commands import RegisterParticipant
 from secretariat.events.rules import EventKind
 from secretariat.ui.events import mobile_checkin_window
-from secretariat.ui.events.half_days_dialog import HalfDaysDialog
+from secretariat.ui.events.half_day_attendance_dialog import HalfDaysDialog
 from secretariat.ui.events.mobile_checkin_window import MobileCheckInWindow
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.theme import Theme

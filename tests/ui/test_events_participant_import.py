@@ -19,7 +19,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.progress import Progress
 from secretariat.db.store import Store
 from secretariat.events.commands import RegisterParticipant
-from secretariat.events.commands.tickets import ImportParticipants
+from secretariat.events.commands.tickets_and_participant_import import ImportParticipants
 from secretariat.events.rules import RegistrationState
 from secretariat.events.text import format_wrong_event_warning
 from secretariat.overview.routes import EventRoute, WriteToParticipantsRoute

@@ -18,9 +18,9 @@ from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 from pytestqt.qtbot import QtBot
 
 import secretariat.ui
-import secretariat.ui.accounting.forms
-import secretariat.ui.charters.forms
-import secretariat.ui.committees.editors
+import secretariat.ui.accounting.unlock_and_accounts_dialogs
+import secretariat.ui.charters.charter_and_signature_forms
+import secretariat.ui.committees.committee_and_mandate_editors
 import secretariat.ui.committees.view
 import secretariat.ui.committees.volunteer_hours_page
 import secretariat.ui.dues.campaign_controller
@@ -28,50 +28,50 @@ import secretariat.ui.dues.due_menu
 import secretariat.ui.dues.payment_batch
 import secretariat.ui.dues.scale_editor
 import secretariat.ui.dues.side_form
-import secretariat.ui.events.actions
 import secretariat.ui.events.editor
-import secretariat.ui.events.registration_forms
-import secretariat.ui.grants.answer_forms
+import secretariat.ui.events.event_menu_actions
+import secretariat.ui.events.registration_and_ticket_forms
+import secretariat.ui.grants.application_and_step_forms
 import secretariat.ui.grants.expense_form
-import secretariat.ui.grants.forms
-import secretariat.ui.home.help
+import secretariat.ui.grants.questionnaire_and_report_forms
+import secretariat.ui.home.help_and_about_dialogs
+import secretariat.ui.live_meeting.checkin_and_lifecycle_actions
 import secretariat.ui.live_meeting.election_view
-import secretariat.ui.live_meeting.meeting_actions
 import secretariat.ui.live_meeting.new_resolution_editor
 import secretariat.ui.live_meeting.proxies_view
 import secretariat.ui.live_meeting.vote_actions
 import secretariat.ui.mailing.outbox_actions
 import secretariat.ui.mailing.template_list
-import secretariat.ui.meetings.candidates_dialog
 import secretariat.ui.meetings.decision_editors
-import secretariat.ui.meetings.editors
+import secretariat.ui.meetings.election_setup_dialog
 import secretariat.ui.meetings.meeting_actions
-import secretariat.ui.meetings.minutes_actions
-import secretariat.ui.meetings.minutes_count_corrections
+import secretariat.ui.meetings.meeting_agenda_document_forms
+import secretariat.ui.meetings.minutes_fact_actions
 import secretariat.ui.meetings.minutes_fact_dialogs
+import secretariat.ui.meetings.minutes_vote_count_corrections
 import secretariat.ui.meetings.minutes_vote_dialogs
 import secretariat.ui.meetings.related_voters_dialog
 import secretariat.ui.meetings.resolution_editor
 import secretariat.ui.members.contact_dialog
-import secretariat.ui.members.contact_lifecycle_dialogs
-import secretariat.ui.members.editor_values
-import secretariat.ui.members.membership_dialogs
-import secretariat.ui.members.note_actions
-import secretariat.ui.members.saved_list_dialog
+import secretariat.ui.members.contact_transfer_death_dialogs
+import secretariat.ui.members.form_value_conversion
+import secretariat.ui.members.list_criteria_dialog
+import secretariat.ui.members.note_and_attachment_actions
+import secretariat.ui.members.status_and_headcount_dialogs
 import secretariat.ui.newsletter.block_editor
 import secretariat.ui.newsletter.tenders_block
-import secretariat.ui.notes.edit_dialogs
 import secretariat.ui.notes.note_composer
-import secretariat.ui.objectives.forms
-import secretariat.ui.press.forms
+import secretariat.ui.notes.task_and_note_dialogs
+import secretariat.ui.objectives.objective_and_action_forms
+import secretariat.ui.press.release_contact_coverage_forms
 import secretariat.ui.privacy.request_form
 import secretariat.ui.privacy.retention_periods
-import secretariat.ui.projects.forms
-import secretariat.ui.settings.association
-import secretariat.ui.settings.categories
+import secretariat.ui.projects.workflow_step_forms
+import secretariat.ui.settings.association_identity
 import secretariat.ui.settings.custom_fields
-import secretariat.ui.settings.events
-import secretariat.ui.settings.signatories
+import secretariat.ui.settings.logo_and_signatories
+import secretariat.ui.settings.member_categories_and_colleges
+import secretariat.ui.settings.season_closures_event_kinds
 from secretariat.accounting.commands import SetAccountNumbers, UnlockAccounts
 from secretariat.application import Application
 from secretariat.association.commands import SetStatute, SetTemplate
@@ -92,12 +92,22 @@ from secretariat.dues.commands import (
     RecordDebtorNote,
     RecordPayment,
 )
-from secretariat.dues.commands.scales import CorrectCalls, LinkScaleResolution, RecordHeadcounts, SimulateScale
+from secretariat.dues.commands.scales_and_headcounts import (
+    CorrectCalls,
+    LinkScaleResolution,
+    RecordHeadcounts,
+    SimulateScale,
+)
 from secretariat.dues.models import Scale
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.commands import CreateEvent, RegisterParticipant
 from secretariat.events.commands.half_days import SaveHalfDay
-from secretariat.events.commands.tickets import ImportParticipants, ParticipantFile, RecordTicketPayment, SetTicketTypes
+from secretariat.events.commands.tickets_and_participant_import import (
+    ImportParticipants,
+    ParticipantFile,
+    RecordTicketPayment,
+    SetTicketTypes,
+)
 from secretariat.events.models import Event, Registration
 from secretariat.meetings.commands import RecordPresence, SaveDocument
 from secretariat.meetings.decisions.models import MeetingDecision
@@ -135,9 +145,9 @@ from secretariat.meetings.voting.commands import (
 from secretariat.meetings.voting.models import Election, Resolution
 from secretariat.members.commands import SaveCustomField
 from secretariat.members.commands.add_edit_member import AddMember, SetHeadcount
-from secretariat.members.commands.contacts_and_categories import AddConsent, AddContact, SaveList
-from secretariat.members.commands.field_validation import NewAddress, NewConsent, NewContact
-from secretariat.members.commands.state_changes import AdmitMembers, BulkChange, ChangeState, Readmit
+from secretariat.members.commands.contact_inputs_and_validation import NewAddress, NewConsent, NewContact
+from secretariat.members.commands.contacts_categories_fields_lists import AddConsent, AddContact, SaveList
+from secretariat.members.commands.state_and_bulk_changes import AdmitMembers, BulkChange, ChangeState, Readmit
 from secretariat.members.models import Category, College, Contact, CustomField, Party
 from secretariat.merge.commands import BecomeContact, MergeRecords
 from secretariat.newsletter.commands import AddBlock, SaveTender, SetBlock
@@ -155,19 +165,19 @@ from secretariat.related_members.commands import SetRelatedMembersLimits
 from secretariat.reports.commands import SaveSentence
 from secretariat.ui.committees.view import CommitteesView
 from secretariat.ui.dues.page import DuesPage
-from secretariat.ui.grants.answer_forms import open_grant_answers_form
+from secretariat.ui.grants.questionnaire_and_report_forms import open_grant_answers_form
 from secretariat.ui.mailing.page import MailPage
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.candidates_dialog import CandidatesDialog
+from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
 from secretariat.ui.meetings.master_detail import build_identity_kwargs
 from secretariat.ui.meetings.minutes_fact_dialogs import MinutesLocation, open_opening_dialog
 from secretariat.ui.meetings.minutes_vote_dialogs import open_resolution_text_dialog
 from secretariat.ui.members.contact_dialog import open_contact_dialog
-from secretariat.ui.privacy.dialog import open_privacy
-from secretariat.ui.projects.forms import ProjectForms
+from secretariat.ui.privacy.personal_data_main_dialog import open_privacy
+from secretariat.ui.projects.workflow_step_forms import ProjectForms
 from secretariat.ui.settings.dialog import open_settings
-from secretariat.ui.widgets.form import ORIGINAL_VALUES_KEY, FormWidget, set_control_value
-from secretariat.ui.widgets.form_commands import build_command_from_form
+from secretariat.ui.widgets.form_to_command import build_command_from_form
+from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY, FormWidget, set_control_value
 from tests.helpers.discovery import (
     attribute_name,
     find_commands,
@@ -398,7 +408,7 @@ def edit_press_contact(window: MainWindow) -> int:
 
 EDITORS = (
     Edited(
-        form_source=secretariat.ui.charters.forms,
+        form_source=secretariat.ui.charters.charter_and_signature_forms,
         tab="pledges",
         kind=CharterSignature,
         typed="signer",
@@ -406,7 +416,7 @@ EDITORS = (
         opener=edit_signature,
     ),
     Edited(
-        form_source=secretariat.ui.press.forms,
+        form_source=secretariat.ui.press.release_contact_coverage_forms,
         tab="mail",
         kind=PressContact,
         typed="subjects",
@@ -414,7 +424,7 @@ EDITORS = (
         opener=edit_press_contact,
     ),
     Edited(
-        form_source=secretariat.ui.members.editor_values,
+        form_source=secretariat.ui.members.form_value_conversion,
         tab="members",
         kind=Party,
         typed="city",
@@ -438,7 +448,7 @@ EDITORS = (
         opener=edit_event,
     ),
     Edited(
-        form_source=secretariat.ui.events.registration_forms,
+        form_source=secretariat.ui.events.registration_and_ticket_forms,
         tab="events",
         kind=Registration,
         typed="note",
@@ -454,7 +464,7 @@ EDITORS = (
         opener=edit_scale,
     ),
     Edited(
-        form_source=secretariat.ui.meetings.editors,
+        form_source=secretariat.ui.meetings.meeting_agenda_document_forms,
         tab="meetings",
         kind=Meeting,
         typed="room",
@@ -462,7 +472,7 @@ EDITORS = (
         opener=edit_meeting,
     ),
     Edited(
-        form_source=secretariat.ui.meetings.editors,
+        form_source=secretariat.ui.meetings.meeting_agenda_document_forms,
         tab="meetings",
         kind=MeetingAgendaItem,
         typed="title",
@@ -470,7 +480,7 @@ EDITORS = (
         opener=edit_item,
     ),
     Edited(
-        form_source=secretariat.ui.meetings.editors,
+        form_source=secretariat.ui.meetings.meeting_agenda_document_forms,
         tab="meetings",
         kind=MeetingDocument,
         typed="title",
@@ -486,7 +496,7 @@ EDITORS = (
         opener=edit_resolution,
     ),
     Edited(
-        form_source=secretariat.ui.meetings.candidates_dialog,
+        form_source=secretariat.ui.meetings.election_setup_dialog,
         tab="meetings",
         kind=Election,
         typed="seats",
@@ -503,7 +513,7 @@ EDITORS = (
         opener=edit_decision,
     ),
     Edited(
-        form_source=secretariat.ui.projects.forms,
+        form_source=secretariat.ui.projects.workflow_step_forms,
         tab="projects",
         kind=Project,
         typed="title",
@@ -511,7 +521,7 @@ EDITORS = (
         opener=project_forms.edit_project,
     ),
     Edited(
-        form_source=secretariat.ui.objectives.forms,
+        form_source=secretariat.ui.objectives.objective_and_action_forms,
         tab="objectives",
         kind=Action,
         typed="name",
@@ -519,7 +529,7 @@ EDITORS = (
         opener=project_forms.edit_action,
     ),
     Edited(
-        form_source=secretariat.ui.committees.editors,
+        form_source=secretariat.ui.committees.committee_and_mandate_editors,
         tab="meetings",
         kind=Committee,
         typed="name",
@@ -527,7 +537,7 @@ EDITORS = (
         opener=edit_in_bodies("bodies"),
     ),
     Edited(
-        form_source=secretariat.ui.committees.editors,
+        form_source=secretariat.ui.committees.committee_and_mandate_editors,
         tab="meetings",
         kind=Mandate,
         typed="title",
@@ -551,7 +561,7 @@ EDITORS = (
         opener=edit_tender,
     ),
     Edited(
-        form_source=secretariat.ui.settings.association,
+        form_source=secretariat.ui.settings.association_identity,
         tab="home",
         kind=Association,
         typed="tagline",
@@ -559,7 +569,7 @@ EDITORS = (
         opener=edit_settings("association", Association),
     ),
     Edited(
-        form_source=secretariat.ui.settings.categories,
+        form_source=secretariat.ui.settings.member_categories_and_colleges,
         tab="home",
         kind=Category,
         typed="name",
@@ -567,7 +577,7 @@ EDITORS = (
         opener=edit_settings("categories", Category),
     ),
     Edited(
-        form_source=secretariat.ui.settings.categories,
+        form_source=secretariat.ui.settings.member_categories_and_colleges,
         tab="home",
         kind=College,
         typed="name",
@@ -583,7 +593,7 @@ EDITORS = (
         opener=edit_custom_field,
     ),
     Edited(
-        form_source=secretariat.ui.settings.signatories,
+        form_source=secretariat.ui.settings.logo_and_signatories,
         tab="home",
         kind=AssociationSignatory,
         typed="name",
@@ -712,38 +722,43 @@ def _open_ticket_types(window: MainWindow) -> None:
 # The module, the way, what is typed, and what a colleague records in the same form meanwhile; a number is a person.
 OVERTAKEN: tuple[tuple[ModuleType, WindowAction, dict[str, Any], dict[str, Any]], ...] = (
     (
-        secretariat.ui.events.registration_forms,
+        secretariat.ui.events.registration_and_ticket_forms,
         _open_ticket_types,
         {"name_0": "Dîner"},
         {"name_0": "Étudiant", "late": False},
     ),
     (
-        secretariat.ui.grants.forms,
+        secretariat.ui.grants.application_and_step_forms,
         lambda window: show_awarded_grant(window).edit_record(),
         {"funder": "État"},
         {"asked": "130000"},
     ),
     (
-        secretariat.ui.grants.forms,
+        secretariat.ui.grants.application_and_step_forms,
         rare_forms.make_grant_step_opener("decision"),
         {"due_on": "demain"},
         {"granted": "110000"},
     ),
     (
-        secretariat.ui.grants.forms,
+        secretariat.ui.grants.application_and_step_forms,
         rare_forms.make_grant_step_opener("convention"),
         {"reference": "C-1"},
         {"gap_percent": "33"},
     ),
-    (secretariat.ui.grants.forms, _an_advance, {"due_on": "demain"}, {"amount": "70000"}),
+    (secretariat.ui.grants.application_and_step_forms, _an_advance, {"due_on": "demain"}, {"amount": "70000"}),
     (secretariat.ui.grants.expense_form, _an_expense, {"label": "Paies"}, {"planned": "1234"}),
     (
-        secretariat.ui.grants.answer_forms,
+        secretariat.ui.grants.questionnaire_and_report_forms,
         lambda window: open_grant_answers_form(view := show_awarded_grant(window), view.dossier),
         {"places": "Niort"},
         {"reached": "Trente élus"},
     ),
-    (secretariat.ui.accounting.forms, rare_forms.open_account_numbers, {"512000": "512100"}, {"530000": "531000"}),
+    (
+        secretariat.ui.accounting.unlock_and_accounts_dialogs,
+        rare_forms.open_account_numbers,
+        {"512000": "512100"},
+        {"530000": "531000"},
+    ),
     (secretariat.ui.meetings.related_voters_dialog, the_limits, {"days": "33"}, {"sponsored": "9"}),
     (
         secretariat.ui.privacy.retention_periods,
@@ -751,9 +766,9 @@ OVERTAKEN: tuple[tuple[ModuleType, WindowAction, dict[str, Any], dict[str, Any]]
         {list(DEFAULT_RETENTION_YEARS)[1]: "7"},
         {list(DEFAULT_RETENTION_YEARS)[2]: "8"},
     ),
-    (secretariat.ui.projects.forms, rare_forms.open_rapporteurs, {"first_id": 0}, {"second_id": 1}),
+    (secretariat.ui.projects.workflow_step_forms, rare_forms.open_rapporteurs, {"first_id": 0}, {"second_id": 1}),
     (
-        secretariat.ui.projects.forms,
+        secretariat.ui.projects.workflow_step_forms,
         project_forms.FORMS[ProjectForms.open_follow_up_form],
         {"text": "Va bien"},
         {"aid": "1234", "aid_on": "hier"},
@@ -833,15 +848,19 @@ ELSEWHERE = {
     secretariat.ui.dues.due_menu: "a step, nothing typed",
     secretariat.ui.dues.payment_batch: "a line that was just typed: refused when the payment is no longer the same",
     secretariat.ui.dues.side_form: "an amount and why: refused when the due is no longer the same",
-    secretariat.ui.events.actions: "steps, nothing typed",
-    secretariat.ui.home.help: "the version of the program",
+    secretariat.ui.events.event_menu_actions: "steps, nothing typed",
+    secretariat.ui.home.help_and_about_dialogs: "the version of the program",
     secretariat.ui.mailing.outbox_actions: "one address, refused when the record is no longer the same",
     secretariat.ui.meetings.meeting_actions: "steps, nothing typed",
     secretariat.ui.meetings.minutes_fact_dialogs: "one note, refused when it is no longer the same",
-    secretariat.ui.settings.events: "test_recurrence.py: cards like the categories, but a kind may have no row yet",
-    secretariat.ui.members.note_actions: "one number, refused when the contact is no longer the same",
-    secretariat.ui.notes.edit_dialogs: "a note or a task, refused when it is no longer the same: test_notes.py",
-    secretariat.ui.members.contact_lifecycle_dialogs: (
+    secretariat.ui.settings.season_closures_event_kinds: (
+        "test_recurrence.py: cards like the categories, but a kind may have no row yet"
+    ),
+    secretariat.ui.members.note_and_attachment_actions: "one number, refused when the contact is no longer the same",
+    secretariat.ui.notes.task_and_note_dialogs: (
+        "a note or a task, refused when it is no longer the same: test_notes.py"
+    ),
+    secretariat.ui.members.contact_transfer_death_dialogs: (
         "read again while it is open: refused when the contact is no longer the same"
     ),
     secretariat.ui.privacy.request_form: "one line of the register, refused when it is no longer the same",
@@ -898,10 +917,10 @@ BLIND = {
     RecordSignatures,
     RecordExternalConvocation,
     (secretariat.ui.notes.note_composer, SaveTask),
-    (secretariat.ui.meetings.candidates_dialog, SaveCandidate),
-    (secretariat.ui.live_meeting.meeting_actions, TakeNote),
+    (secretariat.ui.meetings.election_setup_dialog, SaveCandidate),
+    (secretariat.ui.live_meeting.checkin_and_lifecycle_actions, TakeNote),
     (secretariat.ui.live_meeting.new_resolution_editor, SaveResolution),
-    (secretariat.ui.members.saved_list_dialog, SaveList),
+    (secretariat.ui.members.list_criteria_dialog, SaveList),
     (secretariat.ui.privacy.request_form, SaveDataRequest),
     # A step, judged by what stands then.
     AdmitMembers,
@@ -923,7 +942,7 @@ BLIND = {
     AcceptAgendaSuggestions,
     ImportOnlineVotes,
     UnlockAccounts,
-    (secretariat.ui.members.membership_dialogs, ChangeState),
+    (secretariat.ui.members.status_and_headcount_dialogs, ChangeState),
     (secretariat.ui.committees.view, EndMandate),
     (secretariat.ui.mailing.template_list, SetTemplate),
     # Says it under another name.
@@ -945,13 +964,13 @@ BLIND = {
     SetStatute,
     LinkScaleResolution,
     (secretariat.ui.newsletter.block_editor, SetBlock),
-    (secretariat.ui.meetings.minutes_actions, WriteResolution),
+    (secretariat.ui.meetings.minutes_fact_actions, WriteResolution),
     # One fact of a sitting, told whole: the last to tell it is believed.
     CorrectEarlierRound,
     CorrectMovement,
     CorrectPause,
     CorrectVote,
-    (secretariat.ui.meetings.minutes_count_corrections, RecordRound),
+    (secretariat.ui.meetings.minutes_vote_count_corrections, RecordRound),
     (secretariat.ui.live_meeting.election_view, RecordRound),
     # Records nothing.
     ParticipantFile,

@@ -24,9 +24,9 @@ from PySide6.QtWidgets import (
 
 import secretariat.ui
 import secretariat.ui.bank.split_editor
-import secretariat.ui.events.registration_forms
-import secretariat.ui.meetings.minutes_signing_dialogs
-import secretariat.ui.members.contact_lifecycle_dialogs
+import secretariat.ui.events.registration_and_ticket_forms
+import secretariat.ui.meetings.sign_approve_erratum_dialogs
+import secretariat.ui.members.contact_transfer_death_dialogs
 from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.ui.accounting.period_field import PeriodField
@@ -42,14 +42,14 @@ from secretariat.ui.mailing.account_dialog import MailAccountDialog
 from secretariat.ui.mailing.drafts_folder_form import DraftsFolderForm
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.print_actions import ExtractDialog
-from secretariat.ui.members.label_sheet_dialog import LabelSheetDialog
+from secretariat.ui.members.label_printing_dialog_base import LabelSheetDialog
 from secretariat.ui.members.membership_cards_dialog import MembershipCardsDialog
-from secretariat.ui.projects.forms import ProjectForms
-from secretariat.ui.settings.statutes import StatuteRuleCard
+from secretariat.ui.projects.workflow_step_forms import ProjectForms
+from secretariat.ui.settings.advanced_statute_rules import StatuteRuleCard
 from secretariat.ui.settings.workstation import WorkstationSection
+from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.value_fields import CountEdit, MoneyEdit
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.discovery import (
     find_calls,
     find_subclasses,

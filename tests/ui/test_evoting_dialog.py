@@ -28,8 +28,8 @@ from secretariat.meetings.voting.rules.evoting.voter_list_export import VotingTo
 from secretariat.meetings.voting.rules.majority import VoteTally
 from secretariat.overview.routes import MeetingStep
 from secretariat.ui.background_jobs import JobRunner
-from secretariat.ui.evoting.dialog import EvotingDialog
-from secretariat.ui.evoting.prompt_bars import MappingPromptBar
+from secretariat.ui.evoting.export_import_dialog import EvotingDialog
+from secretariat.ui.evoting.voter_and_mapping_prompts import MappingPromptBar
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.basic_controls import Pill

@@ -12,7 +12,7 @@ from secretariat.overview.routes import DuesRoute, LiveMeetingRoute
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.live_meeting.page import LiveMeetingPage
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.candidates_dialog import CandidatesDialog
+from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
 from secretariat.ui.settings.dialog import open_settings
 from tests.helpers.ui.forms import call_on_last_agenda_item, close_dialogs, find_open_form
 from tests.helpers.ui.simulated_user import SimulatedUser

@@ -10,8 +10,8 @@ from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QPushButton, QScrollAre
 from shiboken6 import isValid
 
 from secretariat.ui.main_window import MainWindow
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.record_editor import RecordEditor
-from secretariat.ui.widgets.value_fields import MoneyEdit
 from tests.helpers.ui.every_form import OPENERS
 from tests.helpers.ui.form_navigation import fronts, open_form, put_away
 from tests.helpers.ui.simulated_user import SimulatedUser

@@ -15,9 +15,9 @@ from PySide6.QtWidgets import QAbstractButton, QLabel, QLineEdit, QTableView, QW
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.association.documents import build_letterhead
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.money import XPF
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.dues.commands import (
     CorrectCalls,
     CreditInvoice,

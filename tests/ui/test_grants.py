@@ -13,8 +13,8 @@ from secretariat.grants.commands import SaveGrantAnswers
 from secretariat.grants.rules import GrantStatus
 from secretariat.grants.rules.dossier_requirements import GrantDocumentKind
 from secretariat.overview.routes import BankLinesRoute
+from secretariat.ui.grants.application_and_step_forms import build_new_name_check
 from secretariat.ui.grants.dossier_dialog import GrantDossierDialog
-from secretariat.ui.grants.forms import build_new_name_check
 from secretariat.ui.grants.view import GrantsView
 from secretariat.ui.main_window import MainWindow
 from tests.helpers.statutes_pdf import statutes_pdf

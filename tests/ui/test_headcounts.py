@@ -13,7 +13,7 @@ from typing import TypeVar
 import pytest
 
 from secretariat.application import Application
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.dues.commands import RecordHeadcounts, SaveScale
 from secretariat.dues.rules.headcount_corrections import HeadcountOutcome
 from secretariat.overview.routes import (
@@ -24,7 +24,7 @@ from secretariat.overview.routes import (
     SendDuesCorrectionsRoute,
 )
 from secretariat.ui.dues.headcounts_view import HeadcountsView
-from secretariat.ui.home.page import DashboardLoader
+from secretariat.ui.home.dashboard_page import DashboardLoader
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members.page_data import format_dues_hint, load_member_editor_data
 from tests.helpers.pdf.pdf_samples import flat

@@ -14,7 +14,7 @@ from pytestqt.qtbot import QtBot
 from secretariat import bootstrap
 from secretariat.association.commands import CreateAssociation
 from secretariat.association.rules import Territory
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.members.commands import NewMemberData, SaveCategory, SaveCollege
@@ -29,16 +29,16 @@ from secretariat.overview.routes import (
     UnreachableMembersRoute,
 )
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.home.help import PAGES, AboutDialog, HelpDialog, read_help_page
+from secretariat.ui.home.dashboard_page import HomePage
+from secretariat.ui.home.help_and_about_dialogs import PAGES, AboutDialog, HelpDialog, read_help_page
 from secretariat.ui.home.new_association_wizard import NewAssociationWizard, ask_new_association
-from secretariat.ui.home.page import HomePage
 from secretariat.ui.home.todo_card import TodoRow
-from secretariat.ui.home.unsafe_location import format_new_file_warning
+from secretariat.ui.home.unsafe_database_location_banner import format_new_file_warning
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.page_registry import PAGES_WITHOUT_TAB, TABS, get_page_spec_for_route
 from secretariat.ui.settings.backups import BackupsSection
 from secretariat.ui.settings.dialog import SettingsDialog
-from secretariat.ui.statutes.dialog import StatutesDialog
+from secretariat.ui.statutes.questionnaire_dialog import StatutesDialog
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.windows import settle, until
 

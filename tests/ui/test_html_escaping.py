@@ -26,15 +26,15 @@ from PySide6.QtWidgets import (
 from sqlalchemy import String, Text
 
 import secretariat.ui
-import secretariat.ui.mailing.composer_email_body
+import secretariat.ui.mailing.composer_email_body_viewer
 import secretariat.ui.menus
 from secretariat import bootstrap
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.db.model_base import Record
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.minutes_editor import MinutesTextEdit
+from secretariat.ui.meetings.minutes_text_edit import MinutesTextEdit
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
 from tests.helpers.discovery import (
     find_modules,
 )
@@ -194,6 +194,6 @@ def test_every_menu_shows_names_as_they_are() -> None:
 def test_no_screen_writes_markup_that_would_be_shown_as_it_is() -> None:
     """What is painted makes its own tooltips, where the pointer of a walk does not come."""
     markup = re.compile(r"</(qt|html|p|b|i|span|nobr)>|<br\b|html(\.| import )escape")
-    assert find_modules(markup, secretariat.ui) == {secretariat.ui.mailing.composer_email_body}, (
+    assert find_modules(markup, secretariat.ui) == {secretariat.ui.mailing.composer_email_body_viewer}, (
         "which reads its own marks of bold"
     )

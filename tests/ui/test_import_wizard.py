@@ -15,7 +15,7 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.store import Store
 from secretariat.dues.commands import CallDues, SaveScale
 from secretariat.dues.rules.scale_brackets import ScaleLineRow

@@ -14,8 +14,8 @@ from PySide6.QtWidgets import QApplication, QDialog
 from pytestqt.qtbot import QtBot
 
 from secretariat.__main__ import main
-from secretariat.core.settings import load_settings
 from secretariat.core.user_dirs import drafts_folder, instance_lock_file
+from secretariat.core.workstation_settings import load_settings
 from secretariat.ui import single_instance as instances
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members.page import MembersPage

@@ -22,7 +22,7 @@ from PySide6.QtCore import QEvent
 from PySide6.QtWidgets import QApplication, QLabel, QVBoxLayout, QWidget
 from secretariat.meetings.rows import AgendaRow
 from secretariat.meetings.rules import Ballot
-from secretariat.ui.meetings.agenda import AgendaList
+from secretariat.ui.meetings.agenda_list_card import AgendaList
 
 application = QApplication([])
 agenda, host = AgendaList(), QWidget()

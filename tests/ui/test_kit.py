@@ -18,15 +18,15 @@ from secretariat.core.errors import InfrastructureError, UserError
 from secretariat.core.progress import Progress
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job, JobRunner
+from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import Notice, UiChangeFeed, UiContext, make_context
-from secretariat.ui.dialogs.bug_report import BugDialog, BugReporter
-from secretariat.ui.dialogs.prompts import ConfirmationDialog
-from secretariat.ui.draw import BarPart
+from secretariat.ui.dialogs.confirmation_and_password import ConfirmationDialog
+from secretariat.ui.dialogs.uncaught_exception_dialog import BugDialog, BugReporter
 from secretariat.ui.qt_translations import install_translator
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.filter_chips import Chip, ChipBar, SegmentedControl
 from secretariat.ui.widgets.job_progress_bar import JobBar
-from secretariat.ui.widgets.message_bars import BulkBar, ListFooterStack, NoticeBar, StatusFooter
+from secretariat.ui.widgets.notice_status_bulk_bars import BulkBar, ListFooterStack, NoticeBar, StatusFooter
 from secretariat.ui.widgets.pdf_preview import PdfPreview
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, StepsRail, TimelineItem, TimelineWidget
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text

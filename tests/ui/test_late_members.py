@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from secretariat.application import Application
-from secretariat.core.formatting import format_money
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import EUR
 from secretariat.dues.commands import AgreeInstalments, CancelPayment, RecordPayment, SetDueFollowUp
 from secretariat.dues.rules import PaymentMethod

@@ -10,7 +10,7 @@ import pytest
 from secretariat.association.rules.signed_qr_codes import CodeReader, build_card_code, build_proxy_code
 from secretariat.core.text_normalization import normalize
 from secretariat.meetings.live_meeting.rules import Elector
-from secretariat.ui.live_meeting.voter_search import MAX_NUMBERED_RESULTS, VoterSearchIndex
+from secretariat.ui.live_meeting.voter_search_index import MAX_NUMBERED_RESULTS, VoterSearchIndex
 
 _FIRST = (
     "Alix", "Amélie", "Anne", "Basile", "Bérénice", "Camille", "Chloé", "Clémence", "Damien", "Denis", "Édith",

@@ -7,7 +7,7 @@ from PySide6.QtCore import Qt
 from secretariat.meetings.live_meeting.rules import MovementKind
 from secretariat.meetings.rules import MeetingState
 from secretariat.meetings.voting.rules.enums import ResolutionState, VoteProcedure
-from secretariat.ui.meetings.minutes_editor import MinutesTextEdit
+from secretariat.ui.meetings.minutes_text_edit import MinutesTextEdit
 from tests.helpers.ui.live_assembly import evening
 from tests.helpers.ui.live_meeting_keyboard import CONTROL, ENTER, Typist
 from tests.helpers.ui.live_meeting_keyboard import typist as typist

@@ -11,14 +11,14 @@ from PySide6.QtWidgets import QWidget
 from secretariat.association.commands import SetStatute
 from secretariat.association.rules import MeetingKind, TieBreak
 from secretariat.committees.rules import CommitteeKind
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.rules import Ballot
 from secretariat.meetings.voting.commands import RecordRound
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.meetings.voting.service.election_rounds import LotRequiredError
-from secretariat.ui.meetings.candidates_dialog import CandidatesDialog
-from secretariat.ui.meetings.minutes_fact_form import FactDialog
+from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
+from secretariat.ui.meetings.minutes_generic_fact_dialog import FactDialog
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.live_meeting import Held, check_in_people, held, notice_texts  # noqa: F401  (fixtures)
 from tests.helpers.ui.live_meeting_election import answer, plain

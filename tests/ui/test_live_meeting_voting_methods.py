@@ -25,7 +25,7 @@ from secretariat.meetings.voting.rules.enums import (
 from secretariat.meetings.voting.rules.majority import VoteTally
 from secretariat.ui.live_meeting.data_loader import load_live_meeting_data
 from secretariat.ui.live_meeting.projector_window import ProjectorWindow
-from secretariat.ui.meetings.candidates_dialog import CandidatesDialog
+from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.live_assembly import assembly, check_in_members, enable_colleges  # noqa: F401  (a fixture)
 from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)

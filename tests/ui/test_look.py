@@ -14,11 +14,11 @@ import secretariat.ui.widgets.autocomplete
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.autocomplete import make_completer
-from secretariat.ui.widgets.form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from tests.helpers.discovery import (
     find_modules,
 )
-from tests.helpers.ui import screens_steps as test_screens
+from tests.helpers.ui import screens_steps
 from tests.helpers.ui.layout_checks import assert_no_cut_text
 from tests.helpers.ui.windows import settle
 
@@ -50,7 +50,7 @@ def strays(window: MainWindow) -> Iterator[Strays]:
 
 def test_no_page_flashes_windows_while_it_is_built(strays: Strays, opened: MainWindow) -> None:
     """WINDOW-14: ten tiny ones stood at the top left when the meetings first opened."""
-    for part in (test_screens.tabs, test_screens.meeting, test_screens.editors, test_screens.settings):
+    for part in (screens_steps.tabs, screens_steps.meeting, screens_steps.editors, screens_steps.settings):
         for _shown in part(opened):
             settle(opened)
     assert strays.seen == []

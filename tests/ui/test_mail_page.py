@@ -25,7 +25,7 @@ from secretariat.members.rules import Channel
 from secretariat.overview.routes import FailedDeliveriesRoute, LettersToPostRoute, MailingRoute, MemberRoute
 from secretariat.pdf.writer import PdfWriter
 from secretariat.ui.list_export import build_exportable_list, write_list_spreadsheet
-from secretariat.ui.mailing import text as mailing_text
+from secretariat.ui.mailing import delivery_status_text as mailing_text
 from secretariat.ui.mailing.failed_deliveries import FailedDeliveryRow
 from secretariat.ui.mailing.mark_sent_dialog import MarkSentDialog
 from secretariat.ui.mailing.message_list_dialog import MessageListDialog, open_mailing_recipients

@@ -21,9 +21,9 @@ from secretariat.members.commands import AddMember, ChangeState
 from secretariat.members.rules import State
 from secretariat.overview.routes import MailingRoute, Route, SendConvocationRoute
 from secretariat.ui.context import UiContext
+from secretariat.ui.meetings.labels_and_status_pills import build_list_pill, build_meeting_steps
 from secretariat.ui.meetings.meeting_list import MeetingDelegate
 from secretariat.ui.meetings.page import MeetingsPage
-from secretariat.ui.meetings.status_text import build_list_pill, build_meeting_steps
 from tests.helpers.services.meetings_sample import (
     COMPANIES,
     MeetingSample,

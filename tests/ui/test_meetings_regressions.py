@@ -17,13 +17,13 @@ from secretariat.committees.rules import CommitteeKind
 from secretariat.core.clock import FixedClock
 from secretariat.meetings.commands import SaveDocument
 from secretariat.meetings.rules import Ballot, MeetingState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.members.models import Category
 from secretariat.overview.routes import MeetingStep
 from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from tests.helpers.services.meetings_sample import HONORARY, MeetingSample, add_company, convoke, mark_convocations_sent
 from tests.helpers.ui.meetings import Settle, app, clock, context, notice_texts, page, sample, settle  # noqa: F401
 

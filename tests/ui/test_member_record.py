@@ -12,7 +12,7 @@ from PySide6.QtCore import QMimeData, QPoint, QPointF, Qt, QUrl
 from PySide6.QtGui import QDragEnterEvent, QDropEvent
 from PySide6.QtWidgets import QApplication
 
-from secretariat.core.formatting import format_phone
+from secretariat.core.locale_formatting import format_phone
 from secretariat.members.commands import AddMember, EditMember
 from secretariat.notes.commands import AddNote, SaveTask
 from secretariat.overview.routes import HomeRoute, LogCallRoute, MemberJournalRoute, MembersRoute, NewTaskRoute

@@ -11,7 +11,7 @@ from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QApplication, QPushButton
 
 from secretariat.application import Application
-from secretariat.core.dataclass_fields import UNCHANGED
+from secretariat.core.field_copying_and_validation import UNCHANGED
 from secretariat.core.i18n import _
 from secretariat.members.commands import EditMember
 from secretariat.members.rules import ContactRoleKind, PartyKind, State
@@ -19,12 +19,12 @@ from secretariat.members.rules.member_fields import MEMBERSHIP_FACTS, PARTY_FACT
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.members.contact_dialog import open_contact_dialog
 from secretariat.ui.members.edit_conflict_dialog import MemberConflictDialog
-from secretariat.ui.members.membership_dialogs import (
+from secretariat.ui.members.page import MembersPage
+from secretariat.ui.members.status_and_headcount_dialogs import (
     open_headcount_dialog,
     open_readmission_dialog,
     open_state_change_dialog,
 )
-from secretariat.ui.members.page import MembersPage
 from tests.helpers.ui.members_sample import app, field_state, page, settle, type_in  # noqa: F401
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.workstations import other_workstation

@@ -14,8 +14,8 @@ from secretariat.ui.members.address_labels_dialog import LabelsDialog
 from secretariat.ui.members.bulk_edit_dialog import BulkEditDialog
 from secretariat.ui.members.contact_dialog import open_contact_dialog
 from secretariat.ui.members.membership_cards_dialog import MembershipCardsDialog
-from secretariat.ui.members.membership_dialogs import open_state_change_dialog
 from secretariat.ui.members.page import MembersPage
+from secretariat.ui.members.status_and_headcount_dialogs import open_state_change_dialog
 from secretariat.ui.theme import Theme
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.members_sample import app, page, settle  # noqa: F401

@@ -21,8 +21,8 @@ from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation
 from secretariat.association.rules import MeetingKind, Territory
 from secretariat.core.i18n import _
-from secretariat.core.settings import Settings
 from secretariat.core.text_normalization import normalize
+from secretariat.core.workstation_settings import Settings
 from secretariat.meetings.commands import SaveMeeting
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.rules import MeetingState

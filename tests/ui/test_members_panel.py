@@ -10,13 +10,13 @@ from typing import Any
 
 from PySide6.QtWidgets import QApplication, QPushButton
 
-from secretariat.core.formatting import format_money, format_short_date
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.members.commands import EditMember
 from secretariat.members.rules import PartyKind, State
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.members.membership_dialogs import open_state_change_dialog
 from secretariat.ui.members.page import MembersPage
+from secretariat.ui.members.status_and_headcount_dialogs import open_state_change_dialog
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from tests.helpers.ui.members_sample import app, page, settle  # noqa: F401
 from tests.helpers.ui.simulated_user import SimulatedUser

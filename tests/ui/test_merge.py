@@ -9,13 +9,13 @@ from typing import Any
 import pytest
 from PySide6.QtWidgets import QApplication, QDialog, QPushButton
 
-from secretariat.core.formatting import format_money
+from secretariat.core.locale_formatting import format_money
 from secretariat.members.commands import AddMember
 from secretariat.members.rules import PartyKind
 from secretariat.overview.routes import DuplicatesRoute, UnmergeRoute
 from secretariat.overview.rows import MemberRow
 from secretariat.ui.members.contact_dialog import open_contact_dialog
-from secretariat.ui.members.contact_lifecycle_dialogs import open_employer_change_dialog
+from secretariat.ui.members.contact_transfer_death_dialogs import open_employer_change_dialog
 from secretariat.ui.members.merge_dialog import MergeDialog, open_merge_dialog
 from secretariat.ui.members.page import MembersPage
 from tests.helpers.ui.layout_checks import assert_no_cut_text, assert_within_reach

@@ -16,15 +16,15 @@ from secretariat.core.errors import InfrastructureError
 from secretariat.core.i18n import N_
 from secretariat.db.store import Store
 from secretariat.meetings.commands import SaveAgendaItem
-from secretariat.meetings.minutes.rules.fact_references import strip_fact_references
+from secretariat.meetings.minutes.rules.fact_placeholders import strip_fact_references
 from secretariat.meetings.minutes.rules.three_way_merge import split_paragraphs
 from secretariat.meetings.rules import MeetingState, MinutesState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject, get_standard_resolution_text
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, get_standard_resolution_text
 from secretariat.meetings.voting.models import Resolution
 from secretariat.ui.context import UiContext
-from secretariat.ui.meetings.minutes_fact_form import FactDialog
-from secretariat.ui.meetings.minutes_suggestions import MinutesSuggestionList
-from secretariat.ui.meetings.minutes_view import MinutesView
+from secretariat.ui.meetings.minutes_autocomplete_popups import MinutesSuggestionList
+from secretariat.ui.meetings.minutes_editor_screen import MinutesView
+from secretariat.ui.meetings.minutes_generic_fact_dialog import FactDialog
 from secretariat.ui.meetings.page import MeetingsPage
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.decisions import board

@@ -21,10 +21,10 @@ from secretariat.overview.routes import Route, SendMinutesRoute, StatutesRoute
 from secretariat.ui.context import UiContext
 from secretariat.ui.meetings import prefecture_pack_dialog
 from secretariat.ui.meetings.minutes_header import MinutesHeader
-from secretariat.ui.meetings.minutes_signing_dialogs import ApproveDialog, ErratumDialog, SignDialog
 from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.meetings.prefecture_pack_dialog import PrefecturePackDialog
 from secretariat.ui.meetings.print_actions import ExtractDialog
+from secretariat.ui.meetings.sign_approve_erratum_dialogs import ApproveDialog, ErratumDialog, SignDialog
 from secretariat.ui.meetings.signed_minutes_panel import SignedMinutesPanel
 from secretariat.ui.printing import PrintPreview
 from tests.helpers.services.after_the_assembly import held

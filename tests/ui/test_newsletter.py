@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QApplication
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.newsletter.commands import AddBlock, SetBlock
 from secretariat.newsletter.rows import TenderRow
 from secretariat.newsletter.rules import BlockKind, IssueState

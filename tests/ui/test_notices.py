@@ -21,10 +21,10 @@ from secretariat.meetings.rules import Ballot
 from secretariat.members.commands import SaveCollege
 from secretariat.ui.evoting.dialog_launcher import open_evoting_dialog
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.notice_overlay import MARGIN, find_free_rect
+from secretariat.ui.notice_and_progress_overlay import MARGIN, find_free_rect
 from secretariat.ui.settings.dialog import open_settings
 from secretariat.ui.widgets.basic_controls import KeyCap
-from tests.helpers.ui import screens_steps as test_screens
+from tests.helpers.ui import screens_steps
 from tests.helpers.ui.screens import show
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle
@@ -46,7 +46,7 @@ def covered(window: MainWindow) -> list[str]:
     return overlaps
 
 
-@pytest.mark.parametrize("part", [test_screens.tabs, test_screens.meeting, test_screens.editors])
+@pytest.mark.parametrize("part", [screens_steps.tabs, screens_steps.meeting, screens_steps.editors])
 @pytest.mark.parametrize("size", [(1366, 688), (1280, 640)], ids=str)
 def test_a_notice_covers_no_button_of_any_page(
     opened: MainWindow, hands: SimulatedUser, part: object, size: object

@@ -20,7 +20,7 @@ from secretariat.application import Application
 from secretariat.application.initial_setup import InitialSetup
 from secretariat.association.commands import CreateAssociation, SetTemplate
 from secretariat.core.errors import InfrastructureError
-from secretariat.core.settings import Settings, load_settings
+from secretariat.core.workstation_settings import Settings, load_settings
 from secretariat.db.backup_restore import restore_backup
 from secretariat.db.errors import WrongPasswordError
 from secretariat.members.commands import SaveCollege
@@ -28,10 +28,10 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.home.missing_file_recovery import report_missing_file
 from secretariat.ui.home.new_association_wizard import NewAssociationWizard
-from secretariat.ui.home.unsafe_location import UnsafeLocationBanner
+from secretariat.ui.home.unsafe_database_location_banner import UnsafeLocationBanner
 from secretariat.ui.home.welcome import WelcomePage
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.settings.association import IdentitySection
+from secretariat.ui.settings.association_identity import IdentitySection
 from secretariat.ui.settings.dialog import open_settings
 from tests.helpers.discovery import (
     attribute_name,
@@ -276,7 +276,7 @@ def test_a_server_that_wants_another_password_has_it_typed_here(
         return "secret"
 
     monkeypatch.setattr(window.opening, "open_with", open_with)
-    monkeypatch.setattr("secretariat.ui.dialogs.prompts.ask_password", answer)
+    monkeypatch.setattr("secretariat.ui.dialogs.confirmation_and_password.ask_password", answer)
     monkeypatch.setattr("secretariat.ui.association_opener.save_password", lambda *given: kept.append(given))
     window.open_target(address)
     settle(window)
@@ -415,7 +415,7 @@ def test_a_file_that_is_gone_comes_back_from_its_last_backup_which_is_never_work
     opened: MainWindow, home: Path, qtbot: QtBot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """She opened the backup itself, recorded a payment, and closing thinned out the file that she worked in."""
-    monkeypatch.setattr("secretariat.ui.home.unsafe_location.get_default_database_folder", lambda: home)
+    monkeypatch.setattr("secretariat.ui.home.unsafe_database_location_banner.get_default_database_folder", lambda: home)
     file, backup, notices = home / "demo.secretariat", opened.context.opened.backup_manager.create_backup(), []
     before = backup.path.read_bytes()
     opened.close_association()

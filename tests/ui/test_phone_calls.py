@@ -21,9 +21,9 @@ from secretariat.overview.routes import (
 )
 from secretariat.search.rules import SearchGroup
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.members import display_text
-from secretariat.ui.members.list_footer import format_print_summary
-from secretariat.ui.widgets.form_fields import FieldRow
+from secretariat.ui.members import formatters_and_sort_keys
+from secretariat.ui.members.footer_and_empty_state import format_print_summary
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.search_everywhere import ask, titles
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -56,7 +56,7 @@ def test_a_prospect_is_typed_on_the_first_screen_and_called_so(opened: MainWindo
     assert [contact.last_name for contact in page.app.members.member(row.id).contacts] == ["Roy"]
     assert "Prospect Lumen ajouté" in [label.text() for label in opened.overlay.notice.findChildren(QLabel)]
     assert " candidats et 1 prospect" in " ".join(format_print_summary(page.view.shown_rows())[0].split())
-    assert display_text.format_dues_cell(row, "EUR") == "pas de demande"
+    assert formatters_and_sort_keys.format_dues_cell(row, "EUR") == "pas de demande"
     assert page.view.visualRect(page.view.currentIndex()).bottom() < page.view.height() * 2 / 3, "not under the message"
     page.go_to(ApplicantsRoute())
     settle(opened)

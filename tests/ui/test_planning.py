@@ -25,7 +25,7 @@ from secretariat.meetings.rules import Ballot, MeetingState
 from secretariat.overview.dashboard import DashboardContext, MemberFigures, Urgency
 from secretariat.overview.dashboard.todo_list import build_todo_list
 from secretariat.overview.routes import DecisionsRoute
-from secretariat.ui.meetings.candidates_dialog import CandidatesDialog
+from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
 from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.meetings.second_meeting_dialog import SecondCallDialog
 from tests.helpers.services.meetings_sample import MeetingSample

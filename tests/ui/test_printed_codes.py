@@ -21,7 +21,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.events.commands import CreateEvent, RegisterParticipant
 from secretariat.events.rules import RegistrationState
 from secretariat.meetings.commands import SaveMeeting
-from secretariat.meetings.live_meeting.service.check_in import NotOnRollError
+from secretariat.meetings.live_meeting.service.attendance_and_roll_corrections import NotOnRollError
 from secretariat.meetings.rules import AttendanceStatus
 from secretariat.members.commands import AddContact, NewContact
 from secretariat.ui.background_jobs import JobRunner

@@ -16,7 +16,7 @@ from secretariat.association.commands import CreateAssociation
 from secretariat.committees.commands import SaveCommittee
 from secretariat.committees.rules import CommitteeKind
 from secretariat.core.clock import FixedClock
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.db.store import Store
 from secretariat.events.commands import RegisterParticipant
 from secretariat.events.rows import EventRow
@@ -25,8 +25,8 @@ from secretariat.overview.routes import CommitteeRoute, EventRoute, EventSetting
 from secretariat.recurrence.text import summarize_date_issue
 from secretariat.ui.app import make_window
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.recurrence.dialog import RepeatDialog
-from secretariat.ui.recurrence.text import build_group_headings
+from secretariat.ui.recurrence.repeat_dialog_labels import build_group_headings
+from secretariat.ui.recurrence.repeat_event_dialog import RepeatDialog
 from tests.helpers.season_sample import NOW, add_events, breakfasts, build_event, fill_season
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach
 from tests.helpers.ui.simulated_user import SimulatedUser

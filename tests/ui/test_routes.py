@@ -84,7 +84,7 @@ def test_every_place_is_answered_by_its_page() -> None:
     """A place that no page names in its « match » would show its page, and nothing else."""
     import inspect
 
-    from secretariat.ui import window_dialogs
+    from secretariat.ui import dialog_and_theme_actions
     from secretariat.ui.dues.page import DuesPage
     from secretariat.ui.events.page import EventsPage
     from secretariat.ui.mailing.page import MailPage
@@ -97,7 +97,7 @@ def test_every_place_is_answered_by_its_page() -> None:
         routes.EventsRoute: EventsPage,
         routes.MeetingsRoute: MeetingsPage,
         routes.MailRoute: MailPage,
-        WindowRoute: window_dialogs,
+        WindowRoute: dialog_and_theme_actions,
     }
     for base_route, page in answers.items():
         source = inspect.getsource(page)

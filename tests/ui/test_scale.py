@@ -16,8 +16,8 @@ from secretariat.dues.commands import RecordHeadcounts, SaveScale
 from secretariat.dues.models import Campaign
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.overview.routes import DuesRoute, HeadcountsRoute, ScalesRoute
-from secretariat.ui.dues.call_dues_dialog import CallYearDialog
 from secretariat.ui.dues.page import DuesPage
+from secretariat.ui.dues.request_dues_dialog import CallYearDialog
 from secretariat.ui.dues.scale_editor import ScaleView
 from secretariat.ui.dues.scale_forecast import ScaleComparisonDialog
 from secretariat.ui.main_window import MainWindow

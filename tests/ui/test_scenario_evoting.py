@@ -11,7 +11,7 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.association.commands import CreateAssociation
 from secretariat.overview.routes import MeetingStep
-from secretariat.ui.meetings.minutes_fact_form import FactDialog
+from secretariat.ui.meetings.minutes_generic_fact_dialog import FactDialog
 from tests.helpers.ui.assembly_driver import AssemblyDriver, find_missing_facts, open_assembly_driver
 from tests.helpers.ui.evoting_steps import drop, find_evoting_dialog
 from tests.helpers.ui.minutes_editor_steps import scroll_to_text

@@ -18,7 +18,7 @@ from secretariat.application import Application
 from secretariat.association.commands import SetStatute
 from secretariat.association.rules import MeetingKind
 from secretariat.committees.commands import EndMandate
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.dues.commands import RecordPayment
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.commands import CreateEvent

@@ -27,15 +27,15 @@ from secretariat.overview.rows import MembershipCounts
 from secretariat.ui.home.delete_demo import delete_demonstration
 from secretariat.ui.home.welcome import WelcomePage
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.settings.association import IdentitySection
+from secretariat.ui.settings.advanced_statute_rules import StatuteRuleCard, StatutesSection
+from secretariat.ui.settings.association_identity import IdentitySection
 from secretariat.ui.settings.backups import BackupsSection
-from secretariat.ui.settings.categories import CategoriesSection, MemberCategoryCard
 from secretariat.ui.settings.dialog import SECTIONS, SettingsDialog, open_settings
-from secretariat.ui.settings.history import HistorySection
-from secretariat.ui.settings.record_cards import RecordEditCard
-from secretariat.ui.settings.signatories import SignatoriesSection
+from secretariat.ui.settings.editable_card_base import RecordEditCard
+from secretariat.ui.settings.logo_and_signatories import SignatoriesSection
+from secretariat.ui.settings.member_categories_and_colleges import CategoriesSection, MemberCategoryCard
 from secretariat.ui.settings.statute_explanations import explain_statute_rule, has_explanation
-from secretariat.ui.settings.statutes import StatuteRuleCard, StatutesSection
+from secretariat.ui.settings.undo_history import HistorySection
 from secretariat.ui.settings.workstation import WorkstationSection
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.windows import settle, until

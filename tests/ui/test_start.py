@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QApplication
 from pytestqt.qtbot import QtBot
 
 from secretariat import bootstrap
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.ui import app as start
 from secretariat.ui.home.welcome import WelcomePage
 from secretariat.ui.loading_page import LoadingPage

@@ -14,14 +14,14 @@ from PySide6.QtWidgets import QDialog, QLabel, QWidget
 from secretariat import bootstrap
 from secretariat.association.commands import CreateAssociation
 from secretariat.association.rules import ASSEMBLIES, MeetingKind, resolve_statutes
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.meetings.rules import MeetingState
 from secretariat.overview.routes import StatutesRoute
 from secretariat.ui import theme
-from secretariat.ui.home.page import DashboardLoader
+from secretariat.ui.home.dashboard_page import DashboardLoader
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.printing import PrintPreview
-from secretariat.ui.statutes.dialog import StatutesDialog
+from secretariat.ui.statutes.questionnaire_dialog import StatutesDialog
 from tests.helpers.real_statutes import SINCE, TEXTS, parse_answers
 from tests.helpers.statutes_pdf import statutes_pdf
 from tests.helpers.ui.simulated_user import SimulatedUser

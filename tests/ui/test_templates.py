@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from PySide6.QtWidgets import QPushButton
 
-from secretariat.application.letter_templates import TEMPLATES
+from secretariat.application.letter_template_validation import TEMPLATES
 from secretariat.application.template_samples import build_template_sample
 from secretariat.association.commands import SetTemplate
 from secretariat.overview.routes import MailRoute

@@ -24,7 +24,7 @@ from secretariat.association.models import Association
 from secretariat.core.clock import FixedClock
 from secretariat.db.store import Store
 from secretariat.members.models import Category, Party
-from secretariat.ui.dues.call_dues_dialog import CallDuesDialog
+from secretariat.ui.dues.request_dues_dialog import CallDuesDialog
 from secretariat.ui.main_window import MainWindow
 from tests.helpers.services.dues_sample import COMPANIES, HONORARY, SCHOOLS, add_member
 from tests.helpers.ui.simulated_user import SimulatedUser

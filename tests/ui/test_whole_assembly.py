@@ -21,7 +21,7 @@ from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.association.rules import MeetingKind
 from secretariat.core.clock import FixedClock
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.db.store import Store
 from secretariat.meetings.commands import SaveMeeting
 from secretariat.meetings.live_meeting.rules import MovementKind
@@ -35,7 +35,7 @@ from secretariat.ui.live_meeting.page import LiveMeetingPage
 from secretariat.ui.mailing import composer_sending
 from secretariat.ui.mailing.composer import MailComposerPage
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.candidates_dialog import CandidatesDialog
+from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
 from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.printing import PrintPreview
 from tests.helpers.minute_book import sealed_pdf

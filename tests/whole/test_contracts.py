@@ -15,7 +15,7 @@ import secretariat.__main__
 import secretariat.application
 import secretariat.pdf
 import secretariat.ui
-import secretariat.ui.draw
+import secretariat.ui.badge_and_gauge_painting
 import secretariat.ui.icons
 import secretariat.ui.theme
 from secretariat.ui.context import UiChangeFeed, UiContext
@@ -115,4 +115,8 @@ def test_no_file_reaches_back_into_another() -> None:
     }:
         left -= ends
     # The look of the program knows its pictograms, which are drawn in its colours.
-    assert left == {secretariat.ui.draw.__name__, secretariat.ui.icons.__name__, secretariat.ui.theme.__name__}
+    assert left == {
+        secretariat.ui.badge_and_gauge_painting.__name__,
+        secretariat.ui.icons.__name__,
+        secretariat.ui.theme.__name__,
+    }

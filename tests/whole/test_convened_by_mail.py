@@ -15,7 +15,7 @@ from secretariat.application.mail_sender import MailSender
 from secretariat.bootstrap import open_association
 from secretariat.core import credentials
 from secretariat.core.clock import FixedClock, SystemClock
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.formats.eml_writer import to_ascii_address
 from secretariat.mailing.documents import Correspondence
 from secretariat.mailing.rows import Addressee

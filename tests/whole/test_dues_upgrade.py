@@ -17,7 +17,7 @@ from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
 from secretariat.dues.models import Due
-from secretariat.dues.queries.ledger import Ledger, is_due_active
+from secretariat.dues.queries.balance_sql import Ledger, is_due_active
 from tests.helpers.revisions import create_at_revision
 
 BEFORE = "0016"

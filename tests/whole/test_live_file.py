@@ -14,23 +14,23 @@ import pytest
 
 import secretariat.accounting.documents
 import secretariat.accounting.service
+import secretariat.application.mail_resend_guard
 import secretariat.application.mobile_checkin.web_page
-import secretariat.application.sent_mail_log
 import secretariat.association.text
 import secretariat.charters.exporting
 import secretariat.core.catalogues
-import secretariat.core.geography
 import secretariat.core.i18n
+import secretariat.core.lock_preserving_file_reads
 import secretariat.core.logging_setup
-import secretariat.core.safe_file_access
+import secretariat.core.postcode_lookup
 import secretariat.core.sandbox
-import secretariat.core.settings
 import secretariat.core.tempfiles
 import secretariat.core.unsafe_locations
+import secretariat.core.workstation_settings
 import secretariat.db.backup
 import secretariat.db.backup_restore
 import secretariat.db.checksum
-import secretariat.db.engine
+import secretariat.db.engines_and_file_checks
 import secretariat.db.verified_copy
 import secretariat.dues.service.letters
 import secretariat.formats.eml_writer
@@ -39,40 +39,40 @@ import secretariat.formats.table_writer
 import secretariat.formats.vcards
 import secretariat.formats.workbook_writer
 import secretariat.grants.service.dossiers
-import secretariat.meetings.minute_book.queries.local_fingerprints
-import secretariat.meetings.minute_book.service.minutes_outputs
+import secretariat.meetings.minute_book.queries.workstation_fingerprint_log
+import secretariat.meetings.minute_book.service.printing_and_prefecture_filing
 import secretariat.meetings.voting.exporting
-import secretariat.pdf.concatenation
-import secretariat.pdf.metadata
-import secretariat.pdf.output_file
+import secretariat.pdf.atomic_output
+import secretariat.pdf.concatenation_and_reading
+import secretariat.pdf.xmp_and_embedded_files
 import secretariat.privacy.service.access_requests
 import secretariat.search.rules.query_parser
 import secretariat.selftest
 import secretariat.ui.charters.menu_actions
+import secretariat.ui.design_tokens_and_stylesheet
 import secretariat.ui.dialogs.file_chooser
-import secretariat.ui.evoting.dialog
+import secretariat.ui.evoting.export_import_dialog
 import secretariat.ui.form_drafts
 import secretariat.ui.grants.attachments
-import secretariat.ui.home.help
-import secretariat.ui.home.unsafe_location
+import secretariat.ui.home.help_and_about_dialogs
+import secretariat.ui.home.unsafe_database_location_banner
 import secretariat.ui.icons
 import secretariat.ui.mailing.composer_sending
 import secretariat.ui.mailing.sent_message_dialog
 import secretariat.ui.meetings.meeting_actions
-import secretariat.ui.members.note_actions
+import secretariat.ui.members.note_and_attachment_actions
 import secretariat.ui.printing
 import secretariat.ui.search.open_document
-import secretariat.ui.stylesheet
 import secretariat.ui.theme
 from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation
 from secretariat.association.models import Association
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import InfrastructureError, SecretariatError, UserError
-from secretariat.core.safe_file_access import check_not_database, is_database, read_user_file
+from secretariat.core.lock_preserving_file_reads import check_not_database, is_database, read_user_file
 from secretariat.db.backup import export_database_copy
 from secretariat.db.backup_restore import restore_backup
-from secretariat.db.engine import check_database_file, passes_integrity_check
+from secretariat.db.engines_and_file_checks import check_database_file, passes_integrity_check
 from secretariat.db.store import Store
 from secretariat.db.verified_copy import copy_database
 from secretariat.demo.build import remove_old_demo
@@ -86,30 +86,30 @@ from tests.helpers.external_reader import count_entries_externally, holds_file_l
 
 # Who opens files by itself, and why none of them can be an association: all others use ``read_chosen``.
 OPENERS = {
-    secretariat.application.sent_mail_log: "the numbers of what left this seat, in its own folder",
+    secretariat.application.mail_resend_guard: "the numbers of what left this seat, in its own folder",
     secretariat.association.text: "the texts of the program",
     secretariat.core.sandbox: "the lines between two processes",
     secretariat.core.catalogues: "the catalogues of the program",
-    secretariat.core.safe_file_access: "what it has found to be no database",
-    secretariat.core.geography: "the communes of the program",
+    secretariat.core.lock_preserving_file_reads: "what it has found to be no database",
+    secretariat.core.postcode_lookup: "the communes of the program",
     secretariat.core.i18n: "the catalogues of the program",
     secretariat.core.tempfiles: "the notes of the seat",
     secretariat.core.logging_setup: "the logs of the seat",
     secretariat.core.unsafe_locations: "the list of file systems",
-    secretariat.core.settings: "the settings of the seat",
+    secretariat.core.workstation_settings: "the settings of the seat",
     secretariat.accounting.documents: "workbooks that were just written",
     secretariat.accounting.service: "a new file, made by replacing",
-    secretariat.pdf.concatenation: "letters that were just printed",
-    secretariat.pdf.metadata: "the colours of the program",
-    secretariat.pdf.output_file: "a new file, made by replacing",
+    secretariat.pdf.concatenation_and_reading: "letters that were just printed",
+    secretariat.pdf.xmp_and_embedded_files: "the colours of the program",
+    secretariat.pdf.atomic_output: "a new file, made by replacing",
     secretariat.dues.service.letters: "a paper that was sent, written anew",
     secretariat.formats.icalendar_writer: "a new file, made by replacing",
     secretariat.formats.eml_writer: "a new file, made by replacing",
     secretariat.formats.workbook_writer: "a new file, made by replacing",
     secretariat.formats.vcards: "a new file, made by replacing",
     secretariat.formats.table_writer: "a new file, made by replacing",
-    secretariat.meetings.minute_book.queries.local_fingerprints: "what the seat remembers of fingerprints",
-    secretariat.meetings.minute_book.service.minutes_outputs: "new files, made by replacing",
+    secretariat.meetings.minute_book.queries.workstation_fingerprint_log: "what the seat remembers of fingerprints",
+    secretariat.meetings.minute_book.service.printing_and_prefecture_filing: "new files, made by replacing",
     secretariat.charters.exporting: "a new file, made by replacing",
     secretariat.privacy.service.access_requests: "a new file, made by replacing",
     secretariat.search.rules.query_parser: "the synonyms of the program",
@@ -117,24 +117,24 @@ OPENERS = {
     secretariat.db.backup: "the notes beside backups",
     secretariat.db.verified_copy: "a file that does not exist yet",
     secretariat.application.mobile_checkin.web_page: "the page of the door, and the colours of the program",
-    secretariat.db.engine: "a file that does not exist yet",
+    secretariat.db.engines_and_file_checks: "a file that does not exist yet",
     secretariat.db.backup_restore: "a file that nobody has open",
     secretariat.db.checksum: "a new copy; the file itself only in another process",
     secretariat.grants.service.dossiers: "a new file, made by replacing",
     secretariat.meetings.voting.exporting: "a new file of voters, put in its place when it is whole",
     secretariat.ui.form_drafts: "the drafts of the seat",
-    secretariat.ui.home.help: "the help of the program, and the licences",
-    secretariat.ui.home.unsafe_location: "the drafts of the seat",
+    secretariat.ui.home.help_and_about_dialogs: "the help of the program, and the licences",
+    secretariat.ui.home.unsafe_database_location_banner: "the drafts of the seat",
     secretariat.ui.icons: "the icons of the program",
     secretariat.ui.mailing.composer_sending: "letters that were just written",
     secretariat.ui.mailing.sent_message_dialog: "a file that went with a message",
     secretariat.ui.meetings.meeting_actions: "a new copy of a document",
-    secretariat.ui.members.note_actions: "a new copy of a file of a record",
-    secretariat.ui.evoting.dialog: "a new copy of a file of votes",
+    secretariat.ui.members.note_and_attachment_actions: "a new copy of a file of a record",
+    secretariat.ui.evoting.export_import_dialog: "a new copy of a file of votes",
     secretariat.ui.charters.menu_actions: "a new copy of a proof or a document",
     secretariat.ui.printing: "a PDF that was just written",
     secretariat.ui.search.open_document: "a new copy of a document",
-    secretariat.ui.stylesheet: "the colours and the style of the program",
+    secretariat.ui.design_tokens_and_stylesheet: "the colours and the style of the program",
     secretariat.ui.grants.attachments: "a new copy of a paper of a subsidy",
     secretariat.ui.theme: "drawings of the program",
 }
@@ -171,7 +171,7 @@ def test_nobody_opens_files_by_a_way_of_his_own() -> None:
             openers.add(import_module(name))
         if any(isinstance(node, ast.Name) and node.id in OF_QT for node in ast.walk(tree)):
             dialogs.add(import_module(name))
-    assert secretariat.core.safe_file_access in openers
+    assert secretariat.core.lock_preserving_file_reads in openers
     assert openers <= set(OPENERS), "read a chosen file with read_chosen, or say here why it is no association"
     assert dialogs == {secretariat.ui.dialogs.file_chooser}
 

@@ -22,7 +22,7 @@ from secretariat.association.commands import CreateAssociation
 from secretariat.core.clock import FixedClock
 from secretariat.events.commands import BulkEvent, BulkRegistration
 from secretariat.events.rules import RegistrationState
-from secretariat.events.service.registration_checkin import ParticipantAlreadyPresentError
+from secretariat.events.service.registration_and_check_in import ParticipantAlreadyPresentError
 from secretariat.formats.local_web_server import HttpResponse
 from secretariat.pdf.badges import write_badges
 from tests.helpers import browser

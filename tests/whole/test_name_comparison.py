@@ -9,7 +9,7 @@ from importlib import import_module
 import pytest
 
 import secretariat.cli.bank
-import secretariat.cli.member_lists
+import secretariat.cli.member_lists_and_filters
 import secretariat.cli.scales
 import secretariat.core.text_normalization
 import secretariat.events.rules.participant_import.table_parser
@@ -53,7 +53,7 @@ ALLOWED = {
     secretariat.core.text_normalization: 1,
     # Names of domains, categories, fields, lists, scales, accounts, tariffs and sheets.
     secretariat.cli.bank: 1,
-    secretariat.cli.member_lists: 1,
+    secretariat.cli.member_lists_and_filters: 1,
     secretariat.cli.scales: 2,
     secretariat.events.rules.participant_import.table_parser: 1,
     secretariat.formats.workbook_writer: 1,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import secretariat.cli.database
+import secretariat.cli.database_maintenance_and_undo
 import secretariat.db.backup
 import secretariat.db.backup_mirror
 from tests.helpers.discovery import (
@@ -10,7 +10,9 @@ from tests.helpers.discovery import (
 )
 
 WITHOUT_ONE = {
-    secretariat.cli.database: "names a file beside a damaged or replaced one, while no association is open",
+    secretariat.cli.database_maintenance_and_undo: (
+        "names a file beside a damaged or replaced one, while no association is open"
+    ),
     secretariat.db.backup: "reads what the first versions wrote",
     secretariat.db.backup_mirror: "reads what the first versions wrote",
 }

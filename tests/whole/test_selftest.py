@@ -99,7 +99,7 @@ def test_a_report_that_cannot_be_written_ends_with_a_code_of_its_own(tmp_path: P
 
 def test_it_leaves_the_settings_of_this_seat_alone(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def spoiling(_state: dict[str, Any]) -> str:
-        from secretariat.core.settings import load_settings
+        from secretariat.core.workstation_settings import load_settings
 
         load_settings().save()
         return "saved"

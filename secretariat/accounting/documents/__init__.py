@@ -27,16 +27,16 @@ from secretariat.accounting.text import (
     format_lock_status,
 )
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.formatting import format_date, format_money, format_short_date
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_date, format_money, format_short_date
 from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
 from secretariat.formats.fec_writer import build_fec_bytes, build_fec_file_name
 from secretariat.formats.table_writer import write_table
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.letterhead import Letterhead
-from secretariat.pdf.output_file import Target
 from secretariat.pdf.printed_list import Align, PdfColumn, PrintedList, write_listing
-from secretariat.pdf.summary_page import Summary, SummarySection, write_summary
+from secretariat.pdf.sectioned_summary import Summary, SummarySection, write_summary
 
 _RULES = (
     N_(

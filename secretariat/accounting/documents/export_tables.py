@@ -8,10 +8,10 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.accounting.rows import AccountingDocument, ClosingIssueKind, PeriodAccounts
-from secretariat.accounting.rules.dues_balance import DuesBalanceTerm
-from secretariat.core import formatting
-from secretariat.core.formatting import format_date
+from secretariat.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date
 from secretariat.dues.rules import ZERO
 from secretariat.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.formats.fec_writer import FecLine
@@ -333,7 +333,7 @@ def _build_hours_table(accounts: PeriodAccounts) -> AccountingTable:
             (
                 period.first_on,
                 period.last_on,
-                formatting.format_duration(period.minutes),
+                locale_formatting.format_duration(period.minutes),
                 period.rate,
                 period.worth,
                 period.worth,

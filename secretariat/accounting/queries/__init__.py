@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 from secretariat.accounting.models import AccountantExport, AccountNumber
 from secretariat.accounting.queries.closing_checks import find_closing_issues
 from secretariat.accounting.queries.money_history import MoneyHistory
-from secretariat.accounting.queries.period_listings import (
+from secretariat.accounting.queries.period_transactions_and_totals import (
     compute_cross_checked_totals,
     list_period_bank_lines,
     list_period_cheques,
@@ -32,7 +32,7 @@ from secretariat.accounting.rules.periods import (
 from secretariat.association.queries import load_active_locks, load_association_detail
 from secretariat.association.rules import compute_membership_period
 from secretariat.bank.models import BankAccount, BankStatement
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.attachments import load_attachment_content
 from secretariat.dues.queries import load_invoice_rows
 

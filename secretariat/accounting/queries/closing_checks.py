@@ -17,15 +17,15 @@ from secretariat.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.accounting.rules.journal_entries import AccountingEntry
 from secretariat.accounting.rules.periods import DAY, AccountingPeriod
 from secretariat.bank import queries as bank
-from secretariat.bank.queries.matching import find_already_recorded_lines
+from secretariat.bank.queries.matched_and_unmatched_lines import find_already_recorded_lines
 from secretariat.bank.rules import FindingKind
-from secretariat.bank.rules.enums import MatchKind
 from secretariat.bank.rules.line_text_parsing import BOUNCE_PATTERN
+from secretariat.bank.rules.match_kinds_and_categories import MatchKind
 from secretariat.core.text_normalization import normalize
 from secretariat.dues.models import Due
 from secretariat.dues.queries import load_unpaid_dues
-from secretariat.dues.queries.deposit_slips import load_held_cheques
-from secretariat.dues.queries.ledger import LATEST
+from secretariat.dues.queries.balance_sql import LATEST
+from secretariat.dues.queries.deposit_slips_and_batches import load_held_cheques
 from secretariat.dues.rules import ZERO, PaymentMethod
 
 _START_TOLERANCE = timedelta(days=7)

@@ -25,8 +25,8 @@ from secretariat.accounting.rules.journal_entries import (
 from secretariat.association.models import PeriodLock
 from secretariat.association.queries import load_active_locks, load_association
 from secretariat.bank.models import BankAccount, BankLine, BankMatch, BankStatement
-from secretariat.bank.rules.enums import BankCategory, MatchKind
 from secretariat.bank.rules.line_text_parsing import PAYOUT_PATTERN
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.core.text_normalization import normalize
 from secretariat.dues.models import Allocation, Campaign, DepositSlip, Due, DueLine, Invoice, Payment, Refund
 from secretariat.dues.rules import DueLineKind, PaymentMethod

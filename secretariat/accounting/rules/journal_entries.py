@@ -14,7 +14,7 @@ from decimal import Decimal
 from typing import NamedTuple
 
 from secretariat.accounting.rules.chart_of_accounts import JournalCode, LedgerAccount
-from secretariat.bank.rules.enums import BankCategory
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.dues.rules import ZERO
 

@@ -28,7 +28,7 @@ from secretariat.accounting.rows import (
 from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.accounting.service.period_locks import LockActions
 from secretariat.accounting.text import format_accounting_period
-from secretariat.association.actions import query_method
+from secretariat.association.base_service import query_method
 from secretariat.association.documents import build_letterhead
 from secretariat.association.queries import load_logo
 from secretariat.core.atomic_write import write_atomically

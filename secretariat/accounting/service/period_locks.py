@@ -8,13 +8,13 @@ from sqlalchemy import exists, func, select
 
 from secretariat.accounting.commands import UnlockAccounts
 from secretariat.accounting.models import AccountantExport
-from secretariat.association.actions import BaseService, query_method
+from secretariat.association.base_service import BaseService, query_method
 from secretariat.association.models import PeriodLock
 from secretariat.association.queries import load_and_hold_active_locks, load_locked_until
 from secretariat.bank.models import BankLine
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.dues.models import Due, Payment
 
 

@@ -9,14 +9,17 @@ from typing import TYPE_CHECKING
 
 from secretariat.application.mobile_checkin.request_parser import PhoneAction, PhoneActionType
 from secretariat.association.rules.signed_qr_codes import UNKNOWN_CODE_MESSAGE, CodeRejectedError, is_scanned_code
-from secretariat.core.dataclass_fields import copy_fields
 from secretariat.core.errors import InfrastructureError, NotFoundError, StaleRecordError, UserError
-from secretariat.core.formatting import format_money, format_time
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_money, format_time
 from secretariat.db.idempotency import Operation
 from secretariat.events.commands import RegisterParticipant
 from secretariat.events.rows import EventCheckInResult, EventDetail, PromotedParticipant
-from secretariat.events.service.registration_checkin import ParticipantAlreadyPresentError, ParticipantNotPresentError
+from secretariat.events.service.registration_and_check_in import (
+    ParticipantAlreadyPresentError,
+    ParticipantNotPresentError,
+)
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -13,8 +13,8 @@ from string import Template
 from typing import Any
 
 from secretariat.application.mobile_checkin.request_parser import MAX_ACTIONS, MAX_TEXT_LENGTH
-from secretariat.core.formatting import format_money, format_time
 from secretariat.core.i18n import _, get_language, ngettext, pgettext
+from secretariat.core.locale_formatting import format_money, format_time
 from secretariat.core.resources import resource_path
 from secretariat.core.text_normalization import search_key
 from secretariat.events.documents import format_event_schedule, last_name_sort_key

@@ -1,6 +1,14 @@
 """Define the association's business rules: enums, statute parameters, quorum, dates and QR codes."""
 
-from secretariat.association.rules.enums import (
+from secretariat.association.rules.quorum_and_statutory_dates import (
+    MembershipPeriod,
+    clamp_quorum,
+    compute_earliest_second_meeting_date,
+    compute_membership_period,
+    compute_quorum_threshold,
+    compute_sending_deadline,
+)
+from secretariat.association.rules.settings_and_statute_enums import (
     ASSEMBLIES,
     MAJORITY_BASE_LABELS,
     MEETING_KIND_LABELS,
@@ -22,18 +30,10 @@ from secretariat.association.rules.enums import (
     TieBreak,
     YearKind,
 )
-from secretariat.association.rules.quorum_and_dates import (
-    MembershipPeriod,
-    clamp_quorum,
-    compute_earliest_second_meeting_date,
-    compute_membership_period,
-    compute_quorum_threshold,
-    compute_sending_deadline,
-)
 from secretariat.association.rules.statute_parameters import (
     PARAMETERS,
     PARAMETERS_BY_NAME,
     ParameterType,
     StatuteParameterSpec,
 )
-from secretariat.association.rules.statutes import Statutes, resolve_statutes
+from secretariat.association.rules.statutes_in_force import Statutes, resolve_statutes

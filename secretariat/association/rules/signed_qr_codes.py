@@ -16,8 +16,8 @@ from dataclasses import dataclass, field
 from datetime import date, datetime
 
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_date
 
 _CODE_BYTES = 10
 _CARD, _PROXY = "ASSO1", "POUV1"

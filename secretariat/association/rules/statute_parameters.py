@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from fractions import Fraction
 from typing import Any
 
-from secretariat.association.rules.enums import (
+from secretariat.association.rules.settings_and_statute_enums import (
     ALL_KINDS,
     ASSEMBLIES,
     BLANK_PROXIES_LABELS,

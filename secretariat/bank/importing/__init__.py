@@ -17,8 +17,8 @@ from secretariat.bank.rows import StatementImportResult
 from secretariat.bank.rules import is_same_account
 from secretariat.bank.text import PER_FILE_QUESTIONS, QUESTIONS, build_duplicates_question
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_list, format_short_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.core.money import XPF
 from secretariat.core.progress import Progress
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, store_attachment

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.bank.models import BankAccount, BankLine, BankStatement
 from secretariat.bank.rules.line_text_parsing import TICKET_PATTERN, are_line_texts_compatible
-from secretariat.bank.rules.matching_context import BankMovement
+from secretariat.bank.rules.matching_input_types import BankMovement
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.db.bulk_insert import iter_id_ranges

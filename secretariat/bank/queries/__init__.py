@@ -11,8 +11,8 @@ from sqlalchemy.orm import Session
 from secretariat.bank.models import BankAccount, BankLayout, BankLine, BankStatement
 from secretariat.bank.rows import AccountFinding, AccountRow, BankLineRow, StatementRow
 from secretariat.bank.rules import StatementFinding, find_statement_contradictions, find_statement_gaps
-from secretariat.bank.rules.matching_context import BankMovement
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.bank.rules.matching_input_types import BankMovement
+from secretariat.core.field_copying_and_validation import copy_fields
 
 
 def load_bank_accounts(session: Session) -> tuple[AccountRow, ...]:

@@ -14,8 +14,8 @@ from sqlalchemy.orm import Session
 from secretariat.association.queries import load_first_unlocked_date
 from secretariat.bank.models import BankAccount, BankLine, BankMatch
 from secretariat.bank.rules.dues_matching import MAX_GAP_DAYS
-from secretariat.bank.rules.enums import MatchKind
-from secretariat.bank.rules.matching_context import (
+from secretariat.bank.rules.match_kinds_and_categories import MatchKind
+from secretariat.bank.rules.matching_input_types import (
     BankMovement,
     ExpectedTicketPayment,
     MatchableCredit,
@@ -28,12 +28,18 @@ from secretariat.bank.rules.matching_context import (
     UncalledDue,
     UnmatchedDeposit,
 )
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.dues.models import Allocation, Campaign, DepositSlip, Due, Invoice, Payment, Refund
-from secretariat.dues.queries.call_planning import CallPlan, CallTerms, plan_calls
-from secretariat.dues.queries.deposit_slips import load_held_cheques
+from secretariat.dues.queries.balance_sql import (
+    LATEST,
+    Ledger,
+    is_allocation_active,
+    is_due_active,
+    load_instalment_plans,
+)
+from secretariat.dues.queries.campaign_billing_plan import CallPlan, CallTerms, plan_calls
+from secretariat.dues.queries.deposit_slips_and_batches import load_held_cheques
 from secretariat.dues.queries.invoices import is_credited
-from secretariat.dues.queries.ledger import LATEST, Ledger, is_allocation_active, is_due_active, load_instalment_plans
 from secretariat.dues.rules import MIN_PAYMENT_TERM, ZERO, PaymentMethod
 from secretariat.dues.rules.scale_brackets import format_bracket
 from secretariat.members.models import Contact, Membership, Party

@@ -8,9 +8,9 @@ from datetime import date
 from decimal import Decimal
 from itertools import combinations
 
-from secretariat.bank.rules.enums import BankCategory, MatchKind
 from secretariat.bank.rules.line_text_parsing import INVOICE_PATTERN, ParsedBankLine
-from secretariat.bank.rules.match_proposals import (
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.bank.rules.match_proposal_types import (
     PROBABLE_SCORE,
     BankLineShare,
     BankMatchProposal,
@@ -19,7 +19,7 @@ from secretariat.bank.rules.match_proposals import (
     MatchProof,
     build_category_share,
 )
-from secretariat.bank.rules.matching_context import (
+from secretariat.bank.rules.matching_input_types import (
     BankMovement,
     MatchableDue,
     MatchablePayment,

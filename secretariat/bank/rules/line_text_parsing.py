@@ -10,8 +10,8 @@ from itertools import accumulate, pairwise, takewhile
 from typing import NamedTuple
 
 from secretariat.bank.rules import COMMON_BANK_WORDS
-from secretariat.bank.rules.enums import BankCategory
-from secretariat.bank.rules.matching_context import BankMovement, MatchableMember
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory
+from secretariat.bank.rules.matching_input_types import BankMovement, MatchableMember
 from secretariat.core.text_normalization import is_named_in, normalize, sort_name, split_words
 from secretariat.dues.rules import PaymentMethod
 

@@ -17,8 +17,8 @@ from secretariat.bank.rules.line_text_parsing import (
     extract_references,
     normalize_payer_identifier,
 )
-from secretariat.bank.rules.match_proposals import CERTAIN_SCORE, Clue, ClueTopic
-from secretariat.bank.rules.matching_context import MatchableDue, MatchingContext
+from secretariat.bank.rules.match_proposal_types import CERTAIN_SCORE, Clue, ClueTopic
+from secretariat.bank.rules.matching_input_types import MatchableDue, MatchingContext
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import normalize
 

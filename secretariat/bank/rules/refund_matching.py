@@ -6,9 +6,9 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from decimal import Decimal
 
-from secretariat.bank.rules.enums import MatchKind
 from secretariat.bank.rules.line_text_parsing import ParsedBankLine
-from secretariat.bank.rules.match_proposals import (
+from secretariat.bank.rules.match_kinds_and_categories import MatchKind
+from secretariat.bank.rules.match_proposal_types import (
     PROBABLE_SCORE,
     BankLineShare,
     BankMatchProposal,
@@ -16,7 +16,7 @@ from secretariat.bank.rules.match_proposals import (
     ClueTopic,
     build_name_clue,
 )
-from secretariat.bank.rules.matching_context import BankMovement, MatchableCredit, MatchingContext
+from secretariat.bank.rules.matching_input_types import BankMovement, MatchableCredit, MatchingContext
 from secretariat.bank.rules.payer_identification import MemberCandidate
 from secretariat.core.i18n import N_
 from secretariat.dues.rules import ZERO

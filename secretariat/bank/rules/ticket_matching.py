@@ -7,7 +7,6 @@ from collections.abc import Iterable, Iterator, Sequence
 from decimal import Decimal
 
 from secretariat.bank.rules.dues_matching import USUAL_GAP_DAYS
-from secretariat.bank.rules.enums import BankCategory, MatchKind
 from secretariat.bank.rules.line_text_parsing import (
     BOUNCE_PATTERN,
     TICKET_PATTERN,
@@ -15,7 +14,8 @@ from secretariat.bank.rules.line_text_parsing import (
     detect_payment_method,
     normalize_payer_identifier,
 )
-from secretariat.bank.rules.match_proposals import (
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.bank.rules.match_proposal_types import (
     PROBABLE_SCORE,
     BankLineShare,
     BankMatchProposal,
@@ -25,7 +25,7 @@ from secretariat.bank.rules.match_proposals import (
     build_category_share,
     build_name_clue,
 )
-from secretariat.bank.rules.matching_context import BankMovement, ExpectedTicketPayment, UnmatchedDeposit
+from secretariat.bank.rules.matching_input_types import BankMovement, ExpectedTicketPayment, UnmatchedDeposit
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import is_same_name, list_word_runs, sort_name, split_words
 from secretariat.dues.rules import PaymentMethod

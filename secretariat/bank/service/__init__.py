@@ -7,11 +7,11 @@ from datetime import date, timedelta
 from decimal import Decimal
 from pathlib import Path
 
-from secretariat.association.actions import query_method
+from secretariat.association.base_service import query_method
 from secretariat.bank import queries
 from secretariat.bank.importing import StatementImporter, UnansweredImportQuestionError
 from secretariat.bank.models import BankStatement
-from secretariat.bank.queries.matching import load_unmatched_dates
+from secretariat.bank.queries.matched_and_unmatched_lines import load_unmatched_dates
 from secretariat.bank.rows import AccountFinding, BankImportResult
 from secretariat.bank.service.reconciliation import MatchActions
 from secretariat.bank.service.statement_removal import check_no_shared_lines, delete_statement

@@ -11,12 +11,12 @@ from sqlalchemy import ColumnElement, exists, func, select
 from secretariat.association.queries import load_first_unlocked_date, load_time_zone
 from secretariat.bank.models import BankLine, BankMatch
 from secretariat.bank.queries.matching_context import build_payment_received_filter
-from secretariat.bank.rules.enums import MatchKind
-from secretariat.bank.service.payment_adjustments import void_payments
+from secretariat.bank.rules.match_kinds_and_categories import MatchKind
+from secretariat.bank.service.payment_redating_and_voiding import void_payments
 from secretariat.bank.service.reconciliation import revert_matches
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.model_base import Record
 from secretariat.db.statement_cache import alias
 from secretariat.db.unit_of_work import WriteUnit

@@ -20,20 +20,23 @@ from secretariat.bank.queries.matching_context import (
     iter_uncalled_dues_plans,
     select_bank_movements,
 )
-from secretariat.bank.rules.enums import MatchKind
 from secretariat.bank.rules.line_text_parsing import CHEQUE_PATTERN, extract_payer_name
-from secretariat.bank.rules.match_proposals import BankLineShare
-from secretariat.bank.rules.matching_context import BankMovement
-from secretariat.bank.service.payment_adjustments import apply_bank_date_to_deposit_slip, apply_bank_date_to_payment
+from secretariat.bank.rules.match_kinds_and_categories import MatchKind
+from secretariat.bank.rules.match_proposal_types import BankLineShare
+from secretariat.bank.rules.matching_input_types import BankMovement
+from secretariat.bank.service.payment_redating_and_voiding import (
+    apply_bank_date_to_deposit_slip,
+    apply_bank_date_to_payment,
+)
 from secretariat.core.errors import NotFoundError, UserError, ValidationError
-from secretariat.core.formatting import format_money, format_short_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.text_normalization import collapse_spaces, normalize
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.dues.commands import RecordPayment
 from secretariat.dues.models import Campaign, DepositSlip, Due, Payment, Refund
 from secretariat.dues.queries import load_open_charges
-from secretariat.dues.queries.call_planning import CallPlan
+from secretariat.dues.queries.campaign_billing_plan import CallPlan
 from secretariat.dues.queries.scales import load_currency
 from secretariat.dues.rules import OverAllocationError, PaymentMethod, PaymentReversal, split_payment
 from secretariat.members.models import Party

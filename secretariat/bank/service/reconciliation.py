@@ -9,26 +9,26 @@ from typing import Any
 
 from sqlalchemy import select
 
-from secretariat.association.actions import BaseService
+from secretariat.association.base_service import BaseService
 from secretariat.association.models import Association
 from secretariat.association.queries import load_first_unlocked_date
 from secretariat.bank.commands import MatchLine
 from secretariat.bank.models import BankLine, BankMatch
-from secretariat.bank.queries import matching
+from secretariat.bank.queries import matched_and_unmatched_lines
 from secretariat.bank.queries.matching_context import TicketLoader
 from secretariat.bank.rows import BankDetail, MatchRow
-from secretariat.bank.rules.enums import MatchKind
-from secretariat.bank.rules.match_proposals import BankMatchProposal
+from secretariat.bank.rules.match_kinds_and_categories import MatchKind
+from secretariat.bank.rules.match_proposal_types import BankMatchProposal
 from secretariat.bank.service.match_recording import BankMatchRecorder, EndPayment, GiveBack, RaiseDues, RecordPayments
-from secretariat.bank.service.payment_adjustments import (
+from secretariat.bank.service.payment_redating_and_voiding import (
     reinstate_payment,
     restore_deposit_slip_date,
     restore_payment_date,
     void_payments,
 )
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_money, format_short_date
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError, UndoLog
 from secretariat.db.unit_of_work import WriteUnit
@@ -71,23 +71,23 @@ class MatchActions(BaseService):
     def detail(self) -> BankDetail:
         """Return the data of the bank page: each account with its statements, lines and issues."""
         with self._store.read() as unit:
-            return matching.load_bank_detail(unit.session, self._today(unit), self._tickets)
+            return matched_and_unmatched_lines.load_bank_detail(unit.session, self._today(unit), self._tickets)
 
     def unmatched_lines(self) -> tuple[MatchRow, ...]:
         """Return the unmatched bank lines with their proposals, oldest first."""
         with self._store.read() as unit:
-            return matching.load_unmatched_lines(unit.session, self._today(unit), self._tickets)
+            return matched_and_unmatched_lines.load_unmatched_lines(unit.session, self._today(unit), self._tickets)
 
     def proposals_for(self, line_id: int, party_id: int) -> tuple[BankMatchProposal, ...]:
         """Return the match proposals for a bank line that the user attributed to a member."""
         with self._store.read() as unit:
-            return matching.load_member_proposals(unit.session, self._today(unit), line_id, party_id)
+            return matched_and_unmatched_lines.load_member_proposals(unit.session, self._today(unit), line_id, party_id)
 
     def matched_lines(self, year: int | None = None) -> tuple[MatchRow, ...]:
         """Return the matched, categorised or ignored bank lines, optionally for one year."""
         conditions = () if year is None else (BankLine.booked_on.between(date(year, 1, 1), date(year, 12, 31)),)
         with self._store.read() as unit:
-            return matching.load_matched_lines(unit.session, *conditions)
+            return matched_and_unmatched_lines.load_matched_lines(unit.session, *conditions)
 
     def match(self, commands: Sequence[MatchLine]) -> Decimal:
         """Match bank lines in one action, all or none, and return their total amount.

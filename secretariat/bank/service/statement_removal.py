@@ -10,8 +10,8 @@ from secretariat.association.models import Association
 from secretariat.bank.models import BankAccount, BankLayout, BankLine, BankMatch, BankStatement
 from secretariat.bank.queries import get_shared_line_ids
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.change_journal import RowChange
 from secretariat.db.unit_of_work import WriteUnit
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from sqlalchemy import func, select
 
-from secretariat.association.actions import BaseService, query_method
+from secretariat.association.base_service import BaseService, query_method
 from secretariat.charters import queries
 from secretariat.charters.commands import (
     RecordLobbyingApproach,
@@ -28,8 +28,8 @@ from secretariat.charters.rows import (
 )
 from secretariat.charters.rules import CharterKind, SignatureStatus, organisation_name_key
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_date
 from secretariat.db.attachments import attachment, load_attachment_content, read_attachment_file, store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.mailing.models import Mailing

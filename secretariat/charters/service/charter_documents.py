@@ -31,12 +31,12 @@ from secretariat.mailing.rows import (
     build_guest_recipient,
     find_already_sent_reason,
 )
-from secretariat.mailing.service.letter_base import LetterServiceBase
+from secretariat.mailing.service.letter_service_base import LetterServiceBase
 from secretariat.members.queries.addressees import load_addressees
 from secretariat.members.rows import MemberAddressee
-from secretariat.pdf.charters import write_signatory_poster, write_signing_forms
+from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.charter_form_and_poster import write_signatory_poster, write_signing_forms
 from secretariat.pdf.letterhead import Letterhead
-from secretariat.pdf.output_file import Target
 
 _SKIP_REASONS = {
     SignatureStatus.SIGNED: N_("has signed this version"),

@@ -7,11 +7,11 @@ from collections.abc import Sequence
 from secretariat.association.documents import build_letterhead, format_registered_address
 from secretariat.association.rows import AssociationDetail, SignatoryRow
 from secretariat.committees.rows import OfficerRow, OfficersDiff
-from secretariat.committees.rules.mandate_terms import compute_declaration_deadline
-from secretariat.core.formatting import format_date, format_long_date, format_short_date
+from secretariat.committees.rules.mandate_terms_and_deadlines import compute_declaration_deadline
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date
 from secretariat.pdf.officers_list import OfficersList, OfficersSection, PdfColumn
-from secretariat.pdf.signatures import DocumentSignatory
+from secretariat.pdf.signature_blocks import DocumentSignatory
 
 
 def build_officers_list(

@@ -12,7 +12,8 @@ from secretariat.association.rows import Stationery
 from secretariat.committees.rows import HoursRow, HoursYear
 from secretariat.committees.rules.volunteer_valuation import minutes_to_workdays, sum_volunteer_hours
 from secretariat.committees.text import format_hours, format_hours_purpose, format_rate_warning
-from secretariat.core.formatting import (
+from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import (
     format_date,
     format_duration,
     format_money,
@@ -20,10 +21,9 @@ from secretariat.core.formatting import (
     format_number,
     format_short_date,
 )
-from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.text_normalization import sort_name
-from secretariat.pdf.signatures import DocumentSignatory
-from secretariat.pdf.summary_page import Summary, SummarySection
+from secretariat.pdf.sectioned_summary import Summary, SummarySection
+from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.table_layout import Align, PdfColumn
 
 _LINES_ON_A_PAGE = 22

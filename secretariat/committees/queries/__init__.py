@@ -18,7 +18,7 @@ from secretariat.committees.rules import (
     select_in_office,
 )
 from secretariat.committees.rules.officer_titles import format_mandate_title
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.text_normalization import search_key
 from secretariat.db.statement_cache import Query, alias, cache_statement, find_record_by
 from secretariat.members.models import Contact, Party

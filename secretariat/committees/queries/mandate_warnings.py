@@ -9,9 +9,9 @@ from datetime import date
 from secretariat.association.rules import Statutes
 from secretariat.committees.rows import CommitteeRow, CommitteeWarning, CommitteeWarningKind, MandateRow
 from secretariat.committees.rules import GOVERNING_KINDS, MandateOrigin, SignaturePower, select_in_office
-from secretariat.committees.rules.mandate_terms import MandateTerm, count_successive_terms
-from secretariat.core.formatting import format_short_date
+from secretariat.committees.rules.mandate_terms_and_deadlines import MandateTerm, count_successive_terms
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_short_date
 
 # Mandates that expired longer ago than this no longer get a warning.
 _RECENT_DAYS = 730

@@ -19,7 +19,7 @@ from secretariat.committees.rules.volunteer_valuation import (
     find_rate_on,
     sum_volunteer_hours,
 )
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.text_normalization import search_key
 from secretariat.db.statement_cache import alias
 from secretariat.dues.queries.scales import load_currency

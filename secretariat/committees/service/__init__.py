@@ -5,12 +5,12 @@ from __future__ import annotations
 from datetime import date, timedelta
 from pathlib import Path
 
-from secretariat.association import queries as association_reads
-from secretariat.association.actions import query_method
+from secretariat.association import queries as association_queries
+from secretariat.association.base_service import query_method
 from secretariat.committees import documents, queries
 from secretariat.committees.commands import EndMandate, RecordDeclaration, SaveCommittee, SaveMandate
 from secretariat.committees.models import Committee, Declaration, Mandate
-from secretariat.committees.queries import officers, overview
+from secretariat.committees.queries import composition_and_vacancies, officers_and_declarations
 from secretariat.committees.rows import CommitteeDetail, CommitteeRow, DeclarationRow, MandateRow, OfficerRow
 from secretariat.committees.rules import MandateOrigin
 from secretariat.committees.service.mandate_validation import (
@@ -20,8 +20,8 @@ from secretariat.committees.service.mandate_validation import (
 )
 from secretariat.committees.service.volunteer_hours import HoursActions
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.errors import UndoDependencyError
@@ -49,7 +49,7 @@ class CommitteesService(HoursActions):
     """Provide one method per action on committees, mandates, declarations and volunteer hours."""
 
     person_choices = query_method(queries.load_person_choices)
-    officers_change = query_method(officers.load_officers_change)
+    officers_change = query_method(officers_and_declarations.load_officers_change)
 
     def committees(self, on: date | None = None) -> tuple[CommitteeRow, ...]:
         """Return all committees, with the number of people in office on a date (default: today)."""
@@ -157,23 +157,23 @@ class CommitteesService(HoursActions):
         ``assembly_on`` is the date of the next general assembly, if known.
         """
         with self._store.read() as unit:
-            return overview.load_committee_details(unit.session, on or self._today(unit), assembly_on)
+            return composition_and_vacancies.load_committee_details(unit.session, on or self._today(unit), assembly_on)
 
     def officers(self, on: date | None = None) -> tuple[OfficerRow, ...]:
         """Return the officers at the end of a date (default: today), with the details for the prefecture."""
         with self._store.read() as unit:
-            return officers.load_officers(unit.session, on or self._today(unit))
+            return officers_and_declarations.load_officers(unit.session, on or self._today(unit))
 
     def declarations(self, on: date | None = None) -> tuple[DeclarationRow, ...]:
         """Return the declared and undeclared changes of officers, latest first."""
         with self._store.read() as unit:
-            territory = association_reads.load_association_detail(unit.session).territory
-            return officers.load_declarations(unit.session, territory, on or self._today(unit))
+            territory = association_queries.load_association_detail(unit.session).territory
+            return officers_and_declarations.load_declarations(unit.session, territory, on or self._today(unit))
 
     def record_declaration(self, command: RecordDeclaration) -> int:
         """Save the date and receipt of a declaration to the prefecture, and return its id."""
         with self._store.write(N_("Declaration of the officers recorded")) as unit:
-            row = officers.find_declaration(unit.session, command.changed_on)
+            row = officers_and_declarations.find_declaration(unit.session, command.changed_on)
             row = row or Declaration(changed_on=command.changed_on)
             row.declared_on, row.receipt = command.declared_on, collapse_spaces(command.receipt)
             return unit.add(row).id
@@ -183,9 +183,11 @@ class CommitteesService(HoursActions):
     ) -> int:
         """Write the PDF list of officers after a change, for the prefecture; return the number of pages."""
         with self._store.read() as unit:
-            association = association_reads.load_association_detail(unit.session)
-            logo = association_reads.load_logo(unit.session)
-            signatories = association_reads.load_signatories(unit.session)
-            change = officers.load_officers_change(unit.session, changed_on - timedelta(days=1), changed_on)
+            association = association_queries.load_association_detail(unit.session)
+            logo = association_queries.load_logo(unit.session)
+            signatories = association_queries.load_signatories(unit.session)
+            change = officers_and_declarations.load_officers_change(
+                unit.session, changed_on - timedelta(days=1), changed_on
+            )
         document = documents.build_officers_list(association, logo, change, signatories)
         return write_officers(target, document, progress=progress, invariant=invariant)

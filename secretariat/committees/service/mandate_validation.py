@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 from secretariat.committees import queries
 from secretariat.committees.commands import SaveMandate
 from secretariat.committees.models import Committee, Mandate
-from secretariat.committees.queries.overview import find_company_group, load_committee_statutes
+from secretariat.committees.queries.composition_and_vacancies import find_company_group, load_committee_statutes
 from secretariat.committees.rules import (
     GOVERNING_KINDS,
     CommitteeKind,
@@ -17,10 +17,10 @@ from secretariat.committees.rules import (
     do_periods_overlap,
     get_mandate_end,
 )
-from secretariat.committees.rules.mandate_terms import compute_planned_end
+from secretariat.committees.rules.mandate_terms_and_deadlines import compute_planned_end
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.members.models import Party
 

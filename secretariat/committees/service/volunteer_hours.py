@@ -7,22 +7,22 @@ from dataclasses import fields, replace
 from datetime import date
 from pathlib import Path
 
-from secretariat.association.actions import BaseService, query_method
+from secretariat.association.base_service import BaseService, query_method
 from secretariat.association.queries import load_association, load_stationery
-from secretariat.association.rules.quorum_and_dates import compute_membership_period
+from secretariat.association.rules.quorum_and_statutory_dates import compute_membership_period
 from secretariat.committees.commands import SaveHours, SetHourRate
 from secretariat.committees.documents import volunteer_hours as documents
 from secretariat.committees.models import HourRate, VolunteerHours
-from secretariat.committees.queries import volunteer_hours as reads
+from secretariat.committees.queries import volunteer_hours as queries
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.money import InvalidAmountError, check_amount
 from secretariat.core.progress import Progress
 from secretariat.db.statement_cache import find_record_by
 from secretariat.dues.queries.scales import load_currency
 from secretariat.members.models import Party
-from secretariat.pdf.summary_page import write_summaries, write_summary
+from secretariat.pdf.sectioned_summary import write_summaries, write_summary
 
 
 class NoHoursError(UserError):
@@ -35,9 +35,9 @@ class NoHoursError(UserError):
 class HoursActions(BaseService):
     """Record, total and print volunteer hours."""
 
-    hours = query_method(reads.load_hours_rows)
-    hours_by_member = query_method(reads.load_hours_by_member)
-    hours_year = query_method(reads.load_hours_year)
+    hours = query_method(queries.load_hours_rows)
+    hours_by_member = query_method(queries.load_hours_by_member)
+    hours_year = query_method(queries.load_hours_year)
 
     def save_hours(self, command: SaveHours) -> int:
         """Add or update a volunteer hours entry and return its id."""
@@ -95,7 +95,7 @@ class HoursActions(BaseService):
         Raises ``NoHoursError``.
         """
         with self._store.read() as unit:
-            year_hours = reads.load_hours_year(unit.session, year)
+            year_hours = queries.load_hours_year(unit.session, year)
             letter_stationery = load_stationery(unit.session, self._today(unit), self._store.person)
         build_document = documents.build_volunteer_certificate if is_attestation else documents.build_timesheet
         summaries = [
@@ -120,9 +120,9 @@ class HoursActions(BaseService):
             )
             days = period.starts_on, period.ends_on
             year_hours = replace(
-                reads.load_hours_year(unit.session, year), entries=reads.load_hours_between(unit.session, *days)
+                queries.load_hours_year(unit.session, year), entries=queries.load_hours_between(unit.session, *days)
             )
-            periods = reads.load_hours_by_rate(unit.session, *days)
+            periods = queries.load_hours_by_rate(unit.session, *days)
             letter_stationery = load_stationery(unit.session, self._today(unit), self._store.person)
         if not year_hours.entries:
             raise NoHoursError(period.label)

@@ -8,15 +8,15 @@ from dataclasses import dataclass, field
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.dataclass_fields import FieldValidator
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.dues.commands.scales import CorrectCalls as CorrectCalls
-from secretariat.dues.commands.scales import DeleteScale as DeleteScale
-from secretariat.dues.commands.scales import LinkScaleResolution as LinkScaleResolution
-from secretariat.dues.commands.scales import RecordHeadcounts as RecordHeadcounts
-from secretariat.dues.commands.scales import SaveScale as SaveScale
-from secretariat.dues.commands.scales import SimulateScale as SimulateScale
+from secretariat.dues.commands.scales_and_headcounts import CorrectCalls as CorrectCalls
+from secretariat.dues.commands.scales_and_headcounts import DeleteScale as DeleteScale
+from secretariat.dues.commands.scales_and_headcounts import LinkScaleResolution as LinkScaleResolution
+from secretariat.dues.commands.scales_and_headcounts import RecordHeadcounts as RecordHeadcounts
+from secretariat.dues.commands.scales_and_headcounts import SaveScale as SaveScale
+from secretariat.dues.commands.scales_and_headcounts import SimulateScale as SimulateScale
 from secretariat.dues.rules import DueLineKind, PaymentMethod, PaymentReversal, Prorata
 from secretariat.dues.rules.instalments import ScheduledInstalment
 from secretariat.dues.rules.invoice_tax import Taxation

@@ -8,10 +8,10 @@ from decimal import Decimal
 from secretariat.association.documents import format_registered_address
 from secretariat.association.rows import AssociationDetail
 from secretariat.association.rules.sepa_qr_code import build_sepa_qr_payload
-from secretariat.core.formatting import NOTHING, format_date, format_iban, format_money, format_short_date
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import NOTHING, format_date, format_iban, format_money, format_short_date
 from secretariat.dues.rows import DueRow, PaymentRow
-from secretariat.dues.rows.debtors import Debtor
+from secretariat.dues.rows.reminder_debtors import Debtor
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.headcount_corrections import get_headcount_date
 from secretariat.dues.text import format_payment_method

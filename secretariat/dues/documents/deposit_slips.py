@@ -8,12 +8,12 @@ from itertools import accumulate
 from secretariat.association.documents import build_letterhead
 from secretariat.association.rows import AssociationDetail
 from secretariat.core.amount_in_words import spell_amount
-from secretariat.core.formatting import format_date, format_iban, format_money
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date, format_iban, format_money
 from secretariat.core.money import get_currency
-from secretariat.dues.rows.payment_batches import DepositSlipRow, PaymentBatchLine
+from secretariat.dues.rows.deposit_slips_and_batches import DepositSlipRow, PaymentBatchLine
 from secretariat.pdf.deposit_slip import DepositSlipContent, DepositSlipCopy
-from secretariat.pdf.signatures import DocumentSignatory
+from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.table_layout import Align, PdfColumn
 
 _BLANK_LINE = "…" * 30

@@ -8,12 +8,12 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from typing import Any
 
-from secretariat.core.formatting import format_date, format_money
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.dues.documents import build_payment_instructions
 from secretariat.dues.rows import DueRow
 from secretariat.dues.rows.invoices import InvoiceRow
-from secretariat.dues.text.templates import INVOICE_LINES, PARTIES, PAYMENT_INSTRUCTIONS
+from secretariat.dues.text.letter_template_types import INVOICE_LINES, PARTIES, PAYMENT_INSTRUCTIONS
 from secretariat.formats.facturx import FacturXInvoice, FacturXParty, build_facturx_xml
 from secretariat.mailing.documents import LETTER, LetterCorrespondence
 from secretariat.mailing.rows import Addressee

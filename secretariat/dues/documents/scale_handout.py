@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from datetime import date
 
-from secretariat.core.dates import add_months
-from secretariat.core.formatting import NOTHING, format_date, format_money
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import NOTHING, format_date, format_money
 from secretariat.core.money import Currency, round_half_up
 from secretariat.dues.commands import SaveScale
 from secretariat.dues.rules import Prorata, prorate_dues

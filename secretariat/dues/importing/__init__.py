@@ -12,7 +12,7 @@ from datetime import date
 from decimal import Decimal
 from functools import partial
 
-from secretariat.core.dates import DateTense, parse_date
+from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.money import Currency, parse_amount
@@ -30,7 +30,7 @@ from secretariat.dues.rules import ZERO, PaymentMethod
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_reader import ParsedTable
 from secretariat.members.importing.cell_parsers import has_month_first, swap_month_and_day
-from secretariat.members.importing.column_detection import SAMPLE_ROW_COUNT
+from secretariat.members.importing.column_detection_by_content import SAMPLE_ROW_COUNT
 from secretariat.members.importing.importable_fields import KEPT_AS_EXTRA
 
 # Header words for money received, then for dues that may only have been requested.

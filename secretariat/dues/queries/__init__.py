@@ -1,6 +1,6 @@
 """Query the dues tables and return frozen rows."""
 
-from secretariat.dues.queries.call_planning import plan_calls
+from secretariat.dues.queries.campaign_billing_plan import plan_calls
 from secretariat.dues.queries.campaigns import (
     build_campaign_row,
     load_campaign_detail,
@@ -10,7 +10,7 @@ from secretariat.dues.queries.campaigns import (
 from secretariat.dues.queries.due_balances import load_due_rows, load_member_dues, load_unpaid_dues, load_year_dues
 from secretariat.dues.queries.dues_status import load_dues_statuses
 from secretariat.dues.queries.invoices import load_invoice_book, load_invoice_rows
-from secretariat.dues.queries.payments import (
+from secretariat.dues.queries.payments_and_credits import (
     check_not_refunded,
     load_open_charges,
     load_payer_rows,

@@ -9,7 +9,7 @@ from datetime import date
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.dues.models import Campaign, Due, Scale
 from secretariat.dues.queries.due_balances import load_due_rows, load_unpaid_dues, load_year_dues
 from secretariat.dues.queries.dues_status import is_uncalled, load_exempt_category_ids

@@ -12,15 +12,15 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import search_key
 from secretariat.dues.models import Allocation, Due, Payment
+from secretariat.dues.queries.balance_sql import is_due_active
 from secretariat.dues.queries.campaigns import load_campaign_rows
 from secretariat.dues.queries.due_balances import count_debtors, load_unpaid_dues
-from secretariat.dues.queries.ledger import is_due_active
-from secretariat.dues.queries.letter_recipients import PendingBankPaymentsLoader, load_debtors
-from secretariat.dues.queries.payments import load_credits, load_payment_rows
+from secretariat.dues.queries.letter_recipients_and_staleness import PendingBankPaymentsLoader, load_debtors
+from secretariat.dues.queries.payments_and_credits import load_credits, load_payment_rows
 from secretariat.dues.queries.scales import load_currency
 from secretariat.dues.rows import PaymentRow
 from secretariat.dues.rows.debt_collection import DebtRow, DebtsDetail
-from secretariat.dues.rows.debtors import Debtor
+from secretariat.dues.rows.reminder_debtors import Debtor
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.reminders import ReminderHold, ReminderHoldReason, ReminderLevel, list_reminder_dates
 from secretariat.mailing.queries import load_bounced_addresses

@@ -10,18 +10,18 @@ from typing import Any
 from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.text_normalization import name_key_from_normalized, normalize
 from secretariat.db.statement_cache import alias, cache_statement
 from secretariat.dues.models import Allocation, Campaign, Due, DueLine, Instalment, Invoice, Payment
-from secretariat.dues.queries.invoices import is_credited
-from secretariat.dues.queries.ledger import (
+from secretariat.dues.queries.balance_sql import (
     Ledger,
     is_allocation_active,
     is_allocation_held,
     is_due_active,
     load_instalment_plans,
 )
+from secretariat.dues.queries.invoices import is_credited
 from secretariat.dues.rows import DueChange, DueRow
 from secretariat.dues.rules import ZERO, DuesStatus, compute_single_due_status
 from secretariat.dues.rules.instalments import compute_overdue_amount, find_next_due_date

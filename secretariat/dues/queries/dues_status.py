@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.db.statement_cache import Query, cache_statement
 from secretariat.dues.models import Campaign, Due, Instalment, Scale, ScaleLine
-from secretariat.dues.queries.ledger import Ledger, is_due_active, load_instalment_plans
+from secretariat.dues.queries.balance_sql import Ledger, is_due_active, load_instalment_plans
 from secretariat.dues.rules import Charge, DuesStatusResult, compute_dues_status
 from secretariat.dues.rules.instalments import find_next_due_date
 from secretariat.members.models import Category, Membership

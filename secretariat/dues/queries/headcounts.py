@@ -11,11 +11,11 @@ from typing import Any
 from sqlalchemy import ColumnElement, func, select
 from sqlalchemy.orm import Session
 
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.column_types import Cents
 from secretariat.dues.models import Due
+from secretariat.dues.queries.balance_sql import Ledger, is_due_active
 from secretariat.dues.queries.due_balances import load_due_rows
-from secretariat.dues.queries.ledger import Ledger, is_due_active
 from secretariat.dues.queries.scales import load_currency, load_scale_lines
 from secretariat.dues.rows import CampaignRow, DueRow, DuesTotal
 from secretariat.dues.rows.headcounts import DueHeadcountRow, HeadcountDetail, HeadcountTally

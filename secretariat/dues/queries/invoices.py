@@ -10,7 +10,7 @@ from sqlalchemy import ColumnElement, exists, select
 from sqlalchemy.orm import Session
 
 from secretariat.association.queries import load_territory
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.statement_cache import alias
 from secretariat.dues.models import Invoice
 from secretariat.dues.queries.scales import load_currency

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.db.column_types import Cents
 from secretariat.dues.models import Allocation, Payment
-from secretariat.dues.queries.ledger import is_allocation_active
+from secretariat.dues.queries.balance_sql import is_allocation_active
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.reductions import ReductionCriteria, compute_group_ranks
 from secretariat.members.models import Category, Membership, Party

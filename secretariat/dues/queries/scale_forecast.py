@@ -13,10 +13,10 @@ from secretariat.core.money import get_currency
 from secretariat.db.column_types import Cents
 from secretariat.dues.commands import SimulateScale
 from secretariat.dues.models import Due
-from secretariat.dues.queries.call_planning import select_headcount_on
+from secretariat.dues.queries.balance_sql import Ledger, is_due_active
+from secretariat.dues.queries.campaign_billing_plan import select_headcount_on
 from secretariat.dues.queries.campaigns import load_campaign_rows
 from secretariat.dues.queries.headcounts import load_headcount_tally
-from secretariat.dues.queries.ledger import Ledger, is_due_active
 from secretariat.dues.queries.reduction_criteria import load_reduction_criteria
 from secretariat.dues.queries.scales import load_scale_detail
 from secretariat.dues.rows import CampaignRow

@@ -7,7 +7,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.association.models import Association
 from secretariat.association.rules import YearKind
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.money import EUR, Currency, get_currency
 from secretariat.dues.models import Campaign, Due, Payment, Scale, ScaleLine, ScaleReduction
 from secretariat.dues.rows import ScaleRow

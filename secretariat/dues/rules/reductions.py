@@ -8,9 +8,9 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.dates import add_months
-from secretariat.core.formatting import format_percent
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_percent
 from secretariat.dues.rules import ZERO
 
 

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from typing import Self
 
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import N_, Reason, TextChoices, _
+from secretariat.core.locale_formatting import format_date
 from secretariat.mailing.rules import REMINDER_MAILING_KINDS
 
 CALL, (REMINDER, NOTICE) = "dues_call", REMINDER_MAILING_KINDS

@@ -7,23 +7,23 @@ from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
 
-from secretariat.association.actions import BaseService, query_method
+from secretariat.association.base_service import BaseService, query_method
 from secretariat.association.models import Association
 from secretariat.association.queries import load_time_zone
 from secretariat.association.rules import YearKind, compute_membership_period
-from secretariat.core.dataclass_fields import copy_fields
-from secretariat.core.dates import add_months
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.dues import queries
 from secretariat.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
 from secretariat.dues.models import Campaign, Due, DueLine, Scale
-from secretariat.dues.queries.call_planning import CallPlan, CallTerms
-from secretariat.dues.queries.ledger import LATEST, Ledger, is_due_active
-from secretariat.dues.queries.letter_recipients import load_reminders_stamp
-from secretariat.dues.queries.payments import load_credits
+from secretariat.dues.queries.balance_sql import LATEST, Ledger, is_due_active
+from secretariat.dues.queries.campaign_billing_plan import CallPlan, CallTerms
+from secretariat.dues.queries.letter_recipients_and_staleness import load_reminders_stamp
+from secretariat.dues.queries.payments_and_credits import load_credits
 from secretariat.dues.queries.scales import load_currency
 from secretariat.dues.rows import CampaignDetail, CampaignDraft, CampaignPreview
 from secretariat.dues.rules import MIN_PAYMENT_TERM, DueLineKind, Prorata

@@ -8,15 +8,15 @@ from datetime import timedelta
 from sqlalchemy import ColumnElement, func, select
 
 from secretariat.core.errors import DuplicatePaymentError, UserError
-from secretariat.core.formatting import format_money, format_short_date
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import Currency
 from secretariat.core.text_normalization import is_same_name, name_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.dues.commands import RecordPayment
 from secretariat.dues.models import Allocation, Payment
-from secretariat.dues.queries.ledger import is_allocation_held
-from secretariat.dues.queries.payments import load_held_amounts
+from secretariat.dues.queries.balance_sql import is_allocation_held
+from secretariat.dues.queries.payments_and_credits import load_held_amounts
 from secretariat.dues.rules import Charge, PaymentMethod, PaymentSplit, apply_allocations, split_payment
 from secretariat.members.models import Party
 

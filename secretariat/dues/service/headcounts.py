@@ -8,7 +8,7 @@ from pathlib import Path
 
 from sqlalchemy import select
 
-from secretariat.association.actions import BaseService
+from secretariat.association.base_service import BaseService
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
@@ -16,8 +16,8 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.dues import queries
 from secretariat.dues.commands import CorrectCalls, RecordHeadcounts
 from secretariat.dues.models import Due, DueLine, Instalment
+from secretariat.dues.queries.balance_sql import LATEST, load_instalment_plans
 from secretariat.dues.queries.headcounts import load_bracket_changes, load_headcount_detail, load_headcount_tally
-from secretariat.dues.queries.ledger import LATEST, load_instalment_plans
 from secretariat.dues.rows.headcounts import DueHeadcountRow, HeadcountAnswers, HeadcountDetail, HeadcountTally
 from secretariat.dues.rules import MIN_PAYMENT_TERM, ZERO, DueLineKind
 from secretariat.dues.rules.headcount_corrections import INDIVIDUALLY_CORRECTABLE, get_headcount_date
@@ -55,7 +55,7 @@ class HeadcountActions(BaseService):
 
         Fails if the file is unreadable; raises ``NoHeadcountsError`` if it has no headcounts.
         """
-        from secretariat.dues.importing.headcount_answers import parse_headcount_answers
+        from secretariat.dues.importing.headcount_spreadsheet import parse_headcount_answers
         from secretariat.formats.sandboxed_readers import open_table
 
         table = open_table(source, progress=progress)

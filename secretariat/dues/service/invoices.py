@@ -9,13 +9,13 @@ from typing import Any
 
 from sqlalchemy import select
 
-from secretariat.association.actions import BaseService, query_method
+from secretariat.association.base_service import BaseService, query_method
 from secretariat.association.documents import format_registered_address
 from secretariat.association.queries import load_association_detail
 from secretariat.association.rows import AssociationDetail
-from secretariat.core import formatting
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.core.money import get_currency
 from secretariat.core.postal_addresses import PostalAddress, get_address_country
@@ -233,8 +233,8 @@ def _build_traders(association: AssociationDetail, party: Party) -> list[dict[st
 
 def _format_registration_numbers(siret: str, ridet: str, vat: str) -> list[str]:
     numbers = (
-        (_("SIRET"), siret, formatting.format_siret),
-        (_("RIDET"), ridet, formatting.format_ridet),
+        (_("SIRET"), siret, locale_formatting.format_siret),
+        (_("RIDET"), ridet, locale_formatting.format_ridet),
         (_("VAT number"), vat, str),
     )
-    return [f"{label}{formatting.NO_BREAK}{formatter(value)}" for label, value, formatter in numbers if value]
+    return [f"{label}{locale_formatting.NO_BREAK}{formatter(value)}" for label, value, formatter in numbers if value]

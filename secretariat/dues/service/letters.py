@@ -11,30 +11,30 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.association import queries as association_reads
+from secretariat.association import queries as association_queries
 from secretariat.association.rules import MeetingKind
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import NotFoundError
-from secretariat.core.formatting import format_date, format_money
 from secretariat.core.i18n import N_, Reason, _
+from secretariat.core.locale_formatting import format_date, format_money
 from secretariat.core.progress import Progress
 from secretariat.db.statement_cache import find_record_by
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.dues import queries
-from secretariat.dues.documents.debt_letters import (
+from secretariat.dues.documents.invoices import InvoiceLetters
+from secretariat.dues.documents.receipts_and_certificates import DuesCertificateLetters, ReceiptLetters
+from secretariat.dues.documents.request_and_reminder_letters import (
     CorrectionLetters,
     DuesCallLetters,
     FormalNoticeLetters,
     HeadcountRequestLetters,
     ReminderLetters,
 )
-from secretariat.dues.documents.invoices import InvoiceLetters
-from secretariat.dues.documents.receipts import DuesCertificateLetters, ReceiptLetters
 from secretariat.dues.models import Allocation, Campaign, Due, DueLine, Payment
+from secretariat.dues.queries.balance_sql import is_allocation_active
 from secretariat.dues.queries.headcounts import load_headcount_detail
-from secretariat.dues.queries.ledger import is_allocation_active
-from secretariat.dues.queries.letter_recipients import (
+from secretariat.dues.queries.letter_recipients_and_staleness import (
     PendingBankPaymentsLoader,
     find_acknowledged_payers,
     load_debtors,
@@ -43,13 +43,13 @@ from secretariat.dues.queries.letter_recipients import (
     load_reminder_schedule,
     load_reminders_stamp,
 )
-from secretariat.dues.queries.payments import load_credits
+from secretariat.dues.queries.payments_and_credits import load_credits
 from secretariat.dues.queries.scales import load_currency
 from secretariat.dues.rows import CampaignRow, DueRow, Payer
-from secretariat.dues.rows.debtors import Debtor
+from secretariat.dues.rows.reminder_debtors import Debtor
 from secretariat.dues.rules import ZERO, DuesStatus
 from secretariat.dues.rules.headcount_corrections import HeadcountOutcome
-from secretariat.dues.text.templates import (
+from secretariat.dues.text.letter_template_types import (
     CERTIFICATE,
     DUES_CALL,
     DUES_CORRECTION,
@@ -64,8 +64,8 @@ from secretariat.mailing.models import Mailing
 from secretariat.mailing.queries import load_messages_by_document, load_personal_document, load_previous_messages
 from secretariat.mailing.rows import Addressee, Enclosure, MessageRow, build_addressee, find_already_sent_reason
 from secretariat.mailing.rules import UNDELIVERED_STATES
-from secretariat.mailing.service.letter_base import LetterServiceBase
-from secretariat.mailing.service.standard_enclosures import build_previous_documents_enclosure
+from secretariat.mailing.service.letter_service_base import LetterServiceBase
+from secretariat.mailing.service.standard_attachments import build_previous_documents_enclosure
 from secretariat.mailing.text.template_engine import TemplateType
 from secretariat.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
 from secretariat.members.rows import MemberAddressee
@@ -203,7 +203,7 @@ class DuesLettersService(LetterServiceBase):
         Members who have not had all the reminders are excluded.
         """
         with self._store.read() as unit:
-            statutes = association_reads.load_statutes_on(unit.session, MeetingKind.BOARD, self._today(unit))
+            statutes = association_queries.load_statutes_on(unit.session, MeetingKind.BOARD, self._today(unit))
             return FormalNoticeLetters(
                 **self._load_overdue_fields(unit, FORMAL_NOTICE, party_ids),
                 title=_("Give formal notice to pay"),

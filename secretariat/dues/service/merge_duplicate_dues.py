@@ -10,10 +10,10 @@ from secretariat.core.i18n import _
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.dues import queries
 from secretariat.dues.models import Allocation, Due, Invoice
-from secretariat.dues.queries.ledger import is_allocation_active, is_allocation_held
+from secretariat.dues.queries.balance_sql import is_allocation_active, is_allocation_held
 from secretariat.dues.rules import ZERO
+from secretariat.dues.service.adjustments_and_debts import load_amount_and_paid
 from secretariat.dues.service.invoices import issue_credit_note
-from secretariat.dues.service.member_dues import load_amount_and_paid
 from secretariat.dues.service.payments import reallocate
 
 

@@ -13,15 +13,15 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_list, format_money, format_short_date
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.dues import queries
 from secretariat.dues.commands import CallMissingDues, RecordPayment
 from secretariat.dues.importing import DuesColumns, ParsedDuesEntry
 from secretariat.dues.models import Campaign, Payment
-from secretariat.dues.queries.call_planning import CallPlan
-from secretariat.dues.queries.payments import load_called_dues
+from secretariat.dues.queries.campaign_billing_plan import CallPlan
+from secretariat.dues.queries.payments_and_credits import load_called_dues
 from secretariat.dues.queries.scales import load_currency, load_scale_lines
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.scale_brackets import ScaleLineRow, find_scale_line, group_lines_by_category

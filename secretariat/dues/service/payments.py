@@ -10,12 +10,12 @@ from typing import Any
 
 from sqlalchemy import select
 
-from secretariat.association.actions import BaseService, query_method
+from secretariat.association.base_service import BaseService, query_method
 from secretariat.association.queries import load_first_unlocked_date
-from secretariat.core.dates import add_months
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.formatting import format_money, format_short_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import Currency, check_amount
 from secretariat.core.progress import Progress
 from secretariat.db.undo import NothingToUndoError, UndoLog
@@ -23,8 +23,8 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.dues import queries
 from secretariat.dues.commands import AllocatePaymentCredit, CancelPayment, RecordPayment
 from secretariat.dues.models import Allocation, DepositSlip, Due, Payment, Refund
-from secretariat.dues.queries.ledger import is_allocation_active
-from secretariat.dues.queries.payments import load_credits
+from secretariat.dues.queries.balance_sql import is_allocation_active
+from secretariat.dues.queries.payments_and_credits import load_credits
 from secretariat.dues.queries.scales import load_currency
 from secretariat.dues.rows import PaymentDraft
 from secretariat.dues.rules import (

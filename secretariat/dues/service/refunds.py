@@ -8,16 +8,16 @@ from decimal import Decimal
 from sqlalchemy import exists, select
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.formatting import format_money, format_short_date
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import check_amount
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.dues.commands import RefundCredit
 from secretariat.dues.models import Allocation, Payment, Refund
-from secretariat.dues.queries.ledger import is_allocation_active
+from secretariat.dues.queries.balance_sql import is_allocation_active
 from secretariat.dues.queries.scales import load_currency
 from secretariat.dues.rules import ZERO, PaymentMethod
-from secretariat.dues.service.deposit_slips import DepositSlipActions
+from secretariat.dues.service.deposit_slips_and_batches import DepositSlipActions
 from secretariat.dues.service.duplicate_payments import get_payer_name
 from secretariat.dues.service.payments import PaymentNotEditableError
 

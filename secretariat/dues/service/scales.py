@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from sqlalchemy import select
 
-from secretariat.association.actions import BaseService, query_method
+from secretariat.association.base_service import BaseService, query_method
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
 from secretariat.core.money import Currency, check_amount

@@ -6,10 +6,10 @@ from collections.abc import Collection, Sequence
 from datetime import date
 from decimal import Decimal
 
-from secretariat.core.formatting import format_date, format_list, format_money, format_short_day_month
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_date, format_list, format_money, format_short_day_month
 from secretariat.dues.rows import DueRow, PaymentRow
-from secretariat.dues.rows.payment_batches import HeldCheque
+from secretariat.dues.rows.deposit_slips_and_batches import HeldCheque
 from secretariat.dues.rules import PaymentMethod
 from secretariat.members.rows import MemberAddressee
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from decimal import Decimal
 
-from secretariat.core.formatting import NOTHING, format_money, format_percent
 from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import NOTHING, format_money, format_percent
 from secretariat.dues.rows.scales import ForecastDetail
 from secretariat.dues.rules import Prorata
 from secretariat.dues.rules.scale_brackets import format_bracket

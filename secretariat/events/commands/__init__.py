@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from datetime import date, datetime, time
 from decimal import Decimal
 
-from secretariat.core.dataclass_fields import FieldValidator
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.core.identifier_validation import InvalidIdentifierError, check_email
 from secretariat.events.rules import EventKind, EventMode, EventState, RegistrationState

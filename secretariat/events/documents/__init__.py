@@ -7,14 +7,14 @@ from datetime import timedelta
 
 from secretariat.association.documents import build_letterhead
 from secretariat.association.rows import AssociationDetail
-from secretariat.core.formatting import (
+from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import (
     format_long_date,
     format_money,
     format_short_day_month,
     format_time,
     format_time_range,
 )
-from secretariat.core.i18n import _, pgettext
 from secretariat.events.rows import EventDetail, EventRow, RegistrationRow
 from secretariat.events.rows.participant_sorting import last_name_sort_key
 from secretariat.events.rules import OCCUPYING_STATES

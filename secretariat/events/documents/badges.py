@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from secretariat.association.rows import AssociationDetail
 from secretariat.association.rules.signed_qr_codes import build_badge_code
-from secretariat.core.dataclass_fields import copy_fields
-from secretariat.core.formatting import format_date
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_date
 from secretariat.events.documents import last_name_sort_key
 from secretariat.events.rows import EventDetail, RegistrationRow
 from secretariat.events.rules import OCCUPYING_STATES

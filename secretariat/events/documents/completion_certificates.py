@@ -10,13 +10,13 @@ from datetime import date
 
 from secretariat.association.documents import build_letterhead
 from secretariat.association.rows import Stationery
-from secretariat.core.formatting import format_date, format_duration, format_long_date, format_time_range
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date, format_duration, format_long_date, format_time_range
 from secretariat.events.documents import last_name_sort_key
 from secretariat.events.rows import RegistrationRow
 from secretariat.events.rows.half_days import HalfDaysDetail
 from secretariat.events.rules.half_days import HalfDayHours, sum_half_day_minutes
-from secretariat.pdf.signatures import DocumentSignatory
+from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.training_certificate import PdfColumn, TraineeCertificate, TrainingCertificates
 
 _BLANK_LINE = "." * 40

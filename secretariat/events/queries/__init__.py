@@ -12,14 +12,14 @@ from sqlalchemy import ColumnElement, Select, and_, func, or_, select
 from sqlalchemy.orm import Session, aliased
 
 from secretariat.association.models import Association
-from secretariat.core.dataclass_fields import copy_fields
 from secretariat.core.errors import NotFoundError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import name_key, parse_search_terms, search_key
 from secretariat.db.statement_cache import Query, cache_statement
 from secretariat.events.models import CustomEventKind, Event, Registration
-from secretariat.events.queries.tickets import load_event_prices, load_registration_payments
+from secretariat.events.queries.ticket_prices_and_payments import load_event_prices, load_registration_payments
 from secretariat.events.rows import (
     AttendeeCount,
     EventDetail,
@@ -37,7 +37,7 @@ from secretariat.events.rules import (
     compute_event_status,
     local_time_to_utc,
 )
-from secretariat.events.rules.ticket_pricing import ZERO, compute_ticket_balance, sum_ticket_payments
+from secretariat.events.rules.ticket_prices_and_balances import ZERO, compute_ticket_balance, sum_ticket_payments
 from secretariat.members.models import Contact, Membership, Party, PartyName
 from secretariat.members.rules import Gender, PartyKind, State, infer_gender
 

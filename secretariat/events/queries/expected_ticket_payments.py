@@ -10,13 +10,13 @@ from decimal import Decimal
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.bank.rules.matching_context import ExpectedTicketPayment
-from secretariat.core.formatting import format_list
+from secretariat.bank.rules.matching_input_types import ExpectedTicketPayment
+from secretariat.core.locale_formatting import format_list
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.models import Event, Registration, RegistrationPayment
-from secretariat.events.queries.tickets import load_registration_payments
+from secretariat.events.queries.ticket_prices_and_payments import load_registration_payments
 from secretariat.events.rules import RegistrationState
-from secretariat.events.rules.ticket_pricing import (
+from secretariat.events.rules.ticket_prices_and_balances import (
     CHECKIN_PAYMENT_METHODS,
     ZERO,
     TicketPaymentEntry,

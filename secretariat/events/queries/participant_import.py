@@ -16,14 +16,13 @@ from sqlalchemy.orm import Session
 from secretariat.core.money import get_currency
 from secretariat.core.text_normalization import name_key
 from secretariat.events import queries
-from secretariat.events.commands.tickets import ImportParticipants
+from secretariat.events.commands.tickets_and_participant_import import ImportParticipants
 from secretariat.events.models import Event, Registration
-from secretariat.events.queries.tickets import load_event_prices, load_price_categories
+from secretariat.events.queries.ticket_prices_and_payments import load_event_prices, load_price_categories
 from secretariat.events.rows import RegistrationRow
 from secretariat.events.rules import RegistrationState, can_promote_waiting
 from secretariat.events.rules.participant_import.column_detection import detect_participant_columns
 from secretariat.events.rules.participant_import.directory_index import DirectoryIndex, IndexedFirm, IndexedPerson
-from secretariat.events.rules.participant_import.import_plan import ParticipantImportContext, PlannedRegistration
 from secretariat.events.rules.participant_import.participant_line import ParticipantLine
 from secretariat.events.rules.participant_import.person_matching import (
     ParticipantCandidate,
@@ -32,13 +31,14 @@ from secretariat.events.rules.participant_import.person_matching import (
     ParticipantMatchReason,
     match_participants,
 )
+from secretariat.events.rules.participant_import.plan_types import ParticipantImportContext, PlannedRegistration
 from secretariat.events.rules.participant_import.table_parser import parse_participant_table
 from secretariat.events.rules.participant_import.text_parser import (
     assign_content_ids,
     parse_participant_text,
     parse_pasted_cells,
 )
-from secretariat.events.rules.ticket_pricing import (
+from secretariat.events.rules.ticket_prices_and_balances import (
     ZERO,
     EventPrices,
     PricingStatus,

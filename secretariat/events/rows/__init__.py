@@ -18,7 +18,7 @@ from secretariat.events.rules import (
     RegistrationState,
     get_event_group,
 )
-from secretariat.events.rules.ticket_pricing import (
+from secretariat.events.rules.ticket_prices_and_balances import (
     ZERO,
     EventPrices,
     RegistrationChannel,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from secretariat.events.rows import EventRow, PromotedParticipant
-from secretariat.events.rules.participant_import.import_plan import ParticipantImportContext, ParticipantImportPlan
+from secretariat.events.rules.participant_import.plan_types import ParticipantImportContext, ParticipantImportPlan
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

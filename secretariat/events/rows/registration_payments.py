@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from secretariat.events.rules.ticket_pricing import ZERO, TicketPaymentEntry
+from secretariat.events.rules.ticket_prices_and_balances import ZERO, TicketPaymentEntry
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

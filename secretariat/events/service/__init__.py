@@ -11,8 +11,8 @@ from typing import Any
 
 from sqlalchemy import select
 
-from secretariat.association import queries as association_reads
-from secretariat.association.actions import query_method
+from secretariat.association import queries as association_queries
+from secretariat.association.base_service import query_method
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_
 from secretariat.core.money import check_amount, get_currency
@@ -21,9 +21,9 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.events import documents, import_export, queries
 from secretariat.events.commands import BulkEvent, CreateEvent, EditEvent, EventFields, PostponeEvent
 from secretariat.events.models import Event, Registration, RegistrationPayment
-from secretariat.events.queries.card_lookup import find_card_holder
-from secretariat.events.queries.child_records import load_event_child_records
+from secretariat.events.queries.check_in_card_lookup import find_card_holder
 from secretariat.events.queries.half_days import load_half_days_to_sign
+from secretariat.events.queries.records_to_copy import load_event_child_records
 from secretariat.events.rows import (
     EventCardHolder,
     EventDefaults,
@@ -35,7 +35,7 @@ from secretariat.events.rows import (
 )
 from secretariat.events.rules import EventState, NonexistentTimeError, local_time_to_utc
 from secretariat.events.service.kinds_and_venues import EventKindActions, resolve_built_in_kind
-from secretariat.events.service.registration_checkin import RegistrationActions, promote_waiting
+from secretariat.events.service.registration_and_check_in import RegistrationActions, promote_waiting
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
 
 
@@ -102,7 +102,7 @@ class EventsService(EventKindActions, RegistrationActions):
         """Return the time zone, currency, territory and current date to use for a new event."""
         with self._store.read() as unit:
             zone, code = queries.load_zone_and_currency(unit.session)
-            territory = association_reads.load_territory(unit.session)
+            territory = association_queries.load_territory(unit.session)
         return EventDefaults(time_zone=zone, currency=code, today=self._store.clock.today(zone), territory=territory)
 
     def create_event(self, command: CreateEvent) -> int:
@@ -213,8 +213,8 @@ class EventsService(EventKindActions, RegistrationActions):
     def write_attendance_sheet(self, event_id: int, target: Path, progress: Progress | None = None) -> int:
         """Write the PDF attendance sheet that participants sign, and return its page count."""
         with self._store.read() as unit:
-            association = association_reads.load_association_detail(unit.session)
-            logo = association_reads.load_logo(unit.session)
+            association = association_queries.load_association_detail(unit.session)
+            logo = association_queries.load_logo(unit.session)
             detail = queries.load_event_detail(unit.session, event_id, now=self._store.clock.now())
             half_days = load_half_days_to_sign(unit.session, detail.row)
         document = documents.build_event_attendance_sheet(association, logo, detail, half_days)

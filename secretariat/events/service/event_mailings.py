@@ -22,7 +22,7 @@ from secretariat.events.text import CHANGE, INVITATION, REGISTRATION, REMINDER, 
 from secretariat.formats.icalendar_writer import build_calendar_bytes
 from secretariat.mailing.queries import PendingMessage, load_previous_messages
 from secretariat.mailing.rows import Enclosure, MailAttachment, build_addressee, find_already_sent_reason
-from secretariat.mailing.service.letter_base import LetterServiceBase
+from secretariat.mailing.service.letter_service_base import LetterServiceBase
 from secretariat.mailing.text.template_engine import TemplateType
 from secretariat.members.queries.addressees import load_addressees
 from secretariat.members.queries.email_addresses import LETTER_RECIPIENT_ROLES

@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from sqlalchemy import select
 
-from secretariat.association.actions import BaseService, query_method
+from secretariat.association.base_service import BaseService, query_method
 from secretariat.core.errors import NotFoundError, UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import group_key
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.events.commands.event_kinds import SaveEventKind
 from secretariat.events.models import CustomEventKind, Event
-from secretariat.events.queries import kinds_and_venues as reads
+from secretariat.events.queries import kinds_and_venues as queries
 from secretariat.events.rows.kinds_and_venues import VenueRow
 from secretariat.events.rules import EventKind, get_event_group
 from secretariat.events.rules.event_kinds import DEFAULT_KIND_BY_GROUP, build_kind_key, parse_custom_kind_id
@@ -24,12 +24,12 @@ class EventKindInUseError(UserError):
 class EventKindActions(BaseService):
     """Provide the methods of the events service for event kinds and venues."""
 
-    kinds = query_method(reads.load_event_kinds)
+    kinds = query_method(queries.load_event_kinds)
 
     def venues(self) -> tuple[VenueRow, ...]:
         """Return the venues of events, most used first."""
         with self._store.read() as unit:
-            return reads.load_venues(unit.session, now=self._store.clock.now())
+            return queries.load_venues(unit.session, now=self._store.clock.now())
 
     def save_kind(self, command: SaveEventKind) -> str:
         """Add, rename or hide an event kind, update its events and return its key.
@@ -37,7 +37,7 @@ class EventKindActions(BaseService):
         Raises ``ValidationError`` if the name is in use.
         """
         with self._store.write(N_("Kind of event “{name}” recorded"), name=command.name) as unit:
-            kinds = reads.load_event_kinds(unit.session)
+            kinds = queries.load_event_kinds(unit.session)
             if command.key not in (None, *(kind.id for kind in kinds)):
                 raise NotFoundError(N_("This record no longer exists: it was deleted elsewhere."))
             if any(kind.id != command.key and group_key(kind.name) == group_key(command.name) for kind in kinds):

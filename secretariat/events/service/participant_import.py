@@ -9,7 +9,7 @@ from typing import Any
 
 from sqlalchemy import func, select
 
-from secretariat.association.actions import BaseService
+from secretariat.association.base_service import BaseService
 from secretariat.association.queries import load_first_unlocked_date
 from secretariat.core.gc_control import pause_gc
 from secretariat.core.i18n import N_
@@ -17,7 +17,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.events import queries
-from secretariat.events.commands.tickets import ImportParticipants, ParticipantFile
+from secretariat.events.commands.tickets_and_participant_import import ImportParticipants, ParticipantFile
 from secretariat.events.models import Event, Registration, RegistrationPayment
 from secretariat.events.queries.participant_import import find_event_with_same_tickets, load_participant_import_context
 from secretariat.events.rows import EventRow
@@ -32,7 +32,9 @@ from secretariat.events.rules.participant_import.event_matching import (
     mentions_event_title,
     score_event_match,
 )
-from secretariat.events.rules.participant_import.import_plan import (
+from secretariat.events.rules.participant_import.import_planner import plan_participant_import
+from secretariat.events.rules.participant_import.person_matching import ParticipantCandidateKind
+from secretariat.events.rules.participant_import.plan_types import (
     ADDING_ACTIONS,
     ParticipantImportAction,
     ParticipantImportContext,
@@ -40,12 +42,10 @@ from secretariat.events.rules.participant_import.import_plan import (
     ParticipantImportStep,
     PlannedRegistration,
 )
-from secretariat.events.rules.participant_import.import_planner import plan_participant_import
-from secretariat.events.rules.participant_import.person_matching import ParticipantCandidateKind
-from secretariat.events.service.registration_checkin import RegistrationsClosedError, lock_event, promote_waiting
+from secretariat.events.service.registration_and_check_in import RegistrationsClosedError, lock_event, promote_waiting
 from secretariat.members.commands import NewContact
 from secretariat.members.models import Contact, Party
-from secretariat.members.mutations.contact_persons import build_contact_values, build_person_values
+from secretariat.members.mutations.find_or_create_persons import build_contact_values, build_person_values
 from secretariat.members.rules.name_parsing import split_full_name
 
 _YEAR = timedelta(days=365)

@@ -7,11 +7,11 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_date
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.statements import bank_keywords
-from secretariat.formats.statements.balance_checks import (
+from secretariat.formats.statements.amount_column_checks import (
     AmountColumn,
     AmountColumns,
     NumericColumn,
@@ -29,7 +29,6 @@ from secretariat.formats.statements.cell_parsing import (
     parse_amount_cell,
     parse_date_cell,
 )
-from secretariat.formats.statements.order_amounts import OrderAmountColumns, detect_order_columns
 from secretariat.formats.statements.row_filter import (
     CURRENCY,
     StatementHeaderInfo,
@@ -37,6 +36,7 @@ from secretariat.formats.statements.row_filter import (
     build_row_filter,
 )
 from secretariat.formats.statements.statement_types import AmbiguousStatementError, StatementQuestion
+from secretariat.formats.statements.ticket_order_amounts import OrderAmountColumns, detect_order_columns
 from secretariat.formats.table_types import Row, UnreadableFileError
 
 _EMAIL = re.compile(r"[^@\s]+@[^@\s]+\.\w+")

@@ -8,7 +8,7 @@ from datetime import date
 
 from secretariat.core.text_normalization import normalize
 from secretariat.formats.statements import bank_keywords
-from secretariat.formats.statements.balance_checks import sum_amount_columns
+from secretariat.formats.statements.amount_column_checks import sum_amount_columns
 from secretariat.formats.statements.cell_parsing import (
     detect_decimal_mark,
     get_cell,

@@ -9,17 +9,17 @@ from io import BytesIO
 from secretariat.association.documents import build_letterhead, format_registered_address
 from secretariat.association.rows import AssociationDetail
 from secretariat.committees.rows import OfficerRow
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.money import EUR
 from secretariat.grants import text as grants_text
-from secretariat.grants.queries.dossier_documents import get_dossier_form_number
+from secretariat.grants.queries.dossier_document_availability import get_dossier_form_number
 from secretariat.grants.rows import GrantExpenseRow, sum_optional_amounts
 from secretariat.grants.rows.dossier import GrantDossier
-from secretariat.grants.rules import AidType, ExpenseCategory, GrantStepKind, calculations
-from secretariat.grants.rules.calculations import ZERO
+from secretariat.grants.rules import AidType, ExpenseCategory, GrantStepKind, shares_and_funding_limits
 from secretariat.grants.rules.dossier_requirements import GAP_KEY_PREFIX, QUESTIONS, GrantDocumentKind
-from secretariat.pdf.summary_page import Summary, SummarySection, write_summary
+from secretariat.grants.rules.shares_and_funding_limits import ZERO
+from secretariat.pdf.sectioned_summary import Summary, SummarySection, write_summary
 from secretariat.pdf.table_layout import Align, PdfColumn
 
 _BLANK = "…" * 12
@@ -61,7 +61,9 @@ class DossierPdfWriter:
             GrantDocumentKind.BANK: self._build_bank_parts,
             GrantDocumentKind.POWER: self._build_power_to_sign_parts,
         }[document]
-        return self._render_pdf(title, build_parts(), _("As of {day}", day=formatting.format_date(self._row.today)))
+        return self._render_pdf(
+            title, build_parts(), _("As of {day}", day=locale_formatting.format_date(self._row.today))
+        )
 
     def render_checklist(self, lines: Sequence[str]) -> bytes:
         """Render the PDF page that lists the items still to supply."""
@@ -90,12 +92,12 @@ class DossierPdfWriter:
         questions, rows = {question.key: question for question in QUESTIONS[self._dossier.step]}, []
         for key in keys:
             text = self._detail.answers.get(key, "")
-            full_time_count = calculations.parse_full_time_equivalent(text) if key == "full_time" else None
+            full_time_count = shares_and_funding_limits.parse_full_time_equivalent(text) if key == "full_time" else None
             if text or questions[key].is_needed:
                 rows.append(
                     (
                         _(questions[key].label),
-                        text if full_time_count is None else formatting.format_number(full_time_count),
+                        text if full_time_count is None else locale_formatting.format_number(full_time_count),
                     )
                 )
         return rows
@@ -103,9 +105,9 @@ class DossierPdfWriter:
     def _build_identity_rows(self) -> list[tuple[str, str]]:
         association = self._association
         number = (
-            ("RIDET", formatting.format_ridet(association.ridet))
+            ("RIDET", locale_formatting.format_ridet(association.ridet))
             if association.ridet
-            else ("SIRET", formatting.format_siret(association.siret))
+            else ("SIRET", locale_formatting.format_siret(association.siret))
         )
         return [
             (_("Name"), association.name),
@@ -141,11 +143,11 @@ class DossierPdfWriter:
         rows.append((_("Own resources"), max(ZERO, cost - sum_optional_amounts(part for _name, part in rows))))
         rows += [(_("Volunteering, in kind"), volunteering)] * bool(volunteering)
         total_income = sum_optional_amounts(part for _name, part in rows)
-        share = calculations.ratio(row.funding, total_income)
+        share = shares_and_funding_limits.ratio(row.funding, total_income)
         note = _(
             "The subsidy of {amount} is {share} of all products.",
             amount=self._format_amount(row.funding),
-            share=formatting.NOTHING if share is None else formatting.format_percent(share),
+            share=locale_formatting.NOTHING if share is None else locale_formatting.format_percent(share),
         )
         return SummarySection(
             title=_("Products of the action"),
@@ -160,7 +162,7 @@ class DossierPdfWriter:
             filter(
                 None,
                 (
-                    formatting.format_phone(association.phone) if association.phone else "",
+                    locale_formatting.format_phone(association.phone) if association.phone else "",
                     association.email,
                     association.website,
                 ),
@@ -186,7 +188,7 @@ class DossierPdfWriter:
             ),
             self._build_answer_table(
                 _("Human means"),
-                (_("Number of members"), formatting.format_number(self._member_count)),
+                (_("Number of members"), locale_formatting.format_number(self._member_count)),
                 *self._build_answer_rows("volunteers", "staff", "full_time"),
             ),
             self._build_answer_table(
@@ -220,7 +222,7 @@ class DossierPdfWriter:
                 name,
                 self._format_amount(planned),
                 self._format_amount(actual),
-                grants_text.format_whole_percent(calculations.whole_percent(actual, planned)),
+                grants_text.format_whole_percent(shares_and_funding_limits.whole_percent(actual, planned)),
                 grants_text.format_budget_variance(planned, actual, row.currency),
             )
 
@@ -306,7 +308,7 @@ class DossierPdfWriter:
         association = self._association
         rows = (
             (_("Holder of the account"), association.account_holder or association.name),
-            ("IBAN", formatting.format_iban(association.iban)),
+            ("IBAN", locale_formatting.format_iban(association.iban)),
             ("BIC", association.bic),
         )
         return [

@@ -12,8 +12,8 @@ from sqlalchemy.orm import Session
 from secretariat.association.queries import load_association
 from secretariat.association.rules import MembershipPeriod, compute_membership_period
 from secretariat.bank.models import BankLine, BankMatch
-from secretariat.bank.rules.enums import BankCategory
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.money import Currency, get_currency
 from secretariat.core.text_normalization import normalize
 from secretariat.grants.models import Expense, Funder, Grant, GrantStep
@@ -27,7 +27,7 @@ from secretariat.grants.rows import (
     ReceivedInstalmentRow,
     sum_optional_amounts,
 )
-from secretariat.grants.rules import AHEAD_DAYS, GrantStatus, calculations
+from secretariat.grants.rules import AHEAD_DAYS, GrantStatus, shares_and_funding_limits
 from secretariat.objectives.models import Action
 
 
@@ -104,7 +104,7 @@ def _needs_agreement(row: GrantRow, rows: list[GrantRow]) -> bool:
         for other in rows
         if other.funder_id == row.funder_id and other.aid.is_counted and (other.granted or other is row)
     ]
-    limit = calculations.convert_threshold(calculations.AGREEMENT_THRESHOLD, row.currency)
+    limit = shares_and_funding_limits.convert_threshold(shares_and_funding_limits.AGREEMENT_THRESHOLD, row.currency)
     years = range(row.year_from, row.year_to + 1)
     return row.aid.is_counted and any(
         sum_optional_amounts(other.prorate(year, year) for other in funder_grants) > limit for year in years
@@ -167,9 +167,14 @@ def compute_grant_year_total(session: Session, rows: tuple[GrantRow, ...], year:
         loose=sum_optional_amounts(
             line.amount for line in load_unlinked_grant_lines(session) if period.starts_on <= line.on <= period.ends_on
         ),
-        needs_auditor=received > calculations.convert_threshold(calculations.AUDITOR_THRESHOLD, grant_currency),
-        tells_salaries=received > calculations.convert_threshold(calculations.SALARIES_THRESHOLD, grant_currency)
-        and budget > calculations.convert_threshold(calculations.SALARIES_BUDGET_THRESHOLD, grant_currency),
+        needs_auditor=received
+        > shares_and_funding_limits.convert_threshold(shares_and_funding_limits.AUDITOR_THRESHOLD, grant_currency),
+        tells_salaries=received
+        > shares_and_funding_limits.convert_threshold(shares_and_funding_limits.SALARIES_THRESHOLD, grant_currency)
+        and budget
+        > shares_and_funding_limits.convert_threshold(
+            shares_and_funding_limits.SALARIES_BUDGET_THRESHOLD, grant_currency
+        ),
     )
 
 

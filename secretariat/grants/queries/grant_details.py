@@ -9,8 +9,8 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.association.rules import ASSEMBLIES
-from secretariat.core.dataclass_fields import copy_fields
 from secretariat.core.errors import NotFoundError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.money import round_half_up
 from secretariat.grants.models import Expense, ExpenseShare, Grant, GrantFile
@@ -24,12 +24,12 @@ from secretariat.grants.rows import (
     GrantRow,
     sum_optional_amounts,
 )
-from secretariat.grants.rules import AidType, GrantStatus, calculations
-from secretariat.grants.rules.calculations import ZERO
+from secretariat.grants.rules import AidType, GrantStatus, shares_and_funding_limits
 from secretariat.grants.rules.dossier_requirements import QUESTIONS
+from secretariat.grants.rules.shares_and_funding_limits import ZERO
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.rules import MeetingState, MinutesState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject, parse_report_year
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, parse_report_year
 from secretariat.meetings.voting.models import Resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.members.models import Membership, Party
@@ -98,13 +98,13 @@ def _load_costs(session: Session, row: GrantRow) -> tuple[tuple[GrantExpenseRow,
     other_costs: list[GrantExpenseRow] = []
     for expense in session.scalars(select(Expense).where(within).order_by(Expense.year, Expense.id)):
         percents = [share.percent for share, _name in by_expense[expense.id]]
-        amounts = calculations.split_expense(expense.paid, percents, row.currency)
+        amounts = shares_and_funding_limits.split_expense(expense.paid, percents, row.currency)
         shares = tuple(
             copy_fields(ExpenseShareRow, share, action=name, kept=amount, planned=share.planned or ZERO)
             for (share, name), amount in zip(by_expense[expense.id], amounts, strict=True)
         )
         own = next((share_row for share_row in shares if share_row.action_id == row.action_id), empty_share)
-        excess = calculations.compute_overclaimed_amount(expense.paid, percents, row.currency)
+        excess = shares_and_funding_limits.compute_overclaimed_amount(expense.paid, percents, row.currency)
         (other_costs if own is empty_share else costs).append(
             copy_fields(GrantExpenseRow, expense, number=len(costs) + 1, shares=shares, own=own, twice=excess)
         )

@@ -15,12 +15,12 @@ from secretariat.grants.rules import (
     ExpenseCategory,
     GrantStatus,
     GrantStepKind,
-    calculations,
     compute_grant_payment_due_date,
     compute_report_due_date,
+    shares_and_funding_limits,
 )
-from secretariat.grants.rules.calculations import ZERO
 from secretariat.grants.rules.dossier_requirements import GrantDocumentKind
+from secretariat.grants.rules.shares_and_funding_limits import ZERO
 
 
 def sum_optional_amounts(amounts: Iterable[Decimal | None]) -> Decimal:
@@ -385,7 +385,7 @@ class GrantDetail:
     @property
     def ceiling(self) -> Decimal:
         """Return the largest amount that the funder pays for the action's cost."""
-        return calculations.compute_funding_ceiling(
+        return shares_and_funding_limits.compute_funding_ceiling(
             self.cost, self.row.volunteering or ZERO, self.row.cap_percent, self.row.currency
         )
 
@@ -413,5 +413,6 @@ class GrantDetail:
         return tuple(
             cost
             for cost in self.costs
-            if self.planned and calculations.exceeds_budget_tolerance(cost.own.planned, cost.own.kept, tolerance)
+            if self.planned
+            and shares_and_funding_limits.exceeds_budget_tolerance(cost.own.planned, cost.own.kept, tolerance)
         )

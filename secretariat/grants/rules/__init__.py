@@ -5,7 +5,7 @@ from __future__ import annotations
 import enum
 from datetime import date, timedelta
 
-from secretariat.core.dates import add_months
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import N_, TextChoices
 
 AHEAD_DAYS, NEAR_DAYS = 60, 30

@@ -6,10 +6,10 @@ from datetime import date
 
 from sqlalchemy import select
 
-from secretariat.association.actions import query_method
+from secretariat.association.base_service import query_method
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.formatting import format_money, format_short_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.grants import queries
 from secretariat.grants.commands import (

@@ -12,7 +12,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.association.queries import load_association_detail, load_logo
-from secretariat.committees.queries.officers import load_officers
+from secretariat.committees.queries.officers_and_declarations import load_officers
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
@@ -27,7 +27,7 @@ from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.grants.commands import SaveGrantAnswers
 from secretariat.grants.models import Expense, Funder, Grant, GrantFile
-from secretariat.grants.queries import dossier_documents, grant_details, load_financial_year
+from secretariat.grants.queries import dossier_document_availability, grant_details, load_financial_year
 from secretariat.grants.rows import YearActivitySummary
 from secretariat.grants.rows.dossier import DossierFile, GrantDossier
 from secretariat.grants.rules import GrantStepKind
@@ -39,7 +39,7 @@ from secretariat.grants.rules.dossier_requirements import (
     STORY_KEY,
     GrantDocumentKind,
 )
-from secretariat.grants.service.base import GrantActions
+from secretariat.grants.service.actions_base_class import GrantActions
 from secretariat.grants.text import draft_grant_narrative
 from secretariat.members.queries import count_active_members
 
@@ -72,7 +72,7 @@ class GrantDossierActions(GrantActions):
         """Load the document checklist of a grant's application or report; by default the current one."""
         with self._store.read() as unit:
             detail = grant_details.load_grant_detail(unit.session, subsidy_id, self._today(unit))
-            return dossier_documents.load_grant_dossier(
+            return dossier_document_availability.load_grant_dossier(
                 unit.session, detail, step or detail.row.dossier_step, self._load_activity
             )
 
@@ -116,7 +116,7 @@ class GrantDossierActions(GrantActions):
 
         Raises ``UserError`` or ``InfrastructureError``, and can be cancelled.
         """
-        from secretariat.pdf.concatenation import is_pdf, sanitize_pdf
+        from secretariat.pdf.concatenation_and_reading import is_pdf, sanitize_pdf
 
         files = [(path.name, read_attachment_file(path, progress)) for path in paths]
         for name, content in files:
@@ -216,7 +216,7 @@ class GrantDossierActions(GrantActions):
 
         Can be cancelled through ``progress``.
         """
-        from secretariat.pdf.concatenation import count_pdf_pages, is_pdf, sanitize_pdf
+        from secretariat.pdf.concatenation_and_reading import count_pdf_pages, is_pdf, sanitize_pdf
 
         sources: list[tuple[GrantDocumentKind, str, bytes, bool]] = []
         with self._store.read() as unit:

@@ -8,8 +8,8 @@ from pathlib import Path
 from sqlalchemy import select
 
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.formatting import format_money
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import name_key
 from secretariat.db.unit_of_work import WriteUnit
@@ -17,7 +17,7 @@ from secretariat.grants.commands import SaveGrantExpense
 from secretariat.grants.models import Expense, ExpenseShare, Grant, GrantFile
 from secretariat.grants.mutations import check_amounts, copy_expense_shares, get_or_create_by_name
 from secretariat.grants.rules import ExpenseCategory
-from secretariat.grants.service.base import GrantActions
+from secretariat.grants.service.actions_base_class import GrantActions
 from secretariat.objectives.models import Action
 
 _MAX_LISTED = 3

@@ -9,7 +9,7 @@ from decimal import Decimal
 from functools import partial
 from typing import NamedTuple
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.money import EUR, Currency
 from secretariat.grants.rows import GrantDeadline, GrantDetail, GrantRow, GrantYearTotal, YearActivitySummary
@@ -18,9 +18,9 @@ from secretariat.grants.rules import (
     SPARE_DAYS,
     GrantStatus,
     GrantStepKind,
-    calculations,
     compute_assembly_delay,
     compute_report_due_date,
+    shares_and_funding_limits,
 )
 
 _TASK_LABELS = {
@@ -44,18 +44,18 @@ class GrantWarning(NamedTuple):
 
 def format_grant_amount(amount: Decimal, currency: Currency) -> str:
     """Format an amount, omitting zero cents: « 120 000 € »."""
-    text = formatting.format_money(amount, currency)
+    text = locale_formatting.format_money(amount, currency)
     return text if amount % 1 else text.replace(",00\xa0", "\xa0").replace(".00", "")
 
 
 def format_whole_percent(value: int | None) -> str:
     """Format a whole percentage (« 72 % »), or a placeholder for None."""
-    return formatting.NOTHING if value is None else formatting.format_percent(Decimal(value) / 100)
+    return locale_formatting.NOTHING if value is None else locale_formatting.format_percent(Decimal(value) / 100)
 
 
 def format_grant_date(day: date, today: date) -> str:
     """Format a date, omitting the current year: « 30 juin »."""
-    return formatting.format_day_month(day) if day.year == today.year else formatting.format_date(day)
+    return locale_formatting.format_day_month(day) if day.year == today.year else locale_formatting.format_date(day)
 
 
 def format_grant_deadline(day: date, today: date) -> str:
@@ -80,13 +80,13 @@ def format_grant_status(row: GrantRow) -> tuple[str, str]:
     if due is not None and row.standing is GrantStatus.TO_RENDER:
         return format_grant_deadline(due.due_on, today), "bad" if due.days_left <= NEAR_DAYS else "warn"
     if due is not None and kind is GrantStepKind.DECISION and due.days_left >= 0:
-        return _("decision in {month}", month=formatting.format_month_year(due.due_on)), "neutral"
+        return _("decision in {month}", month=locale_formatting.format_month_year(due.due_on)), "neutral"
     labels = {
         GrantStepKind.REQUEST: _("request to finish"),
         GrantStepKind.DECISION: _("decision awaited"),
         GrantStepKind.CONVENTION: _("convention to sign"),
         GrantStepKind.ADVANCE: _("advance awaited"),
-        GrantStepKind.REPORT: _("account in {month}", month=formatting.format_month_year(row.report_due_on)),
+        GrantStepKind.REPORT: _("account in {month}", month=locale_formatting.format_month_year(row.report_due_on)),
         GrantStepKind.BALANCE: _("last payment awaited"),
     }
     return labels[kind], "warn" if kind is GrantStepKind.CONVENTION and tone == "neutral" else tone
@@ -103,7 +103,7 @@ def format_grant_subtitle(row: GrantRow) -> str:
         parts[1] = _("{amount} of {asked} asked for", amount=amount, asked=format_grant_amount(row.asked, row.currency))
     if signed_on is not None:
         template = _("convention {reference} of {day}") if row.reference else _("convention of {day}")
-        parts.append(template.format(reference=row.reference, day=formatting.format_date(signed_on)))
+        parts.append(template.format(reference=row.reference, day=locale_formatting.format_date(signed_on)))
     return " · ".join(parts)
 
 
@@ -116,7 +116,9 @@ def format_funder_share(detail: GrantDetail) -> str:
     row = detail.row
     if not detail.cost:
         return ""
-    share = format_whole_percent(calculations.whole_percent(row.funding, detail.cost + (row.volunteering or 0)))
+    share = format_whole_percent(
+        shares_and_funding_limits.whole_percent(row.funding, detail.cost + (row.volunteering or 0))
+    )
     text = _("{funder}: {share}, for a ceiling of {cap}") if row.cap_percent else _("{funder}: {share} of the cost")
     text = text.format(share=share, funder=row.funder, cap=format_whole_percent(row.cap_percent))
     return (
@@ -127,11 +129,11 @@ def format_funder_share(detail: GrantDetail) -> str:
 def format_budget_variance(planned: Decimal, actual: Decimal, currency: Currency) -> str:
     """Format the difference between actual and planned cost: « −1 800 € · −20 % »."""
     gap = actual - planned
-    plus, part = "+" * (gap > 0), calculations.ratio(gap, planned)
+    plus, part = "+" * (gap > 0), shares_and_funding_limits.ratio(gap, planned)
     return (
         plus
         + format_grant_amount(gap, currency)
-        + ("" if part is None else f" · {plus}{formatting.format_percent(part)}")
+        + ("" if part is None else f" · {plus}{locale_formatting.format_percent(part)}")
     )
 
 
@@ -167,12 +169,12 @@ def format_report_deadline(detail: GrantDetail) -> str:
 def format_deadline_calculation(row: GrantRow) -> tuple[str, ...]:
     """Return lines that show how the financial report's deadline is computed, with the legal source."""
     return (
-        _("End of the financial year: {day}.", day=formatting.format_date(row.closed_on)),
-        _("Six months later: {day}.", day=formatting.format_date(compute_report_due_date(row.closed_on))),
+        _("End of the financial year: {day}.", day=locale_formatting.format_date(row.closed_on)),
+        _("Six months later: {day}.", day=locale_formatting.format_date(compute_report_due_date(row.closed_on))),
         _(
             "Accounts to be voted {count} days ahead: by {day}.",
             count=SPARE_DAYS,
-            day=formatting.format_date(row.report_due_on - timedelta(days=SPARE_DAYS)),
+            day=locale_formatting.format_date(row.report_due_on - timedelta(days=SPARE_DAYS)),
         ),
         _(
             "Law 2000-321, article 10: with the activity report and the approved accounts, and before any new request "
@@ -263,13 +265,19 @@ def iter_grant_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
         )
     currency_note = "" if row.currency == EUR else _(_CONVERTED_THRESHOLD_NOTE)
     if row.granted and row.needs_convention and not row.step(GrantStepKind.CONVENTION).done_on:
-        threshold_text = format_sum(calculations.convert_threshold(calculations.AGREEMENT_THRESHOLD, row.currency))
+        threshold_text = format_sum(
+            shares_and_funding_limits.convert_threshold(shares_and_funding_limits.AGREEMENT_THRESHOLD, row.currency)
+        )
         yield GrantWarning(
             "warn",
             _("Above {amount} a year from one funder, a written convention is needed", amount=threshold_text),
             currency_note,
         )
-    if detail.de_minimis > (limit := calculations.convert_threshold(calculations.DE_MINIMIS_THRESHOLD, row.currency)):
+    if detail.de_minimis > (
+        limit := shares_and_funding_limits.convert_threshold(
+            shares_and_funding_limits.DE_MINIMIS_THRESHOLD, row.currency
+        )
+    ):
         yield GrantWarning(
             "warn",
             _(
@@ -284,7 +292,7 @@ def iter_grant_warnings(detail: GrantDetail) -> Iterator[GrantWarning]:
 def format_year_total(year: GrantYearTotal, currency: Currency) -> tuple[str, ...]:
     """Return sentences on the grants received in a year and the legal duties that the total triggers."""
     threshold_text = format_grant_amount(
-        calculations.convert_threshold(calculations.AUDITOR_THRESHOLD, currency), currency
+        shares_and_funding_limits.convert_threshold(shares_and_funding_limits.AUDITOR_THRESHOLD, currency), currency
     )
     sentences = [
         _("{amount} of subsidies in {year}", amount=format_grant_amount(year.received, currency), year=year.label)
@@ -314,9 +322,9 @@ def draft_grant_narrative(detail: GrantDetail, activity: YearActivitySummary) ->
                 "In {year}, the association brought {members} members together in {events} events: "
                 "{participations} participations.",
                 year=activity.label,
-                members=formatting.format_number(activity.members),
-                events=formatting.format_number(activity.events),
-                participations=formatting.format_number(activity.participations),
+                members=locale_formatting.format_number(activity.members),
+                events=locale_formatting.format_number(activity.events),
+                participations=locale_formatting.format_number(activity.participations),
             )
         )
     if detail.actual_cost:

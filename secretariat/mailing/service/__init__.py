@@ -1,8 +1,8 @@
 """Provide the outbox service, which queues messages and tracks their delivery."""
 
 from secretariat.mailing.service.delivery_tracking import DeliveryTrackingActions
-from secretariat.mailing.service.enqueueing import EnqueueActions
-from secretariat.mailing.service.send_queue import SendQueueActions
+from secretariat.mailing.service.enqueue_pause_and_withdraw import EnqueueActions
+from secretariat.mailing.service.send_claims_and_outcomes import SendQueueActions
 
 
 class OutboxService(EnqueueActions, DeliveryTrackingActions, SendQueueActions):

@@ -10,10 +10,10 @@ from sqlalchemy import select
 
 from secretariat.association.queries import load_code_reader, load_time_zone
 from secretariat.association.rules.signed_qr_codes import CodeStatus
-from secretariat.core.dataclass_fields import copy_fields
 from secretariat.core.errors import NotFoundError, UserError
-from secretariat.core.formatting import format_date
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_date
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.formats.bounce_parser import parse_bounce
@@ -29,7 +29,7 @@ from secretariat.mailing.rules import (
     StaleReason,
 )
 from secretariat.mailing.rules.smtp_replies import TOO_LARGE_REPLY
-from secretariat.mailing.service.base import OutboxBase, build_message_columns, format_recipient_names
+from secretariat.mailing.service.outbox_base_class import OutboxBase, build_message_columns, format_recipient_names
 from secretariat.members.rules import Channel
 
 _MAX_STALE_CHECKS = 200

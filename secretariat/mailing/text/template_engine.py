@@ -13,8 +13,8 @@ from jinja2.meta import find_undeclared_variables
 from jinja2.sandbox import ImmutableSandboxedEnvironment, SecurityError
 
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_list
 from secretariat.core.i18n import N_, TextChoices, _
+from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import (
     add_non_breaking_spaces,
     drop_repeated_association,

@@ -8,7 +8,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.committees.models import Committee
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.meetings.decisions.models import MeetingDecision
 from secretariat.meetings.decisions.rows import DecisionRow
 from secretariat.meetings.decisions.rules import OPEN_STATES, decision_sort_key, is_late

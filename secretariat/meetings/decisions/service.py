@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from datetime import date
 
-from secretariat.association.actions import BaseService
+from secretariat.association.base_service import BaseService
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import N_, _
-from secretariat.meetings import queries as meeting_reads
+from secretariat.core.locale_formatting import format_date
+from secretariat.meetings import queries as meeting_queries
 from secretariat.meetings.decisions import queries
 from secretariat.meetings.decisions.commands import SaveDecision
 from secretariat.meetings.decisions.models import MeetingDecision
@@ -21,7 +21,7 @@ from secretariat.meetings.decisions.rules import (
 )
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.rules import Ballot, MeetingState
-from secretariat.meetings.service.base import check_meeting_editable
+from secretariat.meetings.service.base_and_state_checks import check_meeting_editable
 from secretariat.meetings.text import join_clauses
 from secretariat.meetings.voting.models import Resolution
 
@@ -137,7 +137,7 @@ class DecisionsService(BaseService):
                 raise NoOpenDecisionsError(
                     N_("No decision of “{title}” is open: there is nothing to follow up."), title=meeting.title
                 )
-            agenda = meeting_reads.load_agenda_records(unit.session, meeting_id)
+            agenda = meeting_queries.load_agenda_records(unit.session, meeting_id)
             if any(item.title == title for item in agenda):
                 raise FollowUpExistsError(
                     N_("“{item}” is on the agenda of “{title}” already: change that item."),

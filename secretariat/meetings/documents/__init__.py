@@ -12,8 +12,8 @@ from typing import Any
 from secretariat.association.documents import build_letterhead
 from secretariat.association.rules import ASSEMBLIES, BlankProxies, QuorumBase, Statutes
 from secretariat.association.rules.signed_qr_codes import build_proxy_code
-from secretariat.core.formatting import NO_BREAK, format_date, format_fraction, format_long_date, format_time
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fraction, format_long_date, format_time
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.mailing.text.merge_fields import MEMBER_FACT_FIELDS, build_association_values, build_recipient_values
 from secretariat.mailing.text.template_engine import compile_template
@@ -23,7 +23,7 @@ from secretariat.meetings.documents.convocation_voting_text import (
 )
 from secretariat.meetings.rows import AgendaRow, ConvocationDraft, MeetingDetail, RecipientRow
 from secretariat.meetings.rules import AssemblyPart, DocumentState, compute_proxy_due_date
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject, omit_standard_text
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, omit_standard_text
 from secretariat.meetings.text import (
     TO_MEETING,
     capitalise_first,
@@ -41,9 +41,9 @@ from secretariat.meetings.text import (
 )
 from secretariat.meetings.text.letter_templates import CONVOCATION, PROXY
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent, AttendanceSheetRow
-from secretariat.pdf.convocation_participation import ParticipationOption, ReplyChoice, ReplyPageContent
-from secretariat.pdf.convocation_texts import Convocation, ConvocationRecipient, LetterListItem
-from secretariat.pdf.signatures import DocumentSignatory
+from secretariat.pdf.convocation_content import Convocation, ConvocationRecipient, LetterListItem
+from secretariat.pdf.convocation_reply_options import ParticipationOption, ReplyChoice, ReplyPageContent
+from secretariat.pdf.signature_blocks import DocumentSignatory
 
 _QUORUM_BASE_LABELS = {
     QuorumBase.ROLL: N_("members on the roll"),

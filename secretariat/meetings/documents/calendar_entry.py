@@ -6,7 +6,7 @@ import hashlib
 from collections.abc import Sequence
 from datetime import datetime, timedelta
 
-from secretariat.core.dates import compute_end_datetime
+from secretariat.core.date_parsing_and_holidays import compute_end_datetime
 from secretariat.formats.icalendar_writer import CalendarEvent
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.rows import MeetingDetail

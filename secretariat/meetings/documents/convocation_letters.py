@@ -12,8 +12,8 @@ from typing import Any, ClassVar, Self
 from secretariat.association.rows import SignatoryRow
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.formatting import format_date, format_long_date, format_short_date
 from secretariat.core.i18n import N_, Reason, _, ngettext
+from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date
 from secretariat.core.progress import Progress
 from secretariat.formats.icalendar_writer import build_calendar_bytes
 from secretariat.mailing.documents import Correspondence, ObstacleSource
@@ -26,10 +26,10 @@ from secretariat.meetings.rows import ConvocationDraft, RecipientRow, group_by_e
 from secretariat.meetings.text import TO_MEETING, format_convocation_gaps, format_meeting_time
 from secretariat.meetings.text.letter_templates import CONVOCATION
 from secretariat.members.rules import Channel
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
 from secretariat.pdf.convocation import build_convocation_letter, build_convocation_pdfs, write_convocations
 from secretariat.pdf.letter_content import Letter, LetterLink
-from secretariat.pdf.output_file import Target
 
 _CONVOCATION_KEY, _CALENDAR_KEY = "convocation", "date"
 
@@ -122,7 +122,7 @@ class ConvocationLetters(Correspondence):
         The documents follow the last letter of each envelope. Hand-delivered letters come last, with the list of
         receipts to sign (AG-9).
         """
-        from secretariat.pdf.concatenation import is_pdf, write_with_enclosures
+        from secretariat.pdf.concatenation_and_reading import is_pdf, write_with_enclosures
 
         letters, on_recto = self._get_builder(by_email=False), self.draft.association.letters_on_recto
         by_hand = {addressee.party_id: addressee.channel is Channel.HAND for addressee in addressees}

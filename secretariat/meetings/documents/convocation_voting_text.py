@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from secretariat.association.rules import Statutes
-from secretariat.core.formatting import NO_BREAK, format_date, format_list
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import NO_BREAK, format_date, format_list
 from secretariat.meetings.rows import ConvocationDraft
 
 

@@ -9,14 +9,14 @@ from datetime import date, datetime, timedelta
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.association import queries as association_reads
+from secretariat.association import queries as association_queries
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.association.rules.signed_qr_codes import CodeReader
 from secretariat.committees.queries import load_mandate_rows
 from secretariat.committees.rules import MandateFunction
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.statement_cache import Query, cache_statement, find_record_by, load_records_by
-from secretariat.meetings import queries as meeting_reads
+from secretariat.meetings import queries as meeting_queries
 from secretariat.meetings.live_meeting.models import (
     AttendeeMovement,
     LiveMeeting,
@@ -35,7 +35,7 @@ from secretariat.meetings.live_meeting.rules import (
     find_officers_at,
 )
 from secretariat.meetings.models import Meeting
-from secretariat.meetings.proxies import queries as proxy_reads
+from secretariat.meetings.proxies import queries as proxy_queries
 from secretariat.meetings.proxies.models import Proxy
 from secretariat.meetings.queries import electoral_roll as rolls
 from secretariat.meetings.queries.committee_members import load_meeting_mandates
@@ -77,12 +77,12 @@ def load_live_meeting_detail(
     Membership card codes are loaded only if ``reads_codes``.
     """
     live_meeting = load_live_meeting_record(session, meeting.id)
-    statutes = meeting_reads.load_meeting_statutes(session, meeting)
+    statutes = meeting_queries.load_meeting_statutes(session, meeting)
     roll = rolls.load_roll_detail(session, meeting, statutes, today)
     electors = build_electors(roll)
     movements, is_opened = load_movement_rows(session, meeting.id, electors), live_meeting and live_meeting.opened_at
     return LiveMeetingDetail(
-        meeting=meeting_reads.load_meeting_detail(session, meeting, today, roll.quorum),
+        meeting=meeting_queries.load_meeting_detail(session, meeting, today, roll.quorum),
         version=live_meeting.version if live_meeting else None,
         opened_at=live_meeting.opened_at if live_meeting else None,
         closed_at=live_meeting.closed_at if live_meeting else None,
@@ -95,7 +95,7 @@ def load_live_meeting_detail(
         electors=electors,
         movements=movements,
         premarked=() if is_opened else _load_premarked_attendees(session, meeting, electors, movements),
-        proxies=proxy_reads.load_received_proxies(session, meeting.id, meeting.time_zone),
+        proxies=proxy_queries.load_received_proxies(session, meeting.id, meeting.time_zone),
         pauses=tuple(
             copy_fields(PauseRow, row)
             for row in load_records_by(session, LiveMeetingPause.meeting_id, meeting.id, LiveMeetingPause.from_at)
@@ -105,7 +105,7 @@ def load_live_meeting_detail(
             for row in load_records_by(session, LiveMeetingNote.meeting_id, meeting.id, LiveMeetingNote.at)
         ),
         president_id=find_president_id(session, meeting, live_meeting),
-        proxies_due_at=proxy_reads.compute_proxy_deadline(meeting, statutes),
+        proxies_due_at=proxy_queries.compute_proxy_deadline(meeting, statutes),
         now=now,
         codes=load_meeting_code_reader(session, meeting, today) if reads_codes else CodeReader(),
     )
@@ -117,7 +117,7 @@ def _load_premarked_attendees(
     awaited = {elector.party_id for elector in electors} - {movement.party_id for movement in movements}
     return tuple(
         (row.party_id, mode, row.organisation if meeting.kind in ASSEMBLIES and row.organisation != row.name else "")
-        for row in meeting_reads.load_attendance_records(session, meeting.id)
+        for row in meeting_queries.load_attendance_records(session, meeting.id)
         for mode, presence in ATTENDANCE_BY_MODE.items()
         if row.party_id in awaited and row.presence is presence
     )
@@ -130,7 +130,7 @@ def load_meeting_code_reader(session: Session, meeting: Meeting, today: date) ->
         earlier = session.get_one(Meeting, first)
         references.append(earlier.reference)
         first = earlier.first_meeting_id
-    reader = association_reads.load_code_reader(session, min(today, meeting.held_on), references)
+    reader = association_queries.load_code_reader(session, min(today, meeting.held_on), references)
     return reader if meeting.kind in ASSEMBLIES else replace(reader, bearers=load_card_holders(session))
 
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date, datetime
 
 from secretariat.association.rules import MeetingKind
-from secretariat.committees.rules.mandate_terms import DeclarationDeadline
+from secretariat.committees.rules.mandate_terms_and_deadlines import DeclarationDeadline
 from secretariat.core.i18n import _, ngettext
 from secretariat.meetings.minute_book.rules import BrokenLink, SealKind, next_minutes_state
 from secretariat.meetings.minute_book.rules.printed_fingerprints import format_fingerprint_citation

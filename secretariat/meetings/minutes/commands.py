@@ -6,11 +6,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date, datetime, time
 
-from secretariat.core.dataclass_fields import FieldValidator
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.meetings.live_meeting.rules import MovementKind, ParticipationMode
-from secretariat.meetings.minutes.rules.fact_references import MinutesPosition
+from secretariat.meetings.minutes.rules.fact_placeholders import MinutesPosition
 from secretariat.meetings.voting.rules.enums import BallotChoice
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.members.rules import Channel

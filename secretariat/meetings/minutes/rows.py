@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from secretariat.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.meetings.minutes.rules.completeness_checks import MinutesCheckContext
-from secretariat.meetings.minutes.rules.fact_references import MinutesEntry
+from secretariat.meetings.minutes.rules.fact_placeholders import MinutesEntry
 from secretariat.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.meetings.minutes.rules.speaker_completion import SpeakerIndex
 

@@ -7,16 +7,16 @@ from datetime import date, timedelta
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.association import queries as association_reads
-from secretariat.core.dataclass_fields import copy_fields
-from secretariat.meetings import queries as meeting_reads
+from secretariat.association import queries as association_queries
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.meetings import queries as meeting_queries
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.planning.rows import MeetingPlan, SecondMeetingWindow
 from secretariat.meetings.planning.rules import PlanningContext, compute_deadlines, compute_earliest_second_meeting
 from secretariat.meetings.proxies.models import Proxy
-from secretariat.meetings.queries.convocations import load_unsent_convocations
+from secretariat.meetings.queries.convocation_send_log import load_unsent_convocations
 from secretariat.meetings.rules import Ballot, DocumentState, MeetingState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.meetings.voting.models import Candidate, Election, Resolution
 
 _UPCOMING_STATES = (MeetingState.DRAFT, MeetingState.CONVENED)
@@ -24,9 +24,9 @@ _UPCOMING_STATES = (MeetingState.DRAFT, MeetingState.CONVENED)
 
 def load_meeting_plan(session: Session, meeting: Meeting, today: date) -> MeetingPlan:
     """Load the deadlines of a meeting and the agenda items that still need preparing."""
-    statutes = meeting_reads.load_meeting_statutes(session, meeting)
-    agenda = meeting_reads.load_agenda_records(session, meeting.id)
-    documents = meeting_reads.load_document_records(session, meeting.id)
+    statutes = meeting_queries.load_meeting_statutes(session, meeting)
+    agenda = meeting_queries.load_agenda_records(session, meeting.id)
+    documents = meeting_queries.load_document_records(session, meeting.id)
     election_rows = session.execute(
         select(Election.id, Election.agenda_item_id).where(Election.meeting_id == meeting.id)
     ).all()
@@ -43,7 +43,7 @@ def load_meeting_plan(session: Session, meeting: Meeting, today: date) -> Meetin
             PlanningContext,
             meeting,
             statutes=statutes,
-            territory=association_reads.load_association_detail(session).territory,
+            territory=association_queries.load_association_detail(session).territory,
             today=today,
             convened_on=None if load_unsent_convocations(session, meeting.id) else meeting.convened_on,
             has_election=bool(elections or meeting.candidacy_text) or any(is_election(item) for item in agenda),
@@ -76,7 +76,7 @@ def load_upcoming_meetings(session: Session, today: date, limit: int) -> list[Me
 
 def load_second_meeting_window(session: Session, meeting: Meeting) -> SecondMeetingWindow:
     """Load the allowed dates of the second meeting, and its id if already called (AG-11)."""
-    statutes = meeting_reads.load_meeting_statutes(session, meeting)
+    statutes = meeting_queries.load_meeting_statutes(session, meeting)
     second_id = session.scalar(
         select(Meeting.id).where(Meeting.first_meeting_id == meeting.id, Meeting.state != MeetingState.CANCELLED)
     )

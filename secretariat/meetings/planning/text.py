@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from datetime import date
 
-from secretariat.core.dataclass_fields import copy_fields
-from secretariat.core.formatting import format_date, format_long_date, format_short_day_month
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_date, format_long_date, format_short_day_month
 from secretariat.meetings.planning.rows import SecondMeetingWindow
 from secretariat.meetings.planning.rules import DeadlineStatus, MeetingDeadline, PlanningStep
 from secretariat.meetings.rules import ConvocationDeadline

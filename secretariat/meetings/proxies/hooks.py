@@ -12,7 +12,7 @@ from secretariat.mailing.models import Message
 from secretariat.mailing.rules import MANUAL_SEND_STATES
 from secretariat.meetings.models import Meeting, Roll
 from secretariat.meetings.proxies.models import Proxy
-from secretariat.meetings.queries.convocations import select_current_convocations
+from secretariat.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.meetings.rules import MeetingState
 from secretariat.members.hooks import find_departures
 from secretariat.members.rules import State

@@ -9,7 +9,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.association.rules import Statutes
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.statement_cache import load_records_by
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.proxies.models import Proxy, ProxyAssignment

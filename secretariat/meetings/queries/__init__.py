@@ -10,13 +10,13 @@ from typing import Any
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.association import queries as association_reads
+from secretariat.association import queries as association_queries
 from secretariat.association.rows import AssociationDetail, StatuteRow
 from secretariat.association.rules import MeetingKind, Statutes, Territory, compute_membership_period, resolve_statutes
 from secretariat.committees.models import Committee
 from secretariat.committees.rules import CommitteeKind
-from secretariat.core.dataclass_fields import copy_fields
-from secretariat.core.dates import add_months
+from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.text_normalization import search_key
 from secretariat.db.statement_cache import Query, cache_statement, find_record_by, load_records_by
 from secretariat.mailing.models import Mailing, Message
@@ -29,7 +29,7 @@ from secretariat.meetings.models import (
     MeetingMinutes,
     Roll,
 )
-from secretariat.meetings.queries.convocations import select_all_convocations, select_current_convocations
+from secretariat.meetings.queries.convocation_send_log import select_all_convocations, select_current_convocations
 from secretariat.meetings.queries.late_agenda_items import load_item_announcements
 from secretariat.meetings.queries.members_to_convene import load_unconvened_names, select_joined_after
 from secretariat.meetings.rows import AgendaRow, ConvocationProgress, DocumentRow, MeetingDetail, MeetingRow, MinutesRow
@@ -41,7 +41,7 @@ from secretariat.meetings.rules import (
     compute_convocation_deadline,
     find_convocation_gaps,
 )
-from secretariat.meetings.rules.agenda_subjects import SPECIAL_RULE_SUBJECTS, adapt_opening_quorum
+from secretariat.meetings.rules.subjects_and_standard_resolutions import SPECIAL_RULE_SUBJECTS, adapt_opening_quorum
 from secretariat.members.rules import Channel
 
 _HELD_STATES = frozenset({MeetingState.CLOSED, MeetingState.QUORUM_FAILED})
@@ -52,8 +52,8 @@ def load_meeting_rows(session: Session, today: date) -> tuple[MeetingRow, ...]:
     titles: dict[int, list[str]] = {}
     for meeting_id, title in session.execute(select(MeetingAgendaItem.meeting_id, MeetingAgendaItem.title)):
         titles.setdefault(meeting_id, []).append(title)
-    rules = association_reads.load_statute_rows(session)
-    territory = association_reads.load_association_detail(session).territory
+    rules = association_queries.load_statute_rows(session)
+    territory = association_queries.load_association_detail(session).territory
     rows = [
         copy_fields(
             MeetingRow,
@@ -115,7 +115,7 @@ def load_announced_item_ids(session: Session, meeting: Meeting) -> frozenset[int
         return frozenset()
     statutes, territory = (
         load_meeting_statutes(session, meeting),
-        association_reads.load_association_detail(session).territory,
+        association_queries.load_association_detail(session).territory,
     )
     last_on = compute_convocation_deadline(meeting.held_on, statutes, territory, meeting.held_on).adding_until
     added = load_item_announcements(session, meeting, items, last_on)
@@ -149,7 +149,7 @@ def load_meeting_statutes(session: Session, meeting: Meeting) -> Statutes:
     """Return the statutes frozen when a meeting was convened, else those in force on its date."""
     if meeting.statutes is not None:
         return Statutes.from_json(meeting.statutes)
-    statutes = association_reads.load_statutes_on(session, meeting.kind, meeting.held_on)
+    statutes = association_queries.load_statutes_on(session, meeting.kind, meeting.held_on)
     if meeting.kind is MeetingKind.EXTRAORDINARY:
         major_subjects = {item.subject for item in load_agenda_records(session, meeting.id)} & SPECIAL_RULE_SUBJECTS
         statutes = adapt_opening_quorum(statutes, *major_subjects) if len(major_subjects) == 1 else statutes
@@ -163,7 +163,7 @@ def load_meeting_detail(
 
     Pass the roll's ``quorum`` to compare ``presences`` with a threshold: without it only voters are counted.
     """
-    association = association_reads.load_association_detail(session)
+    association = association_queries.load_association_detail(session)
     statutes = load_meeting_statutes(session, meeting)
     messages = session.execute(_select_convocation_states(meeting.id)).all()
     is_cancelled = meeting.state is MeetingState.CANCELLED
@@ -228,14 +228,14 @@ def _compute_sending_progress(messages: Sequence[Any]) -> ConvocationProgress:
 
 def load_convocation_gaps(session: Session, meeting: Meeting, agenda_count: int) -> tuple[Reason, ...]:
     """List the required information missing from the convocation of a meeting (AG-6)."""
-    association = association_reads.load_association_detail(session)
+    association = association_queries.load_association_detail(session)
     return find_convocation_gaps(
         association=association.name,
         seat_city=association.city,
         place=meeting.room or meeting.street or meeting.city,
         video_link=meeting.video_link,
         agenda_count=agenda_count,
-        signatory_count=sum(signatory.is_default for signatory in association_reads.load_signatories(session)),
+        signatory_count=sum(signatory.is_default for signatory in association_queries.load_signatories(session)),
     )
 
 

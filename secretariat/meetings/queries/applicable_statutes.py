@@ -8,12 +8,16 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.association import queries as association_reads
+from secretariat.association import queries as association_queries
 from secretariat.association.rules import ASSEMBLIES, MeetingKind, Statutes
 from secretariat.meetings import queries
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.rules import AssemblyPart, MeetingState
-from secretariat.meetings.rules.agenda_subjects import SPECIAL_RULE_SUBJECTS, AgendaSubject, adapt_statutes_to_subject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import (
+    SPECIAL_RULE_SUBJECTS,
+    AgendaSubject,
+    adapt_statutes_to_subject,
+)
 
 _EXTRAORDINARY_PART_KEY = "extraordinary_part"
 
@@ -37,7 +41,7 @@ def requires_minutes_approval(session: Session, meeting: Meeting, on: date) -> b
     """
     if meeting.state is MeetingState.QUORUM_FAILED:
         return False
-    return association_reads.load_statutes_on(session, meeting.kind, max(on, meeting.held_on)).minutes_approved
+    return association_queries.load_statutes_on(session, meeting.kind, max(on, meeting.held_on)).minutes_approved
 
 
 def build_statutes_snapshot(session: Session, meeting: Meeting) -> dict[str, Any]:
@@ -89,5 +93,5 @@ def _load_extraordinary_statutes(session: Session, meeting: Meeting) -> Statutes
         return Statutes.from_json(meeting.statutes[_EXTRAORDINARY_PART_KEY])
     if meeting.kind is MeetingKind.EXTRAORDINARY or (meeting.kind is MeetingKind.ORDINARY and meeting.statutes):
         return queries.load_meeting_statutes(session, meeting)
-    other = association_reads.load_statutes_on(session, MeetingKind.EXTRAORDINARY, meeting.held_on)
+    other = association_queries.load_statutes_on(session, MeetingKind.EXTRAORDINARY, meeting.held_on)
     return other.for_second_meeting() if meeting.rank == 2 else other

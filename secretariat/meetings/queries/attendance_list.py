@@ -5,7 +5,7 @@ from __future__ import annotations
 from sqlalchemy.orm import Session
 
 from secretariat.association.rules import ASSEMBLIES
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.meetings import queries
 from secretariat.meetings.models import Attendance, Meeting
 from secretariat.meetings.rows import MeetingAttendanceRow, RollDetail

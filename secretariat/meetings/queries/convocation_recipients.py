@@ -12,16 +12,16 @@ from sqlalchemy.orm import Session
 
 from secretariat.association.queries import load_association_detail
 from secretariat.association.rules import ASSEMBLIES
-from secretariat.core.dataclass_fields import copy_fields
-from secretariat.core.formatting import format_short_date
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.postal_addresses import get_address_country
 from secretariat.mailing.models import Mailing, Message
 from secretariat.mailing.rows import Addressee
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.queries import load_meeting_statutes
 from secretariat.meetings.queries.committee_members import load_meeting_mandates
-from secretariat.meetings.queries.convocations import select_current_convocations
+from secretariat.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.meetings.queries.members_to_convene import CONVENED_STATES, is_member_after
 from secretariat.meetings.rows import RecipientRow, RollDetail
 from secretariat.meetings.rules import Reason, RollEntry

@@ -11,7 +11,7 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.association.rules import ASSEMBLIES, Statutes
-from secretariat.core.dates import add_months
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import N_
 from secretariat.dues.queries import load_dues_statuses
 from secretariat.dues.rules import DuesStatusResult

@@ -12,7 +12,7 @@ from secretariat.association.rules import ASSEMBLIES
 from secretariat.db.change_journal import load_insertion_times
 from secretariat.mailing.models import Mailing, Message
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
-from secretariat.meetings.queries.convocations import select_current_convocations
+from secretariat.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.meetings.queries.members_to_convene import select_joined_after
 
 

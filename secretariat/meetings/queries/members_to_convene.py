@@ -12,7 +12,7 @@ from secretariat.mailing.models import Message
 from secretariat.mailing.rules import SENT_STATES
 from secretariat.meetings.models import Meeting, Roll, RollLine
 from secretariat.meetings.queries.committee_members import load_meeting_mandates
-from secretariat.meetings.queries.convocations import select_current_convocations
+from secretariat.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.meetings.rules import MeetingState
 from secretariat.members.models import Membership, Party
 from secretariat.members.rules import State

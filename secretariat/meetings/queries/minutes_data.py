@@ -6,13 +6,13 @@ from datetime import date
 
 from sqlalchemy.orm import Session
 
-from secretariat.association import queries as association_reads
+from secretariat.association import queries as association_queries
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.mailing.models import Message
 from secretariat.meetings import queries
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.queries import attendance_list, electoral_roll
-from secretariat.meetings.queries.convocations import select_current_convocations
+from secretariat.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.meetings.rows import MinutesDraft
 from secretariat.members.rules import Channel
 
@@ -25,9 +25,9 @@ def load_minutes_draft(session: Session, meeting: Meeting, today: date) -> Minut
     )
     return MinutesDraft(
         meeting=queries.load_meeting_detail(session, meeting, today),
-        association=association_reads.load_association_detail(session),
-        logo=association_reads.load_logo(session),
-        signatories=association_reads.load_signatories(session),
+        association=association_queries.load_association_detail(session),
+        logo=association_queries.load_logo(session),
+        signatories=association_queries.load_signatories(session),
         attendance=attendance_list.load_attendance_rows(session, meeting, roll),
         quorum=roll.quorum if meeting.kind in ASSEMBLIES or roll.quorum.threshold is not None else None,
         is_by_email=sent == {Channel.EMAIL},

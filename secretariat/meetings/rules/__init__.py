@@ -19,7 +19,7 @@ from secretariat.association.rules import (
     compute_quorum_threshold,
     compute_sending_deadline,
 )
-from secretariat.core.dates import add_months
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import N_, TextChoices, get_choice_labels
 from secretariat.core.i18n import Reason as Reason
 

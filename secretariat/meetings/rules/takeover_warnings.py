@@ -7,7 +7,7 @@ from datetime import date
 from fractions import Fraction
 
 from secretariat.association.rules import Statutes
-from secretariat.core.dates import add_months
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import N_
 from secretariat.meetings.rules import Reason, RollEntry
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date
 
-from secretariat.association import queries as association_reads
+from secretariat.association import queries as association_queries
 from secretariat.association.rules import ASSEMBLIES, MeetingKind
 from secretariat.committees.models import Committee
 from secretariat.committees.rules import CommitteeKind
@@ -16,9 +16,9 @@ from secretariat.mailing.rules import QUEUED_STATES, UNSENT_STATES
 from secretariat.meetings import queries
 from secretariat.meetings.commands import SaveMeeting
 from secretariat.meetings.models import Meeting
-from secretariat.meetings.queries.absences import load_absence_rows, load_absence_warnings
 from secretariat.meetings.queries.convening_authority import load_convener_label
 from secretariat.meetings.queries.electoral_roll import load_join_dates
+from secretariat.meetings.queries.unexcused_absence_limit import load_absence_rows, load_absence_warnings
 from secretariat.meetings.rows import AbsenceRow, MeetingDetail, MeetingRow, RollDetail
 from secretariat.meetings.rules import (
     ENDED_MEETING_STATES,
@@ -29,12 +29,12 @@ from secretariat.meetings.rules import (
     format_meeting_reference,
 )
 from secretariat.meetings.rules.takeover_warnings import find_takeover_warnings
-from secretariat.meetings.service.agenda import AgendaActions
-from secretariat.meetings.service.base import check_meeting_editable, check_meeting_not_ended
+from secretariat.meetings.service.agenda_and_documents import AgendaActions
+from secretariat.meetings.service.base_and_state_checks import check_meeting_editable, check_meeting_not_ended
 from secretariat.meetings.service.convocations import ConvocationActions, mark_convened, withdraw_convocations
-from secretariat.meetings.service.minutes import DraftMinutesActions
 from secretariat.meetings.service.minutes_lock import check_minutes_not_signed
 from secretariat.meetings.service.roll_and_attendance import RollActions
+from secretariat.meetings.service.save_draft_minutes import DraftMinutesActions
 
 _COMMITTEE_KINDS = {
     MeetingKind.BOARD: CommitteeKind.BOARD,
@@ -171,7 +171,7 @@ class MeetingsService(AgendaActions, ConvocationActions, RollActions, DraftMinut
 def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, body_id: int) -> Meeting:
     """Create a meeting without an agenda, under the next reference of its kind and year."""
     assert command.held_on is not None
-    rules = association_reads.load_statutes_on(unit.session, command.kind, command.held_on)
+    rules = association_queries.load_statutes_on(unit.session, command.kind, command.held_on)
     year = command.held_on.year
     number = unit.take_number(f"meeting-{year}-{SERIES[command.kind]}")
     return unit.save(
@@ -181,7 +181,7 @@ def add_meeting(unit: WriteUnit, command: SaveMeeting, *, title: str, body_id: i
         title=title,
         body_id=body_id,
         reference=format_meeting_reference(command.kind, year, number),
-        time_zone=association_reads.load_time_zone(unit.session),
+        time_zone=association_queries.load_time_zone(unit.session),
         convened_by=collapse_spaces(command.convened_by) or load_convener_label(unit.session, rules, command.held_on),
     )
 

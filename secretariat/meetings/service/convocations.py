@@ -10,11 +10,11 @@ from typing import TYPE_CHECKING
 
 from sqlalchemy import bindparam, select
 
-from secretariat.association import queries as association_reads
-from secretariat.association.actions import query_method
+from secretariat.association import queries as association_queries
+from secretariat.association.base_service import query_method
 from secretariat.association.rules import ASSEMBLIES, MeetingKind
-from secretariat.core.dataclass_fields import copy_fields
 from secretariat.core.errors import StaleRecordError, UserError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _
 from secretariat.db.attachments import load_attachment_content
@@ -24,13 +24,13 @@ from secretariat.mailing.models import Mailing, Message
 from secretariat.mailing.queries import PendingMessage, load_previous_messages
 from secretariat.mailing.rows import MailAttachment, build_addressee, find_already_sent_reason
 from secretariat.mailing.rules import MessageState, StaleReason
-from secretariat.mailing.service.letter_base import LetterServiceBase
-from secretariat.mailing.service.standard_enclosures import build_card_enclosure
+from secretariat.mailing.service.letter_service_base import LetterServiceBase
+from secretariat.mailing.service.standard_attachments import build_card_enclosure
 from secretariat.meetings import queries
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.queries.applicable_statutes import build_statutes_snapshot
 from secretariat.meetings.queries.convocation_recipients import load_convocation_recipients, load_departing_members
-from secretariat.meetings.queries.convocations import (
+from secretariat.meetings.queries.convocation_send_log import (
     CONVOCATION,
     load_convocation_log,
     load_unsent_convocations,
@@ -45,7 +45,7 @@ from secretariat.meetings.rules import (
     Reason,
     compute_convocation_deadline,
 )
-from secretariat.meetings.service.base import MeetingsServiceBase, check_meeting_editable
+from secretariat.meetings.service.base_and_state_checks import MeetingsServiceBase, check_meeting_editable
 from secretariat.meetings.text import format_convocation_gaps
 from secretariat.meetings.text.letter_templates import CANCELLATION
 from secretariat.members.rows import MemberAddressee
@@ -89,14 +89,14 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
             meeting = unit.get(Meeting, meeting_id)
             detail = self._load_detail(unit, meeting_id)
             roll = self._load_roll(unit, meeting)
-            association = association_reads.load_association_detail(unit.session)
+            association = association_queries.load_association_detail(unit.session)
             # These letters are sent today at the earliest, even if others were sent before.
             sending = compute_convocation_deadline(detail.held_on, detail.statutes, association.territory, detail.today)
             return ConvocationDraft(
                 meeting=replace(detail, sending=sending),
                 association=association,
-                logo=association_reads.load_logo(unit.session),
-                signatories=association_reads.load_signatories(unit.session),
+                logo=association_queries.load_logo(unit.session),
+                signatories=association_queries.load_signatories(unit.session),
                 quorum=roll.quorum,
                 reference_on=roll.reference_on,
                 recipients=load_convocation_recipients(
@@ -105,11 +105,13 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
                 failed_on=queries.find_failed_quorum_date(unit.session, meeting),
                 departing=load_departing_members(unit.session, meeting),
                 extraordinary=(
-                    association_reads.load_statutes_on(unit.session, MeetingKind.EXTRAORDINARY, meeting.held_on)
+                    association_queries.load_statutes_on(unit.session, MeetingKind.EXTRAORDINARY, meeting.held_on)
                     if meeting.kind is MeetingKind.MIXED
                     else None
                 ),
-                templates={name: association_reads.load_template_body(unit.session, name) for name in _TEMPLATE_NAMES},
+                templates={
+                    name: association_queries.load_template_body(unit.session, name) for name in _TEMPLATE_NAMES
+                },
                 issued_on=detail.today,
                 actor=self._store.person,
                 stamp=queries.compute_convocation_digest(detail),
@@ -131,7 +133,7 @@ class ConvocationActions(MeetingsServiceBase, LetterServiceBase):
                 return self._build_cancellation_letters(unit, meeting)
         draft = self.convocation_draft(meeting_id, with_candidates=with_candidates)
         with self._store.read() as unit:
-            subject = association_reads.load_template_subject(unit.session, CONVOCATION)
+            subject = association_queries.load_template_subject(unit.session, CONVOCATION)
             documents = {
                 document.id: MailAttachment(
                     name=safe_file_name(document.file_name or document.title),

@@ -15,7 +15,7 @@ from secretariat.meetings.queries import attendance_list
 from secretariat.meetings.queries.electoral_roll import load_college_weights, serialize_reasons
 from secretariat.meetings.rows import MeetingAttendanceRow, RollDetail
 from secretariat.meetings.rules import AttendanceStatus, RollEntry
-from secretariat.meetings.service.base import MeetingsServiceBase
+from secretariat.meetings.service.base_and_state_checks import MeetingsServiceBase
 from secretariat.meetings.service.minutes_lock import check_minutes_not_signed
 from secretariat.members.models import Party
 

@@ -9,7 +9,7 @@ from typing import Any
 
 from secretariat.association.commands import SetStatute
 from secretariat.association.rules import PARAMETERS_BY_NAME
-from secretariat.core.dataclass_fields import FieldValidator
+from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.meetings.statutes.rules import FilledBlanks
 from secretariat.meetings.statutes.rules.questions import QUESTIONS_BY_KEY

@@ -10,7 +10,7 @@ from typing import Any
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.association import queries as association_reads
+from secretariat.association import queries as association_queries
 from secretariat.association.rules import (
     ASSEMBLIES,
     PARAMETERS_BY_NAME,
@@ -19,15 +19,15 @@ from secretariat.association.rules import (
     Statutes,
     resolve_statutes,
 )
-from secretariat.association.rules.statutes import DatedParameter
+from secretariat.association.rules.statutes_in_force import DatedParameter
 from secretariat.committees.queries import load_mandate_rows
 from secretariat.committees.rules import CommitteeKind
-from secretariat.meetings import queries as meeting_reads
+from secretariat.meetings import queries as meeting_queries
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.queries.applicable_statutes import load_statutes_for_part
 from secretariat.meetings.queries.electoral_roll import load_roll_detail
 from secretariat.meetings.rules import AssemblyPart, MeetingState, RollEntry
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.meetings.statutes.commands import AnswerQuestion
 from secretariat.meetings.statutes.rows import (
     StatuteEffect,
@@ -53,8 +53,8 @@ _ROLL_RULE_NAMES = tuple(
 
 def load_interview(session: Session, today: date) -> StatutesInterview:
     """Load the latest answers of the statutes interview, even if not in force yet, and their history."""
-    recorded = association_reads.load_statute_rows(session)
-    body = meeting_reads.find_committee_by_kind(session, CommitteeKind.BOARD)
+    recorded = association_queries.load_statute_rows(session)
+    body = meeting_queries.find_committee_by_kind(session, CommitteeKind.BOARD)
     board = {name: getattr(body, name) for name in BOARD.names if name not in PARAMETERS_BY_NAME} if body else {}
     histories = {}
     for question in QUESTIONS:
@@ -105,7 +105,7 @@ def _load_adoptions(session: Session) -> tuple[StatutesAdoption, ...]:
 
 def load_statutes_passages(session: Session) -> StatutesText | None:
     """Load the passage for each question from the latest PDF of the statutes; None without a PDF."""
-    text = association_reads.load_statute_text(session, date.max)
+    text = association_queries.load_statute_text(session, date.max)
     if text is None:
         return None
     sentences = split_statutes_sentences(text.pages)
@@ -119,7 +119,7 @@ def preview_answer_effects(
     session: Session, today: date, since: date, answer: AnswerQuestion | None
 ) -> StatuteEffectsPreview:
     """Compute the effects of the statutes on the next assembly from ``since``, before and after an answer."""
-    recorded = association_reads.load_statute_rows(session)
+    recorded = association_queries.load_statute_rows(session)
     coming = (
         draft
         for draft in load_unfrozen_meetings(session)
@@ -150,7 +150,7 @@ class _EffectsCalculator:
     def __init__(self, session: Session, today: date) -> None:
         self._session, self._today = session, today
         self._rolls: dict[tuple[Any, ...], Sequence[RollEntry]] = {}
-        body = meeting_reads.find_committee_by_kind(session, CommitteeKind.BOARD)
+        body = meeting_queries.find_committee_by_kind(session, CommitteeKind.BOARD)
         in_office = (
             (mandate for mandate in load_mandate_rows(session, today, body.id) if mandate.is_sitting) if body else ()
         )
@@ -165,8 +165,8 @@ class _EffectsCalculator:
 
     def compute_for_meeting(self, meeting: Meeting) -> dict[str, StatuteEffect]:
         """Compute the effects of the rules frozen in a convened assembly."""
-        own = meeting_reads.load_meeting_statutes(self._session, meeting)
-        board = association_reads.load_statutes_on(self._session, MeetingKind.BOARD, meeting.held_on)
+        own = meeting_queries.load_meeting_statutes(self._session, meeting)
+        board = association_queries.load_statutes_on(self._session, MeetingKind.BOARD, meeting.held_on)
         return self._compute_effects(
             meeting, own, load_statutes_for_part(self._session, meeting, AssemblyPart.EXTRAORDINARY), board
         )
@@ -177,7 +177,7 @@ class _EffectsCalculator:
         return compute_statute_effects(
             StatutesScenario(
                 held_on=meeting.held_on,
-                territory=association_reads.load_territory(self._session),
+                territory=association_queries.load_territory(self._session),
                 ordinary=ordinary,
                 extraordinary=extra,
                 board=board,

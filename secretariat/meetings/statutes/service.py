@@ -8,31 +8,31 @@ from datetime import date
 
 from sqlalchemy import select
 
-from secretariat.association import queries as association_reads
-from secretariat.association.actions import BaseService, query_method
+from secretariat.association import queries as association_queries
+from secretariat.association.base_service import BaseService, query_method
 from secretariat.association.models import StatuteParameter, StatuteText
 from secretariat.association.mutations import save_statute_rules
-from secretariat.association.rules.statutes import select_rules_in_force
+from secretariat.association.rules.statutes_in_force import select_rules_in_force
 from secretariat.committees.models import Committee
 from secretariat.committees.queries import find_committee_by_name
 from secretariat.committees.rules import CommitteeKind
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_date
 from secretariat.db.attachments import check_attachment_size, store_attachment
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.meetings import queries as meeting_reads
+from secretariat.meetings import queries as meeting_queries
 from secretariat.meetings.queries.applicable_statutes import load_statutes_for_part
 from secretariat.meetings.statutes import queries
 from secretariat.meetings.statutes.commands import AnswerQuestion
 from secretariat.meetings.statutes.rows import StatuteEffectsPreview, StatutesInterview
 from secretariat.meetings.statutes.rules.questions import INTERVIEW_RULE_KEYS, QUESTIONS_BY_KEY
-from secretariat.meetings.voting import queries as voting_reads
+from secretariat.meetings.voting import queries as voting_queries
 from secretariat.meetings.voting.models import Resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.meetings.voting.rules.majority import MajorityRule
-from secretariat.meetings.voting.service.resolutions import set_majority_rule
-from secretariat.pdf.concatenation import extract_page_texts, sanitize_pdf
+from secretariat.meetings.voting.service.resolution_setup import set_majority_rule
+from secretariat.pdf.concatenation_and_reading import extract_page_texts, sanitize_pdf
 
 
 class EffectiveDateConflictError(UserError):
@@ -47,7 +47,7 @@ class StatutesService(BaseService):
     def load_sanitized_pdf(self) -> bytes:
         """Return the latest PDF of the statutes, rewritten to be safe to display; empty if there is none."""
         with self._store.read() as unit:
-            file = association_reads.load_statutes_file(unit.session, date.max)
+            file = association_queries.load_statutes_file(unit.session, date.max)
         return sanitize_pdf(file[1]) if file else b""
 
     def interview(self) -> StatutesInterview:
@@ -73,7 +73,7 @@ class StatutesService(BaseService):
             self._store.write(N_("Statutes changed: {rule}"), rule=_(question.title)) as unit,
             sync_resolution_rules(unit),
         ):
-            recorded = association_reads.load_statute_rows(unit.session)
+            recorded = association_queries.load_statute_rows(unit.session)
             # An optional sentence that was never added need not be recorded as unspecified.
             save_statute_rules(
                 unit,
@@ -112,7 +112,7 @@ class StatutesService(BaseService):
             ]
             slots = {(row.meeting_kind, row.name) for row in moved}
             first, last = sorted((from_on, to_on))
-            for other in association_reads.load_statute_rows(unit.session):
+            for other in association_queries.load_statute_rows(unit.session):
                 other_date = other.effective_on
                 if (other.meeting_kind, other.name) in slots and first <= other_date <= last and other_date != from_on:
                     raise EffectiveDateConflictError(
@@ -150,7 +150,7 @@ def _find_statute_text(unit: WriteUnit, effective_on: date) -> StatuteText | Non
 
 def _get_or_create_board(unit: WriteUnit) -> Committee:
     name = _(CommitteeKind.BOARD.label)
-    board = meeting_reads.find_committee_by_kind(unit.session, CommitteeKind.BOARD)
+    board = meeting_queries.find_committee_by_kind(unit.session, CommitteeKind.BOARD)
     if board is None and find_committee_by_name(unit.session, name) is not None:
         raise UserError(N_("There is already a body named “{name}”: choose another name."), name=name)
     return board or unit.add(Committee(kind=CommitteeKind.BOARD, name=name))
@@ -166,11 +166,11 @@ def sync_resolution_rules(unit: WriteUnit) -> Iterator[None]:
     def load_default_rules() -> dict[Resolution, MajorityRule]:
         session = unit.session
         return {
-            resolution: voting_reads.build_majority_rule(
+            resolution: voting_queries.build_majority_rule(
                 load_statutes_for_part(session, meeting, resolution.part, resolution.agenda_item_id)
             )
             for meeting in queries.load_unfrozen_meetings(session)
-            for resolution in voting_reads.load_resolutions(session, meeting.id)
+            for resolution in voting_queries.load_resolutions(session, meeting.id)
             if resolution.state is ResolutionState.PENDING
         }
 
@@ -178,5 +178,5 @@ def sync_resolution_rules(unit: WriteUnit) -> Iterator[None]:
     yield
     unit.session.flush()
     for resolution, rule in load_default_rules().items():
-        if voting_reads.get_resolution_rule(resolution) == before[resolution] != rule:
+        if voting_queries.get_resolution_rule(resolution) == before[resolution] != rule:
             set_majority_rule(resolution, rule)

@@ -7,8 +7,8 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from secretariat.association.rules import BlankProxies, Statutes, Territory, compute_quorum_threshold
-from secretariat.core.formatting import NO_BREAK, format_list, format_long_date
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import NO_BREAK, format_list, format_long_date
 from secretariat.meetings.planning.rules import compute_earliest_second_meeting
 from secretariat.meetings.rules import RollEntry, compute_convocation_deadline, compute_quorum_figures
 from secretariat.meetings.statutes.rows import StatuteEffect

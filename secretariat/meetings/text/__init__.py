@@ -7,8 +7,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, time
 
 from secretariat.association.rules import MajorityBase, MeetingKind, Statutes, compute_quorum_threshold
-from secretariat.core.formatting import NO_BREAK, format_date, format_fraction, format_long_date, format_time
 from secretariat.core.i18n import N_, _, get_language, ngettext, pgettext
+from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fraction, format_long_date, format_time
 from secretariat.meetings.rules import ConvocationDeadline, QuorumFigures, Reason
 
 _ARTICLE = re.compile(r"^art(?:icle|\.)?\s*(?P<number>[0-9].*)$", re.IGNORECASE)

@@ -9,8 +9,8 @@ from typing import Any
 
 from secretariat.association.rules import TieBreak
 from secretariat.committees.rules import CommitteeKind
-from secretariat.core.dataclass_fields import FieldValidator
 from secretariat.core.errors import UserError, ValidationError
+from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.formats.table_types import VoteFile
 from secretariat.meetings.rules import AssemblyPart

@@ -11,7 +11,7 @@ from secretariat.meetings.live_meeting.rules import QuorumCount
 from secretariat.meetings.rules import AssemblyPart, Reason
 from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion, VoteStage
 from secretariat.meetings.voting.rules.election_round_snapshot import RoundFigures
-from secretariat.meetings.voting.rules.elections import RoundCount
+from secretariat.meetings.voting.rules.election_winners import RoundCount
 from secretariat.meetings.voting.rules.enums import (
     BallotChoice,
     ElectionKind,

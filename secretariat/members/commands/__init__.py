@@ -1,7 +1,8 @@
 """Define the commands on members. Each validates and normalizes its own fields."""
 
 from secretariat.members.commands.add_edit_member import AddMember, EditMember, NewMemberData, SetHeadcount
-from secretariat.members.commands.contacts_and_categories import (
+from secretariat.members.commands.contact_inputs_and_validation import NewAddress, NewConsent, NewContact
+from secretariat.members.commands.contacts_categories_fields_lists import (
     AddConsent,
     AddContact,
     EditContact,
@@ -10,5 +11,4 @@ from secretariat.members.commands.contacts_and_categories import (
     SaveCustomField,
     SaveList,
 )
-from secretariat.members.commands.field_validation import NewAddress, NewConsent, NewContact
-from secretariat.members.commands.state_changes import AdmitMembers, BulkChange, ChangeState, Readmit
+from secretariat.members.commands.state_and_bulk_changes import AdmitMembers, BulkChange, ChangeState, Readmit

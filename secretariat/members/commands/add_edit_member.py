@@ -7,9 +7,9 @@ from datetime import date
 from typing import TYPE_CHECKING, Any
 
 from secretariat.association.rules import Territory
-from secretariat.core.dataclass_fields import UNCHANGED, FieldValidator, Unchanged, with_optional_fields
+from secretariat.core.field_copying_and_validation import UNCHANGED, FieldValidator, Unchanged, with_optional_fields
 from secretariat.core.i18n import N_
-from secretariat.members.commands.field_validation import (
+from secretariat.members.commands.contact_inputs_and_validation import (
     NewAddress,
     NewConsent,
     NewContact,

@@ -7,7 +7,8 @@ from functools import lru_cache
 from typing import Any
 
 from secretariat.core.errors import UserError
-from secretariat.core.geography import (
+from secretariat.core.i18n import _
+from secretariat.core.postcode_lookup import (
     Territory,
     check_postcode,
     find_communes,
@@ -15,7 +16,6 @@ from secretariat.core.geography import (
     matches_any_town,
     normalize_town_name,
 )
-from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.members.importing.enum_parsing import parse_country
 from secretariat.members.importing.member_draft import MemberImportDraft

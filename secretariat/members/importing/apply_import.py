@@ -18,18 +18,18 @@ from secretariat.core.text_normalization import group_key, name_key, normalize
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.members.commands import EditMember, NewAddress, NewContact
 from secretariat.members.importing.member_draft import MemberImportDraft
-from secretariat.members.importing.member_update import MemberImportUpdate
+from secretariat.members.importing.updates_keeping_manual_edits import MemberImportUpdate
 from secretariat.members.models import Category, College, Contact, CustomField, Membership, Party
 from secretariat.members.mutations.bulk_insert import DEFAULTS, assign_member_numbers, insert_member_columns
-from secretariat.members.mutations.contact_persons import (
+from secretariat.members.mutations.edit_member import edit_party, load_latest_membership, set_headcount, set_roles
+from secretariat.members.mutations.find_or_create_persons import (
     build_contact_values,
     build_person_key,
     build_person_values,
     find_existing_persons,
 )
-from secretariat.members.mutations.edit_member import edit_party, load_latest_membership, set_headcount, set_roles
 from secretariat.members.mutations.membership_states import change_membership_state
-from secretariat.members.mutations.party_names import update_party_names
+from secretariat.members.mutations.rename_and_convert_party import update_party_names
 from secretariat.members.queries import select_absorbed_ids
 from secretariat.members.queries.custom_fields import load_extra_fields
 from secretariat.members.rules import AddressKind

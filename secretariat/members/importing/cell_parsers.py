@@ -7,7 +7,6 @@ from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
 from secretariat.core.errors import UserError
-from secretariat.core.geography import departement_name, list_departements
 from secretariat.core.i18n import N_
 from secretariat.core.identifier_validation import (
     are_ibans,
@@ -16,6 +15,7 @@ from secretariat.core.identifier_validation import (
     check_iban,
     check_siret,
 )
+from secretariat.core.postcode_lookup import departement_name, list_departements
 from secretariat.core.text_normalization import collapse_spaces, normalize
 from secretariat.members.importing.enum_parsing import CANCELLED
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 
-from secretariat.core.geography import find_communes, is_commune
 from secretariat.core.identifier_validation import are_sirets
+from secretariat.core.postcode_lookup import find_communes, is_commune
 from secretariat.members.importing.enum_parsing import parse_country, parse_member_state, parse_party_kind
 from secretariat.members.rules.name_parsing import is_civility
 

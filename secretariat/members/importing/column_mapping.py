@@ -13,7 +13,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_reader import ParsedTable, compute_header_signature
-from secretariat.members.importing.column_detection import (
+from secretariat.members.importing.column_detection_by_content import (
     SAMPLE_ROW_COUNT,
     are_flags,
     are_full_addresses,
@@ -22,7 +22,6 @@ from secretariat.members.importing.column_detection import (
     cells_prove_field,
     guess_fields_by_content,
 )
-from secretariat.members.importing.column_ownership import ColumnOwnerResolver
 from secretariat.members.importing.column_scoring import (
     RANK_CELLS_ONLY,
     RANK_FALLBACK,
@@ -51,6 +50,7 @@ from secretariat.members.importing.importable_fields import (
     format_extra_header,
     get_mail_merge_headers,
 )
+from secretariat.members.importing.member_or_contact_columns import ColumnOwnerResolver
 from secretariat.members.rules import PartyKind
 from secretariat.members.rules.name_parsing import is_civility
 

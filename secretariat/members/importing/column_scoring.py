@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from secretariat.formats.header_detection import split_header_words
 from secretariat.members.importing.cell_patterns import CONCLUSIVE_PATTERNS
-from secretariat.members.importing.column_detection import (
+from secretariat.members.importing.column_detection_by_content import (
     are_flags,
     are_member_categories,
     are_repeated,

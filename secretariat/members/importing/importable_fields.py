@@ -7,8 +7,8 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import Any
 
-from secretariat.core import formatting
-from secretariat.core.dates import DateTense
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import N_, _
 from secretariat.core.identifier_validation import check_ape, check_iban, check_ridet, check_siret, check_vat
 from secretariat.core.text_normalization import collapse_spaces
@@ -201,7 +201,7 @@ _SIMPLE = (
         "siret, n siret, numero siret, no siret, siret number, code siret,siret etablissement, profid2, idprof2",
         read=check_siret,
         shape=cell_patterns.SIRET,
-        write=formatting.format_siret,
+        write=locale_formatting.format_siret,
         proof=cell_patterns.is_siret,
     ),
     _build_field(
@@ -220,7 +220,7 @@ _SIMPLE = (
         "ridet, n ridet, numero ridet, no ridet",
         read=check_ridet,
         shape=cell_patterns.RIDET,
-        write=formatting.format_ridet,
+        write=locale_formatting.format_ridet,
     ),
     _build_field(
         "vat_number",
@@ -240,7 +240,7 @@ _SIMPLE = (
         "activite principale unite legale, ape code, naf code, profid3",
         read=check_ape,
         shape=cell_patterns.APE,
-        write=formatting.format_ape,
+        write=locale_formatting.format_ape,
     ),
     _build_field(
         "ape_version",
@@ -311,7 +311,7 @@ _SIMPLE = (
         "phone number arbeit, business phone, tel domicile, telephone domicile, phone number privat,"
         "phone number andere, phone perso, telefon",
         MultiColumnMode.FILLED,
-        write=formatting.format_phone,
+        write=locale_formatting.format_phone,
         shape=cell_patterns.PHONE,
     ),
     _build_field(
@@ -322,7 +322,7 @@ _SIMPLE = (
         "n de portable, numero de portable, cell phone, mobile phone, phone mobile, phone number mobil,"
         "telephone 2, tel 2, handy, sms, port",
         MultiColumnMode.FILLED,
-        write=formatting.format_phone,
+        write=locale_formatting.format_phone,
         shape=cell_patterns.PHONE,
     ),
     _build_field(
@@ -503,7 +503,7 @@ _SIMPLE = (
         "iban, compte bancaire, coordonnees bancaires, bank account, n iban",
         read=check_iban,
         shape=cell_patterns.IBAN,
-        write=formatting.format_iban,
+        write=locale_formatting.format_iban,
     ),
     _build_field("former_names", N_("Former names"), OTHER, "", read=cell_parsers.parse_name_list),
     _build_field("consents", N_("Consents given and withdrawn"), OTHER, "", read=parse_consent_cell),

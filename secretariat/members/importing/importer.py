@@ -16,12 +16,18 @@ from sqlalchemy.orm import Session
 from secretariat.association.models import Association
 from secretariat.association.rules import Territory
 from secretariat.core.disk_backed_map import Spool
-from secretariat.core.formatting import format_list
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_list
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import name_key, normalize
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.formats.table_reader import ParsedTable
+from secretariat.members.importing.absent_and_deleted_members import (
+    flag_deleted_members,
+    format_absent_members_note,
+    format_first_few_names,
+    warn_about_existing_contacts,
+)
 from secretariat.members.importing.apply_import import (
     ImportGroupIds,
     add_custom_fields,
@@ -39,7 +45,6 @@ from secretariat.members.importing.exact_matching import (
     load_previous_matches,
     redirect_merged_numbers,
 )
-from secretariat.members.importing.existing_members import MAX_IDS_IN_QUERY, load_existing_members, load_manual_edits
 from secretariat.members.importing.importable_fields import KEPT_AS_EXTRA, get_export_header
 from secretariat.members.importing.imported_value_hashes import hash_draft_values, load_imported_hashes
 from secretariat.members.importing.member_builder import has_contact_detail_columns
@@ -49,7 +54,6 @@ from secretariat.members.importing.member_comparison import (
     iter_match_evidence,
 )
 from secretariat.members.importing.member_draft import LARGE_VALUE_KEYS, MemberImportDraft
-from secretariat.members.importing.member_update import MemberImportUpdate
 from secretariat.members.importing.repeated_lines import (
     SuspectedDuplicate,
     format_postcode_and_city,
@@ -67,12 +71,12 @@ from secretariat.members.importing.rows import (
     MemberImportAction,
     MemberImportSource,
 )
-from secretariat.members.importing.unmatched_members import (
-    flag_deleted_members,
-    format_absent_members_note,
-    format_first_few_names,
-    warn_about_existing_contacts,
+from secretariat.members.importing.stored_values_and_edits import (
+    MAX_IDS_IN_QUERY,
+    load_existing_members,
+    load_manual_edits,
 )
+from secretariat.members.importing.updates_keeping_manual_edits import MemberImportUpdate
 from secretariat.members.importing.wrong_list_checks import (
     build_no_name_error,
     check_is_member_list,

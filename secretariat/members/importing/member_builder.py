@@ -9,10 +9,10 @@ from datetime import date
 from typing import Any
 
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_siret as siret_text
-from secretariat.core.geography import Territory, normalize_town_name
 from secretariat.core.i18n import _
 from secretariat.core.identifier_validation import check_phone, check_siret, parse_mainland_phone
+from secretariat.core.locale_formatting import format_siret as siret_text
+from secretariat.core.postcode_lookup import Territory, normalize_town_name
 from secretariat.core.text_normalization import name_key, normalize
 from secretariat.members.commands import NewAddress, NewContact
 from secretariat.members.importing.address_parsing import (

@@ -7,8 +7,8 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from secretariat.core.geography import find_communes, matches_any_town
 from secretariat.core.i18n import _
+from secretariat.core.postcode_lookup import find_communes, matches_any_town
 from secretariat.core.text_normalization import name_key, normalize
 from secretariat.members.importing.address_parsing import FRENCH_COUNTRY_CODES
 from secretariat.members.importing.contact_comparison import (
@@ -16,23 +16,23 @@ from secretariat.members.importing.contact_comparison import (
     move_details_to_contact,
     report_representative_change,
 )
-from secretariat.members.importing.existing_members import (
+from secretariat.members.importing.importable_fields import ADDRESS, BY_KEY
+from secretariat.members.importing.member_draft import MemberImportDraft
+from secretariat.members.importing.repeated_lines import is_same_value
+from secretariat.members.importing.rows import Difference
+from secretariat.members.importing.stored_values_and_edits import (
     MEMBERSHIP_FIELDS,
     ExistingMember,
     ManualEdits,
     ManualEditsByParty,
     format_field_value,
 )
-from secretariat.members.importing.importable_fields import ADDRESS, BY_KEY
-from secretariat.members.importing.member_draft import MemberImportDraft
-from secretariat.members.importing.member_update import (
+from secretariat.members.importing.updates_keeping_manual_edits import (
     APPEND_ONLY_KEYS,
     GROUP_KEYS,
     MemberImportUpdate,
     is_equivalent_value,
 )
-from secretariat.members.importing.repeated_lines import is_same_value
-from secretariat.members.importing.rows import Difference
 from secretariat.members.models import Headcount
 from secretariat.members.rules import (
     ENDED,

@@ -9,7 +9,7 @@ from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.core.total_row_detection import is_total_label, starts_with_total
 from secretariat.formats.table_reader import ParsedTable
-from secretariat.members.importing.column_detection import SAMPLE_ROW_COUNT
+from secretariat.members.importing.column_detection_by_content import SAMPLE_ROW_COUNT
 from secretariat.members.importing.column_mapping import MemberColumnMapping
 from secretariat.members.importing.enum_parsing import infer_state_from_remark
 from secretariat.members.importing.header_lookup import get_fields_by_header, get_header_vocabulary, normalize_header

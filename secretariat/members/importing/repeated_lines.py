@@ -9,8 +9,8 @@ from dataclasses import dataclass, field, replace
 from itertools import zip_longest
 from typing import Any
 
-from secretariat.core.geography import matches_any_town
 from secretariat.core.i18n import _
+from secretariat.core.postcode_lookup import matches_any_town
 from secretariat.core.text_normalization import is_same_name, name_key_from_normalized, normalize, split_words
 from secretariat.members.commands import NewContact
 from secretariat.members.importing.importable_fields import KEPT_AS_EXTRA

@@ -10,10 +10,10 @@ from itertools import chain, repeat, starmap
 from typing import Any, Literal
 
 from secretariat.association.rules import Territory
-from secretariat.core.dates import DateTense, InvalidDateError, add_months, parse_date
+from secretariat.core.date_parsing_and_holidays import DateTense, InvalidDateError, add_months, parse_date
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import collapse_spaces, name_key, normalize
 from secretariat.formats.table_reader import ParsedTable, Row
@@ -26,7 +26,7 @@ from secretariat.members.importing.cell_parsers import (
     parse_email_cell,
     swap_month_and_day,
 )
-from secretariat.members.importing.column_detection import SAMPLE_ROW_COUNT, are_mixed_names
+from secretariat.members.importing.column_detection_by_content import SAMPLE_ROW_COUNT, are_mixed_names
 from secretariat.members.importing.column_mapping import MemberColumnMapping, get_column_title
 from secretariat.members.importing.enum_parsing import STATUS_HEADERS, infer_state_from_cell
 from secretariat.members.importing.header_lookup import find_header_year, get_fields_by_header, normalize_header

@@ -21,7 +21,7 @@ from secretariat.formats.sandboxed_readers import open_list_file
 from secretariat.members.importing import column_mapping as mappings
 from secretariat.members.importing.column_mapping import MemberColumnMapping, compute_layout_signature
 from secretariat.members.importing.exact_matching import MERGED_LINES_KEY
-from secretariat.members.importing.helloasso_orders import convert_orders_to_members
+from secretariat.members.importing.helloasso_orders_to_members import convert_orders_to_members
 from secretariat.members.importing.imported_value_hashes import IMPORTED_HASHES_KEY
 from secretariat.members.importing.importer import DuesReader, MemberImporter
 from secretariat.members.importing.rows import (

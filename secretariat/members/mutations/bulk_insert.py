@@ -28,7 +28,7 @@ from secretariat.members.models import (
     PartyDomain,
     PartyName,
 )
-from secretariat.members.mutations.contact_persons import ContactPersonResolver, build_contact_values
+from secretariat.members.mutations.find_or_create_persons import ContactPersonResolver, build_contact_values
 from secretariat.members.queries import compute_next_member_number, load_latest_numbers
 from secretariat.members.rules import (
     ENDED,

@@ -7,15 +7,15 @@ from dataclasses import fields
 from datetime import date, timedelta
 from typing import Any
 
-from secretariat.core.dataclass_fields import UNCHANGED, Unchanged
 from secretariat.core.errors import NotFoundError
+from secretariat.core.field_copying_and_validation import UNCHANGED, Unchanged
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.members.commands import EditMember, NewAddress
 from secretariat.members.models import Contact, ContactRole, Headcount, Membership, Party, PartyAddress, PartyDomain
 from secretariat.members.mutations.bulk_insert import check_number, get_or_create_domain_ids
-from secretariat.members.mutations.party_names import record_rename, set_former_names, update_party_names
+from secretariat.members.mutations.rename_and_convert_party import record_rename, set_former_names, update_party_names
 from secretariat.members.rules import ContactRoleKind, find_departement_or_province
 from secretariat.members.rules.member_fields import MEMBERSHIP_FACTS, PARTY_FACTS
 

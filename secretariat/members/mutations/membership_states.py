@@ -8,9 +8,9 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.association.queries import load_time_zone
-from secretariat.core.dates import check_not_far_future
-from secretariat.core.formatting import format_short_date
+from secretariat.core.date_parsing_and_holidays import check_not_far_future
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.members.models import Membership, MembershipState, Party

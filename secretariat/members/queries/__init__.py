@@ -12,8 +12,8 @@ from sqlalchemy import BigInteger, Select, bindparam, cast, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.association.rules.signed_qr_codes import list_candidate_member_numbers
-from secretariat.core.dataclass_fields import copy_fields
 from secretariat.core.errors import NotFoundError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import name_key_from_normalized, normalize, sort_name
 from secretariat.db.statement_cache import alias

@@ -11,7 +11,7 @@ from sqlalchemy import Select, or_, select
 from sqlalchemy.orm import Session
 
 from secretariat.association.queries import NoAssociationError, load_association_detail
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.postal_addresses import (
     PostalAddress,
     find_address_error,

@@ -9,8 +9,8 @@ from fractions import Fraction
 from functools import lru_cache
 
 from secretariat.core.errors import UserError
-from secretariat.core.geography import find_departement, find_province
 from secretariat.core.i18n import N_, TextChoices, _, get_choice_labels
+from secretariat.core.postcode_lookup import find_departement, find_province
 from secretariat.core.text_normalization import normalize, sort_name
 
 

@@ -13,10 +13,10 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from secretariat.core.dates import DateTense, parse_date
+from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import NOTHING, format_list, format_number, format_short_date
 from secretariat.core.i18n import N_, TextChoices, _, get_choice_labels, pgettext
+from secretariat.core.locale_formatting import NOTHING, format_list, format_number, format_short_date
 from secretariat.core.text_normalization import collapse_spaces, normalize
 
 _ISO_DATE = re.compile(r"\d{4}-\d\d-\d\d")

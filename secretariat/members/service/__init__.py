@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from datetime import date
 
-from secretariat.association.actions import query_method
+from secretariat.association.base_service import query_method
 from secretariat.association.queries import load_statutes_on
 from secretariat.association.rules import MeetingKind
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.change_journal import counter
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
@@ -28,20 +28,20 @@ from secretariat.members.models import Membership, MembershipState, Party
 from secretariat.members.mutations import membership_states
 from secretariat.members.mutations.bulk_insert import ADDED_BY_HAND, PROSPECT_ADDED, insert_members
 from secretariat.members.mutations.edit_member import edit_party, load_latest_membership, set_headcount
-from secretariat.members.mutations.party_names import toggle_party_kind
+from secretariat.members.mutations.rename_and_convert_party import toggle_party_kind
 from secretariat.members.queries.duplicates import (
     find_duplicate_members,
     load_merge_survivors,
     load_non_duplicate_pairs,
 )
-from secretariat.members.queries.history_coverage import load_member_coverage
+from secretariat.members.queries.membership_history_completeness import load_member_coverage
 from secretariat.members.rows import AdmissionSummary, BulkSummary, MemberDetail, SimilarRow
 from secretariat.members.rules import ENDED, NUMBER_SERIES, PartyKind, State, compute_number_width, format_party_name
 from secretariat.members.rules.errors import NotAdmittedError, WrongStateError
-from secretariat.members.rules.history_coverage import MemberCoverage
-from secretariat.members.service import admission, bulk_change
+from secretariat.members.rules.membership_history_completeness import MemberCoverage
+from secretariat.members.service import bulk_admission, bulk_change
 from secretariat.members.service.categories_and_colleges import GroupActions
-from secretariat.members.service.contacts import ContactActions
+from secretariat.members.service.contacts_and_consents import ContactActions
 from secretariat.members.service.custom_fields import CustomFieldActions
 from secretariat.members.service.deletion import remove_parties
 from secretariat.members.service.saved_lists import SavedListServiceMixin
@@ -253,14 +253,14 @@ class MembersService(ContactActions, GroupActions, SavedListServiceMixin, Custom
     def preview_admission(self, command: AdmitMembers) -> AdmissionSummary:
         """Summarize the effect of admitting several members without applying it."""
         with self._store.read() as unit:
-            return admission.summarize_admission(unit, command)
+            return bulk_admission.summarize_admission(unit, command)
 
     def admit_members(self, command: AdmitMembers) -> int:
         """Admit several members by one decision and return how many changed. Raises ``WrongStateError``."""
         with self._store.write("") as unit:
             assert command.admitted_on is not None
             self._check_not_future(unit, command.admitted_on)
-            changed = admission.apply_admission(unit, command, self._today(unit))
+            changed = bulk_admission.apply_admission(unit, command, self._today(unit))
             if len(command.party_ids) == 1:
                 unit.label(N_("{name} admitted"), name=unit.get(Party, command.party_ids[0]).name)
             else:

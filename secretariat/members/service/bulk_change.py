@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date
 
-from secretariat.core.dataclass_fields import UNCHANGED, Unchanged
+from secretariat.core.field_copying_and_validation import UNCHANGED, Unchanged
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from fractions import Fraction
 
-from secretariat.association.actions import BaseService
+from secretariat.association.base_service import BaseService
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import WriteUnit

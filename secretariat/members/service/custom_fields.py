@@ -5,16 +5,16 @@ from __future__ import annotations
 from contextlib import suppress
 from datetime import date
 
-from secretariat.association.actions import BaseService, query_method
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.association.base_service import BaseService, query_method
 from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import normalize
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.members.commands import SaveCustomField
 from secretariat.members.importing.importable_fields import BY_KEY
 from secretariat.members.models import CustomField, Party, SavedList
-from secretariat.members.queries import custom_fields as reads
+from secretariat.members.queries import custom_fields as queries
 from secretariat.members.rules.errors import NameTakenError
 from secretariat.members.rules.extra_fields import PROGRAM_FIELDS, ExtraField, format_extra_value
 
@@ -22,8 +22,8 @@ from secretariat.members.rules.extra_fields import PROGRAM_FIELDS, ExtraField, f
 class CustomFieldActions(BaseService):
     """Add, change and remove custom fields, converting stored values when a name or type changes."""
 
-    custom_fields = query_method(reads.load_custom_fields)
-    extra_fields = query_method(reads.load_extra_fields)
+    custom_fields = query_method(queries.load_custom_fields)
+    extra_fields = query_method(queries.load_extra_fields)
 
     def save_custom_field(self, command: SaveCustomField) -> int:
         """Add or change a custom field and return its id. Raises ``NameTakenError``.

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from datetime import date
 from pathlib import Path
 
-from secretariat.association import queries as association_reads
-from secretariat.association.actions import BaseService
+from secretariat.association import queries as association_queries
+from secretariat.association.base_service import BaseService
 from secretariat.association.rows import AssociationDetail
 from secretariat.association.rules import YearKind
 from secretariat.core.progress import Progress
@@ -41,7 +41,7 @@ class CardsService(BaseService):
         ``year`` is the membership year (default: the current one); ``party_ids`` limits the members.
         """
         with self._store.read() as unit:
-            association = association_reads.load_association_detail(unit.session)
+            association = association_queries.load_association_detail(unit.session)
             today = self._store.clock.today(association.time_zone)
             day = today if year is None else _compute_year_start(association, year)
             return load_cards_draft(unit.session, day, party_ids, with_contacts=with_contacts)

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from sqlalchemy import select
 
-from secretariat.association.actions import BaseService
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.association.base_service import BaseService
 from secretariat.core.errors import ValidationError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.core.text_normalization import normalize
 from secretariat.members.commands import SaveList

@@ -8,8 +8,8 @@ from datetime import date, timedelta
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.committees.models import Mandate
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.events.models import Registration
 from secretariat.meetings.models import Meeting, MeetingAgendaItem, RollLine
@@ -19,7 +19,11 @@ from secretariat.members.models import Contact, Party
 from secretariat.members.mutations.edit_member import end_contact, set_roles
 from secretariat.members.rules import ContactRoleKind, PartyKind
 from secretariat.merge.commands import BecomeContact, ChangeFirm
-from secretariat.merge.queries.departure_impact import find_next_board_meeting, find_next_meeting, load_departure_impact
+from secretariat.merge.queries.employer_change_impact import (
+    find_next_board_meeting,
+    find_next_meeting,
+    load_departure_impact,
+)
 from secretariat.merge.rows import DepartureImpact
 from secretariat.merge.rules import ContactChangeError
 from secretariat.notes.models import Task

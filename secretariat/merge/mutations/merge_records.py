@@ -20,13 +20,17 @@ from secretariat.dues.models import Allocation, Due, Payment
 from secretariat.mailing.models import Message
 from secretariat.mailing.rules import QUEUED_STATES, UNDELIVERED_STATES, MessageState
 from secretariat.members.models import Headcount, Membership, MembershipState, Party, PartyAddress, PartyMerge
-from secretariat.members.mutations.party_names import set_former_names, update_name_references, update_party_names
+from secretariat.members.mutations.rename_and_convert_party import (
+    set_former_names,
+    update_name_references,
+    update_party_names,
+)
 from secretariat.members.queries import load_former_names
 from secretariat.members.rules import ENDED, AddressKind, State
-from secretariat.merge.mutations import duplicate_rows
+from secretariat.merge.mutations import post_merge_deduplication
 from secretariat.merge.queries.field_comparison import CATEGORY, COLLEGE, COLUMNS_BY_FIELD, EXTRA, HEADCOUNT, NAME
 from secretariat.merge.queries.fk_policy import OnMerge, get_merge_policies
-from secretariat.merge.queries.meeting_locks import belongs_to_final_meeting
+from secretariat.merge.queries.held_and_ongoing_meetings import belongs_to_final_meeting
 from secretariat.merge.rules import rank_membership_state
 
 
@@ -41,9 +45,9 @@ def apply_merge(unit: WriteUnit, merge: PartyMerge, taken_keys: Collection[str])
     _drop_rejected_rows(unit, kept, absorbed, taken_keys)
     membership = _merge_memberships(unit, kept, absorbed, taken_keys, on)
     _move_money(unit, absorbed.id, kept.id, membership)
-    duplicate_rows.merge_roll_lines(unit, kept, absorbed.id, membership, on)
+    post_merge_deduplication.merge_roll_lines(unit, kept, absorbed.id, membership, on)
     moved = set(_move_rows(unit, absorbed.id, kept.id))
-    duplicate_rows.deduplicate_moved_rows(unit, kept.id, moved, on)
+    post_merge_deduplication.deduplicate_moved_rows(unit, kept.id, moved, on)
     _break_parent_cycle(unit, kept)
     names = load_former_names(unit.session, kept.id).get(kept.id, ())
     set_former_names(unit, kept, [*names, before, absorbed.name], on)

@@ -7,8 +7,8 @@ from datetime import date
 
 from secretariat.committees.models import Mandate
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.events.models import Event, Registration
 from secretariat.events.rows import PromotedParticipant
@@ -25,8 +25,8 @@ from secretariat.merge.mutations.change_employer import (
     replace_representative,
 )
 from secretariat.merge.queries.death_impact import find_personal_membership, load_death_impact, load_person_contacts
-from secretariat.merge.queries.deceased_recipients import DEATH_RECORDED
-from secretariat.merge.queries.departure_impact import iter_upcoming_registrations, load_departure_impact
+from secretariat.merge.queries.deceased_mail_recipient_check import DEATH_RECORDED
+from secretariat.merge.queries.employer_change_impact import iter_upcoming_registrations, load_departure_impact
 from secretariat.merge.rules import ContactChangeError
 from secretariat.notes.mutations import flag_tasks_of_deceased
 

@@ -8,8 +8,8 @@ from datetime import date
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.dataclass_fields import copy_fields
 from secretariat.core.errors import NotFoundError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.db.statement_cache import alias
 from secretariat.members import queries as members

@@ -11,12 +11,12 @@ from sqlalchemy.orm import Session
 
 from secretariat.committees.models import Mandate
 from secretariat.committees.rules import JOINABLE_KINDS
-from secretariat.core.formatting import format_day_month
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_day_month
 from secretariat.events.models import Registration
 from secretariat.members.models import Contact, Membership, Party
 from secretariat.members.rules import ENDED
-from secretariat.merge.queries.departure_impact import (
+from secretariat.merge.queries.employer_change_impact import (
     find_next_board_meeting,
     format_seat_title,
     iter_upcoming_registrations,

@@ -14,7 +14,7 @@ from secretariat.dues.models import Due, Invoice, Payment
 from secretariat.events.models import Registration
 from secretariat.mailing.models import Message
 from secretariat.meetings.decisions.models import MeetingDecision
-from secretariat.meetings.minute_book.queries.meeting_snapshot import MEETING_TABLES
+from secretariat.meetings.minute_book.queries.snapshot_for_sealing import MEETING_TABLES
 from secretariat.meetings.models import RollLine
 from secretariat.meetings.voting.models import BallotMark
 from secretariat.members.models import (

@@ -11,13 +11,13 @@ from sqlalchemy.orm import Session
 
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.committees.models import Mandate, VolunteerHours
-from secretariat.core.formatting import format_list, format_money, format_short_date
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_list, format_money, format_short_date
 from secretariat.core.text_normalization import name_key
 from secretariat.db.model_base import Record
 from secretariat.dues.models import Due, Invoice, Payment
 from secretariat.dues.queries import load_due_rows, load_invoice_rows
-from secretariat.dues.queries.ledger import LATEST
+from secretariat.dues.queries.balance_sql import LATEST
 from secretariat.dues.queries.scales import load_currency
 from secretariat.dues.rules import ZERO
 from secretariat.events.models import Event, Registration
@@ -33,7 +33,11 @@ from secretariat.members.rules.member_fields import CONTACT_DETAIL, REGISTRY_ID,
 from secretariat.merge.queries import build_record_card, find_shared_contacts
 from secretariat.merge.queries.field_comparison import compare_fields
 from secretariat.merge.queries.fk_policy import get_merge_policies
-from secretariat.merge.queries.meeting_locks import UPCOMING_STATES, find_meeting_in_progress, is_meeting_final
+from secretariat.merge.queries.held_and_ongoing_meetings import (
+    UPCOMING_STATES,
+    find_meeting_in_progress,
+    is_meeting_final,
+)
 from secretariat.merge.rows import DuplicateDueOption, DuplicateDues, MergeEffect, MergePreview
 from secretariat.merge.rules import MergeBlockedByMeetingError
 from secretariat.notes.models import Note, PartyFile, Task

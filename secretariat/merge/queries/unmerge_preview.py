@@ -8,8 +8,8 @@ from sqlalchemy import ColumnElement, exists, func, select
 from sqlalchemy.orm import Session
 
 from secretariat.association.queries import load_first_unlocked_date
-from secretariat.core.formatting import format_list
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_list
 from secretariat.db.change_journal import RowChange, journal_change, load_row_changes
 from secretariat.db.model_base import Record
 from secretariat.db.partial_revert import find_inserting_entry, get_model_class, get_row_values, is_change_current
@@ -17,7 +17,7 @@ from secretariat.dues.models import Allocation, Due, Invoice
 from secretariat.members.models import Party, PartyMerge
 from secretariat.merge.queries import find_anonymised_name, load_merge
 from secretariat.merge.queries.fk_policy import SEALED_TABLES, get_merge_policies
-from secretariat.merge.queries.meeting_locks import belongs_to_final_meeting
+from secretariat.merge.queries.held_and_ongoing_meetings import belongs_to_final_meeting
 from secretariat.merge.queries.merge_preview import build_party_filter, find_merge_obstacle, format_row_count
 from secretariat.merge.rows import MergeEffect, MergeRow, UnmergePreview
 from secretariat.merge.rules import CannotUnmergeError

@@ -10,8 +10,8 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import ColumnElement, select
 from sqlalchemy.orm import Session
 
-from secretariat.association import queries as association_reads
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.association import queries as association_queries
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.change_journal import journal_change, journal_entry
 from secretariat.db.statement_cache import find_record_by
 from secretariat.mailing.models import Mailing, Message
@@ -92,7 +92,7 @@ def load_block_rows(
     """
     issue = find_latest_issue(session, week)
     if issue is None:
-        greeting = association_reads.load_template_body(session, NEWSLETTER.name)
+        greeting = association_queries.load_template_body(session, NEWSLETTER.name)
         return tuple(
             BlockRow(
                 id=standard_block_id(kind),
@@ -188,7 +188,7 @@ def load_issue_detail(
 
     A sent issue is computed as of its sending time.
     """
-    zone = ZoneInfo(association_reads.load_time_zone(session))
+    zone = ZoneInfo(association_queries.load_time_zone(session))
     latest = find_latest_issue(session, week)
     issue = latest if latest is not None and latest.week == week else None
     sent = find_issue_mailing(session, Issue.week == week)
@@ -199,9 +199,9 @@ def load_issue_detail(
     previous_mailing = find_issue_mailing(session, Issue.week < week)
     since = previous_mailing.created_at.astimezone(zone) if previous_mailing else as_of - PROGRAMME_HORIZON
     coming = load_programme(session, first, as_of, latest.left_out if latest else ())
-    association = association_reads.load_association_detail(session).name
+    association = association_queries.load_association_detail(session).name
     state = IssueState.SENT if sent else IssueState.SKIPPED if issue and issue.is_skipped else IssueState.DRAFT
-    template = (issue.subject if issue else "") or association_reads.load_template_subject(session, NEWSLETTER.name)
+    template = (issue.subject if issue else "") or association_queries.load_template_subject(session, NEWSLETTER.name)
     return IssueDetail(
         week=week,
         subject=render_subject(template, {"association": association, "week": str(week.isocalendar().week)}),

@@ -9,8 +9,8 @@ from mimetypes import guess_type
 
 from sqlalchemy import select
 
-from secretariat.core.dataclass_fields import UNCHANGED
 from secretariat.core.errors import NotFoundError, StaleRecordError, UserError
+from secretariat.core.field_copying_and_validation import UNCHANGED
 from secretariat.core.i18n import N_
 from secretariat.core.sandbox import WorkerDiedError
 from secretariat.core.text_normalization import normalize
@@ -42,7 +42,7 @@ from secretariat.newsletter.rules import (
     monday_of_week,
     standard_block_id,
 )
-from secretariat.newsletter.service.personalised_letters import NewsletterLettersActions
+from secretariat.newsletter.service.letters_and_unsubscribes import NewsletterLettersActions
 from secretariat.newsletter.text import NEWSLETTER
 from secretariat.pdf.image_sanitizing import clean_picture
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from sqlalchemy import select
 
-from secretariat.association.actions import query_method
+from secretariat.association.base_service import query_method
 from secretariat.core.i18n import N_
 from secretariat.members.models import Party
 from secretariat.notes import queries

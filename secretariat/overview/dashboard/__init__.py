@@ -10,8 +10,8 @@ from secretariat.association.rules import MembershipPeriod
 from secretariat.charters.rows import LobbyingSummary
 from secretariat.dues.rows import CampaignDetail
 from secretariat.dues.rows.debt_collection import DebtsDetail
+from secretariat.dues.rows.deposit_slips_and_batches import UndepositedCheques
 from secretariat.dues.rows.headcounts import HeadcountTally
-from secretariat.dues.rows.payment_batches import UndepositedCheques
 from secretariat.events.rows import EventRow
 from secretariat.events.rows.registration_payments import RegistrationBalanceRow
 from secretariat.events.rules import EventStatus

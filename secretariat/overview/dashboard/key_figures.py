@@ -7,13 +7,13 @@ from collections.abc import Iterable
 from datetime import date, timedelta
 
 from secretariat.association.rules import ASSEMBLIES
-from secretariat.core.dates import add_months
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.events.rows import EventRow
 from secretariat.events.rules import EventStatus
 from secretariat.meetings.rows import MeetingRow
 from secretariat.meetings.rules import MeetingState
 from secretariat.members.rules import State
-from secretariat.members.rules.history_coverage import MemberCoverage
+from secretariat.members.rules.membership_history_completeness import MemberCoverage
 from secretariat.overview.dashboard import IGNORED_EVENT_STATUSES, EventFigures, MemberFigures
 from secretariat.overview.rows import MemberRow
 

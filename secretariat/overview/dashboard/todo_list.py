@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from datetime import timedelta
 
-from secretariat.core import formatting
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core import locale_formatting
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _, ngettext
 from secretariat.dues.rows import CampaignRow
 from secretariat.dues.rules.reminders import CALL
@@ -23,17 +23,17 @@ from secretariat.overview.dashboard import (
     TodoOwner,
     Urgency,
 )
-from secretariat.overview.dashboard.debts import iter_debt_todos
-from secretariat.overview.dashboard.grants import iter_grant_todos
-from secretariat.overview.dashboard.headcounts import iter_headcount_todos
+from secretariat.overview.dashboard.gdpr_todos import iter_privacy_todos
+from secretariat.overview.dashboard.grant_deadline_todos import iter_grant_todos
+from secretariat.overview.dashboard.headcount_declaration_todos import iter_headcount_todos
 from secretariat.overview.dashboard.key_figures import compute_event_figures
-from secretariat.overview.dashboard.lobbying import iter_lobbying_todos
-from secretariat.overview.dashboard.mailings import iter_mailing_todos
-from secretariat.overview.dashboard.meeting_deadlines import iter_preparation_todos, iter_statutes_todos
-from secretariat.overview.dashboard.prefecture import iter_prefecture_todos
-from secretariat.overview.dashboard.privacy import iter_privacy_todos
-from secretariat.overview.dashboard.projects import iter_project_todos
-from secretariat.overview.dashboard.refunds import iter_refund_todos
+from secretariat.overview.dashboard.lobbying_threshold_todos import iter_lobbying_todos
+from secretariat.overview.dashboard.meeting_and_statutes_todos import iter_preparation_todos, iter_statutes_todos
+from secretariat.overview.dashboard.overdue_dues_todos import iter_debt_todos
+from secretariat.overview.dashboard.prefecture_declaration_todos import iter_prefecture_todos
+from secretariat.overview.dashboard.project_and_objective_todos import iter_project_todos
+from secretariat.overview.dashboard.ticket_refund_todos import iter_refund_todos
+from secretariat.overview.dashboard.unsent_mail_todos import iter_mailing_todos
 from secretariat.overview.dashboard.upcoming_dates import (
     format_event_summary,
     format_upcoming_date,
@@ -111,7 +111,7 @@ def _iter_live_meeting_todos(context: DashboardContext) -> Iterable[TodoItem]:
                 title=meeting.title
             ),
             detail=meeting.place or (_("by video") if meeting.has_video else ""),
-            when=formatting.format_time(meeting.starts),
+            when=locale_formatting.format_time(meeting.starts),
             verb=_("Open"),
             route=LiveMeetingRoute(meeting.id),
         )
@@ -126,13 +126,13 @@ def _iter_convocation_todos(context: DashboardContext) -> Iterable[TodoItem]:
             when, urgency = _("without waiting"), Urgency.URGENT
         elif days_left < 0:
             when, urgency = (
-                _("too late since {day}", day=formatting.format_short_day_month(meeting.sending.last_on)),
+                _("too late since {day}", day=locale_formatting.format_short_day_month(meeting.sending.last_on)),
                 Urgency.URGENT,
             )
         elif days_left == 0:
             when, urgency = _("last day"), Urgency.URGENT
         else:
-            when = _("until {date}", date=formatting.format_short_day_month(meeting.sending.last_on))
+            when = _("until {date}", date=locale_formatting.format_short_day_month(meeting.sending.last_on))
             urgency = Urgency.URGENT if days_left <= _SOON_DAYS else Urgency.TODAY if days_left <= 7 else Urgency.WEEK
         count = context.recipient_counts.get(meeting.id)
         notice = (
@@ -180,7 +180,8 @@ def _iter_minutes_todos(context: DashboardContext) -> Iterable[TodoItem]:
             tone="warn",
             title=title.format(title=meeting.title),
             detail=join_details(
-                reason, _("meeting of {day}", day=formatting.format_short_day_month(meeting.held_on, context.today))
+                reason,
+                _("meeting of {day}", day=locale_formatting.format_short_day_month(meeting.held_on, context.today)),
             ),
             verb=verb,
             route=MeetingRoute(meeting.id, MeetingStep.MINUTES),
@@ -199,7 +200,7 @@ def _iter_bank_todos(context: DashboardContext) -> Iterable[TodoItem]:
             detail=_("Until then, what is owed may be wrong"),
             verb=_("Explain"),
             route=BankLinesRoute(),
-            when=_("since {day}", day=formatting.format_short_day_month(days[0], context.today)),
+            when=_("since {day}", day=locale_formatting.format_short_day_month(days[0], context.today)),
         )
 
 
@@ -216,8 +217,8 @@ def _iter_cheque_todos(context: DashboardContext) -> Iterable[TodoItem]:
             title=ngettext(
                 "{count} cheque to bring to the bank", "{count} cheques to bring to the bank", len(waiting.ids)
             ),
-            detail=formatting.format_money(waiting.total, waiting.currency),
-            when=_("since {day}", day=formatting.format_short_day_month(waiting.since, context.today)),
+            detail=locale_formatting.format_money(waiting.total, waiting.currency),
+            when=_("since {day}", day=locale_formatting.format_short_day_month(waiting.since, context.today)),
             verb=_("Make the slip"),
             route=NewDepositSlipRoute(),
         )
@@ -233,7 +234,7 @@ def _iter_cheque_todos(context: DashboardContext) -> Iterable[TodoItem]:
                 detail=format_held_cheque(cheque, context.today, waiting.currency),
                 verb=_("See"),
                 route=NewPaymentRoute(),
-                when=formatting.format_short_day_month(cheque.until, context.today),
+                when=locale_formatting.format_short_day_month(cheque.until, context.today),
             )
 
 
@@ -276,7 +277,8 @@ def _iter_dues_todos(context: DashboardContext) -> Iterable[TodoItem]:
             tone="warn",
             title=_("Call the dues of {year}", year=context.period.label),
             detail=_(
-                "The membership year began on {day}", day=formatting.format_short_day_month(context.period.starts_on)
+                "The membership year began on {day}",
+                day=locale_formatting.format_short_day_month(context.period.starts_on),
             ),
             verb=_("Prepare"),
             route=NewCampaignRoute(),
@@ -291,7 +293,9 @@ def _iter_dues_todos(context: DashboardContext) -> Iterable[TodoItem]:
                 icon="euro",
                 tone="info",
                 title=_("Prepare the call of dues of next year"),
-                detail=_("The year ends on {day}", day=formatting.format_short_day_month(context.period.ends_on)),
+                detail=_(
+                    "The year ends on {day}", day=locale_formatting.format_short_day_month(context.period.ends_on)
+                ),
                 verb=_("Prepare"),
                 route=NewCampaignRoute(),
             )
@@ -318,7 +322,7 @@ def _iter_event_todos(context: DashboardContext) -> Iterable[TodoItem]:
                 tone="info",
                 title=_("Check people in: {title}", title=event.title),
                 detail=format_event_summary(event),
-                when=formatting.format_time(event.starts_at.time()),
+                when=locale_formatting.format_time(event.starts_at.time()),
                 verb=_("Check people in"),
                 route=EventRoute(event.id),
             )

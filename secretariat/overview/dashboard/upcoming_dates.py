@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import date, time, timedelta
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
 from secretariat.events.rows import EventRow
 from secretariat.events.rules import EventMode
@@ -16,8 +16,8 @@ from secretariat.overview.routes import EventRoute, MeetingRoute
 def format_upcoming_date(day: date, today: date) -> str:
     """Format a date as « jeu. 3 » within the next week, otherwise as « 12 juin »."""
     if today < day < today + timedelta(days=7):
-        return f"{formatting.format_weekday(day)[:3]}.{formatting.NO_BREAK}{day.day}"
-    return formatting.format_short_day_month(day, today)
+        return f"{locale_formatting.format_weekday(day)[:3]}.{locale_formatting.NO_BREAK}{day.day}"
+    return locale_formatting.format_short_day_month(day, today)
 
 
 def list_upcoming_dates(context: DashboardContext, limit: int = 3) -> tuple[UpcomingDate, ...]:
@@ -26,7 +26,7 @@ def list_upcoming_dates(context: DashboardContext, limit: int = 3) -> tuple[Upco
     for meeting in context.meetings:
         if meeting.held_on > context.today and meeting.state in (MeetingState.DRAFT, MeetingState.CONVENED):
             parts = [
-                formatting.format_time(meeting.starts),
+                locale_formatting.format_time(meeting.starts),
                 meeting.place or (_("by video") if meeting.has_video else ""),
             ]
             if not meeting.agenda_count:
@@ -79,7 +79,7 @@ def format_event_summary(event: EventRow, *, with_time: bool = False) -> str:
             if counts.present
             else ngettext("{count} registered", "{count} registered", counts.registered)
         )
-    return join_details(formatting.format_time(event.starts_at.time()) if with_time else "", location, people)
+    return join_details(locale_formatting.format_time(event.starts_at.time()) if with_time else "", location, people)
 
 
 def join_details(*parts: str) -> str:

@@ -12,11 +12,11 @@ from secretariat.association.queries import load_time_zone
 from secretariat.core.i18n import _
 from secretariat.dues.queries import load_dues_statuses, load_member_dues
 from secretariat.events.models import Event, Registration
-from secretariat.mailing.queries import load_party_messages as written_to
+from secretariat.mailing.queries import load_party_messages
 from secretariat.meetings.models import Attendance, Meeting
 from secretariat.meetings.rules import MinutesState
 from secretariat.members import queries as members
-from secretariat.overview.queries.change_history import load_member_history
+from secretariat.overview.queries.member_change_history import load_member_history
 from secretariat.overview.rows import AttendedRow, GatheringKind, MemberOverview
 from secretariat.overview.rules import REGISTRATION_LABELS, compute_member_status
 
@@ -38,7 +38,7 @@ def load_member_overview(session: Session, party_id: int, on: date) -> MemberOve
         headcount_on=headcount.counted_on if headcount else None,
         dues=load_member_dues(session, party_id, on),
         attended=load_party_attendance(session, party_id),
-        messages=written_to(session, party_id, on),
+        messages=load_party_messages(session, party_id, on),
         history=load_member_history(session, party_id),
     )
 

@@ -12,8 +12,14 @@ from sqlalchemy.orm import Session
 
 from secretariat.committees.models import Committee, Mandate
 from secretariat.committees.rules.officer_titles import format_mandate_title
-from secretariat.core.formatting import format_day_month, format_file_size, format_money, format_short_date, format_time
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import (
+    format_day_month,
+    format_file_size,
+    format_money,
+    format_short_date,
+    format_time,
+)
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.change_journal import load_insertion_times
 from secretariat.dues.models import Invoice

@@ -9,12 +9,12 @@ import enum
 from dataclasses import dataclass
 from pathlib import Path
 
+from secretariat.overview.routes.annual_report import *  # noqa: F403
 from secretariat.overview.routes.base import Route as Route
-from secretariat.overview.routes.charters import *  # noqa: F403
-from secretariat.overview.routes.composer import *  # noqa: F403  (all places are asked for here)
-from secretariat.overview.routes.mail import *  # noqa: F403
-from secretariat.overview.routes.projects import *  # noqa: F403
-from secretariat.overview.routes.reports import *  # noqa: F403
+from secretariat.overview.routes.charters_and_press import *  # noqa: F403
+from secretariat.overview.routes.mail_composer import *  # noqa: F403  (all places are asked for here)
+from secretariat.overview.routes.mail_page import *  # noqa: F403
+from secretariat.overview.routes.projects_and_objectives import *  # noqa: F403
 
 
 class MeetingStep(enum.StrEnum):

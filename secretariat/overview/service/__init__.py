@@ -7,13 +7,13 @@ from datetime import date
 from pathlib import Path
 from typing import TypeVar
 
-from secretariat.association.actions import BaseService
+from secretariat.association.base_service import BaseService
 from secretariat.core.progress import Progress
 from secretariat.overview import exporting, queries
 from secretariat.overview.exporting import ExportColumn
 from secretariat.overview.queries import member_overview
-from secretariat.overview.queries.assembly_votes import load_assembly_votes
-from secretariat.overview.queries.change_history import describe_party_changes
+from secretariat.overview.queries.dues_scale_resolutions import load_assembly_votes
+from secretariat.overview.queries.member_change_history import describe_party_changes
 from secretariat.overview.rows import AssemblyVotes, FullMemberRecord, MemberOverview, MemberRow, MembershipCounts
 
 R = TypeVar("R")

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from secretariat.association.queries import load_customised_template_names
 from secretariat.core.i18n import _
 from secretariat.mailing.rows import Enclosure, MailAttachment, build_addressee
-from secretariat.mailing.service.letter_base import LetterServiceBase
+from secretariat.mailing.service.letter_service_base import LetterServiceBase
 from secretariat.mailing.text.template_engine import with_custom_merge_fields
 from secretariat.members.queries.addressees import find_contact_ids_by_name, load_addressees
 from secretariat.members.queries.custom_fields import load_custom_fields, load_extra_values

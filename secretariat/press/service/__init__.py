@@ -7,12 +7,12 @@ from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
 
-from secretariat.association.actions import BaseService, query_method
+from secretariat.association.base_service import BaseService, query_method
 from secretariat.association.queries import load_association_detail, load_time_zone
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import N_
 from secretariat.core.identifier_validation import check_phone
+from secretariat.core.locale_formatting import format_date
 from secretariat.mailing.models import Mailing
 from secretariat.press import queries
 from secretariat.press.commands import SaveCoverage, SavePressContact, SaveRelease

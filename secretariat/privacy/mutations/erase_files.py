@@ -14,11 +14,11 @@ from secretariat.dues.models import Invoice
 from secretariat.mailing.models import Message, MessageFile
 from secretariat.privacy.mutations.anonymize_rows import RowAnonymizer
 from secretariat.privacy.queries.data_inventory import PERSONAL_DATA_SPECS, get_data_spec
-from secretariat.privacy.queries.deleted_data import Values, chunk_ids
+from secretariat.privacy.queries.deleted_rows_from_history import Values, chunk_ids
 from secretariat.privacy.queries.erasure_plan import iter_voucher_files, load_online_statements_with_files
-from secretariat.privacy.queries.file_mentions import FileMentions, load_digests_in_use
-from secretariat.privacy.queries.personal_data_scan import load_rows_by_column
-from secretariat.privacy.queries.personal_data_spec import PersonalDataSpec
+from secretariat.privacy.queries.erasure_policy_types import PersonalDataSpec
+from secretariat.privacy.queries.files_mentioning_people import FileMentions, load_digests_in_use
+from secretariat.privacy.queries.rows_mentioning_people import load_rows_by_column
 
 
 def remove_rows_and_files(eraser: RowAnonymizer, affected_files: FileMentions, *, with_documents: bool) -> None:

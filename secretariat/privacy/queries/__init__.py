@@ -5,7 +5,7 @@ from __future__ import annotations
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.privacy.models import DataRequest, Retention
 from secretariat.privacy.rows import DataRequestRow
 from secretariat.privacy.rules import DEFAULT_RETENTION_YEARS, RetentionCategory

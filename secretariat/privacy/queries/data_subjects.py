@@ -36,7 +36,7 @@ from secretariat.press.models import PressContact
 from secretariat.press.queries import load_last_exchanges
 from secretariat.privacy.models import Erasure, RetentionExtension
 from secretariat.privacy.queries import load_retention_years
-from secretariat.privacy.queries.deleted_data import load_deleted_rows
+from secretariat.privacy.queries.deleted_rows_from_history import load_deleted_rows
 from secretariat.privacy.rows import DataSubjectRow
 from secretariat.privacy.rules import DEBT_YEARS, VOUCHER_YEARS, RetentionCategory, years_after
 

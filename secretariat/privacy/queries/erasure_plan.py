@@ -9,8 +9,8 @@ from sqlalchemy import select
 
 from secretariat.accounting.models import AccountantExport
 from secretariat.bank.models import BankAccount, BankLine, BankStatement
-from secretariat.core.formatting import format_list, format_short_date
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.db.model_base import Record
 from secretariat.dues.models import Due, Payment
 from secretariat.mailing.models import Message
@@ -18,13 +18,13 @@ from secretariat.mailing.rules import IN_PROGRESS_STATES
 from secretariat.meetings.models import Meeting
 from secretariat.privacy.models import DataRequest
 from secretariat.privacy.queries.data_inventory import PERSONAL_DATA_SPECS, get_data_spec
-from secretariat.privacy.queries.deleted_data import Values
-from secretariat.privacy.queries.file_mentions import FileMentions
-from secretariat.privacy.queries.personal_data_scan import PersonalDataScan, load_rows_by_column
-from secretariat.privacy.queries.personal_data_spec import ErasurePolicy, LegalRetention, PersonalDataSpec
+from secretariat.privacy.queries.deleted_rows_from_history import Values
+from secretariat.privacy.queries.erasure_policy_types import ErasurePolicy, LegalRetention, PersonalDataSpec
+from secretariat.privacy.queries.files_mentioning_people import FileMentions
+from secretariat.privacy.queries.rows_mentioning_people import PersonalDataScan, load_rows_by_column
 from secretariat.privacy.rows import ErasurePlan
 from secretariat.privacy.rules import VOUCHER_YEARS, DataSubjectRight, years_after
-from secretariat.privacy.rules.identifier_matching import TraceKind
+from secretariat.privacy.rules.pii_matching_and_redaction import TraceKind
 
 _MAX_LISTED_NAMES = 4
 

@@ -8,17 +8,17 @@ from pathlib import Path
 
 from sqlalchemy import select
 
-from secretariat.association.actions import BaseService, query_method
+from secretariat.association.base_service import BaseService, query_method
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.privacy import queries
 from secretariat.privacy.commands import SaveDataRequest, SaveRetentionYears
 from secretariat.privacy.models import DataRequest, Retention, RetentionExtension
-from secretariat.privacy.queries.dashboard import load_privacy_reminders
+from secretariat.privacy.queries.dashboard_reminders import load_privacy_reminders
 from secretariat.privacy.rows import DataSubjectRow, ErasurePlan, ErasureResult, PersonalDataDossier, PrivacyReminders
 from secretariat.privacy.rules import years_after
 

@@ -19,18 +19,18 @@ from secretariat.core.postal_addresses import get_address_country
 from secretariat.db.attachments import attachment
 from secretariat.events.queries.letter_recipients import build_guest_recipient
 from secretariat.mailing.rows import MailAttachment
-from secretariat.members.importing.existing_members import format_field_value
 from secretariat.members.importing.importable_fields import BY_KEY
+from secretariat.members.importing.stored_values_and_edits import format_field_value
 from secretariat.members.models import Party
 from secretariat.members.queries import resolve_merged_party_id
 from secretariat.members.queries.addressees import build_addressee
 from secretariat.members.rows import MemberAddressee
 from secretariat.notes.models import PartyFile
-from secretariat.pdf.output_file import PdfWriteError
+from secretariat.pdf.atomic_output import PdfWriteError
 from secretariat.privacy.documents import build_dossier_json, build_dossier_pdf
 from secretariat.privacy.models import DataRequest
-from secretariat.privacy.queries.access_dossier import build_dossier
 from secretariat.privacy.queries.data_subjects import load_data_subjects, load_organisation_subject
+from secretariat.privacy.queries.subject_access_export import build_dossier
 from secretariat.privacy.rows import DataSubjectRow, PersonalDataDossier
 
 

@@ -15,16 +15,16 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.formats.table_types import UnreadableFileError
 from secretariat.formats.text_extraction import extract_all_text, extract_text_and_stamps
 from secretariat.privacy.models import DataRequest, Erasure
-from secretariat.privacy.mutations.anonymize_journal import anonymize_history
+from secretariat.privacy.mutations.anonymize_change_history import anonymize_history
 from secretariat.privacy.mutations.anonymize_rows import RowAnonymizer
 from secretariat.privacy.mutations.erase_files import remove_rows_and_files
 from secretariat.privacy.queries.data_inventory import get_data_spec
 from secretariat.privacy.queries.erasure_plan import build_erasure_plan, iter_erasure_obstacles
-from secretariat.privacy.queries.file_mentions import find_file_mentions, is_saved_email
-from secretariat.privacy.queries.personal_data_scan import PersonalDataScan, load_rows_by_column
+from secretariat.privacy.queries.files_mentioning_people import find_file_mentions, is_saved_email
+from secretariat.privacy.queries.rows_mentioning_people import PersonalDataScan, load_rows_by_column
 from secretariat.privacy.rows import ErasurePlan
 from secretariat.privacy.rules import format_pseudonym
-from secretariat.privacy.rules.identifier_matching import TraceMatcher
+from secretariat.privacy.rules.pii_matching_and_redaction import TraceMatcher
 from secretariat.privacy.service.access_requests import load_selected_subjects
 
 

@@ -8,11 +8,11 @@ from datetime import date
 from secretariat.association.documents import build_letterhead
 from secretariat.association.rows import Stationery
 from secretariat.committees.rows import MandateRow
-from secretariat.core.formatting import format_date, format_list, format_money
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date, format_list, format_money
 from secretariat.pdf.attestation import Attestation
-from secretariat.pdf.signatures import DocumentSignatory
-from secretariat.pdf.summary_page import Summary, SummarySection
+from secretariat.pdf.sectioned_summary import Summary, SummarySection
+from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.table_layout import Align, PdfColumn
 from secretariat.projects import text as projects_text
 from secretariat.projects.rows import ProjectRow

@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.association.queries import load_territory
 from secretariat.committees.models import Committee
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.mailing.queries import load_messages_by_document
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.voting.models import Recusal, Resolution

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from datetime import date, timedelta
 
-from secretariat.core.dates import add_months, previous_working_day
+from secretariat.core.date_parsing_and_holidays import add_months, previous_working_day
 from secretariat.core.i18n import N_, TextChoices
 
 RAPPORTEUR_COUNT = 2

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from secretariat.projects.service.applications import ProjectApplicationActions
+from secretariat.projects.service.applications_and_follow_ups import ProjectApplicationActions
 from secretariat.projects.service.committee_review import ProjectCommitteeActions
 from secretariat.projects.service.project_documents import ProjectDocumentActions
 

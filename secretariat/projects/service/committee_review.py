@@ -6,33 +6,37 @@ from datetime import date
 
 from sqlalchemy import select
 
-from secretariat.association.actions import BaseService, query_method
+from secretariat.association.base_service import BaseService, query_method
 from secretariat.association.queries import load_association_detail
 from secretariat.association.rules import MeetingKind
 from secretariat.committees.models import Committee
 from secretariat.committees.rules import JOINABLE_KINDS, CommitteeKind
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_date
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.meetings.commands import SaveMeeting
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.queries import load_agenda_records
 from secretariat.meetings.rules import Ballot
 from secretariat.meetings.service import add_meeting
-from secretariat.meetings.service.agenda import check_agenda_not_fixed, insert_agenda_item, renumber_agenda_items
-from secretariat.meetings.service.base import check_meeting_editable
+from secretariat.meetings.service.agenda_and_documents import (
+    check_agenda_not_fixed,
+    insert_agenda_item,
+    renumber_agenda_items,
+)
+from secretariat.meetings.service.base_and_state_checks import check_meeting_editable
 from secretariat.meetings.voting.models import Recusal, Resolution
 from secretariat.meetings.voting.queries import load_recusal_rows, load_resolutions
 from secretariat.meetings.voting.rules.enums import ResolutionState
-from secretariat.meetings.voting.service.resolutions import add_resolution, delete_votes
+from secretariat.meetings.voting.service.resolution_setup import add_resolution, delete_votes
 from secretariat.projects import text as projects_text
 from secretariat.projects.commands import ScheduleProject, WriteOpinion
 from secretariat.projects.models import Examination
-from secretariat.projects.queries import conflicts_of_interest, load_projects
+from secretariat.projects.queries import conflicts_and_committee_meetings, load_projects
 from secretariat.projects.rows import OpinionRow, ProjectRow
 from secretariat.projects.rules import format_label_number
-from secretariat.projects.service.common import (
+from secretariat.projects.service.locking_and_resolution_sync import (
     ProjectStageError,
     check_project_undecided,
     format_project_agenda_title,
@@ -44,8 +48,8 @@ from secretariat.projects.service.common import (
 class ProjectCommitteeActions(BaseService):
     """Schedule projects, write their opinions and number their certificates."""
 
-    open_meetings = query_method(conflicts_of_interest.load_open_committee_meetings)
-    last_committee = query_method(conflicts_of_interest.find_last_committee_id)
+    open_meetings = query_method(conflicts_and_committee_meetings.load_open_committee_meetings)
+    last_committee = query_method(conflicts_and_committee_meetings.find_last_committee_id)
 
     def schedule(self, command: ScheduleProject) -> int:
         """Put a project and its resolution on an agenda, with recusals; return the meeting id.
@@ -205,7 +209,7 @@ def _get_or_create_meeting(unit: WriteUnit, command: ScheduleProject) -> Meeting
         )
     if command.meeting_id is not None:
         return meeting
-    for planned in conflicts_of_interest.load_open_committee_meetings(unit.session):
+    for planned in conflicts_and_committee_meetings.load_open_committee_meetings(unit.session):
         if (planned.body_id, planned.held_on) == (body.id, command.held_on) and (
             unit.get(Meeting, planned.id).starts == command.starts
         ):

@@ -1,4 +1,4 @@
-"""Produce the letters and PDFs of projects, for carriers and the committee."""
+"""Produce the letters and PDFs of projects, for project leads and the committee."""
 
 from __future__ import annotations
 
@@ -9,26 +9,26 @@ from datetime import date, timedelta
 from sqlalchemy import select
 
 from secretariat.association.queries import load_stationery
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import N_, Reason, _
+from secretariat.core.locale_formatting import format_date
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.mailing.models import Message
 from secretariat.mailing.queries import PendingMessage
 from secretariat.mailing.rows import Enclosure, build_addressee
-from secretariat.mailing.service.letter_base import LetterServiceBase
+from secretariat.mailing.service.letter_service_base import LetterServiceBase
 from secretariat.mailing.text.template_engine import TemplateType
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.queries.committee_members import load_meeting_mandates
 from secretariat.members.queries.addressees import load_addressees
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.attestation import write_attestation
-from secretariat.pdf.output_file import Target
-from secretariat.pdf.summary_page import write_summary
+from secretariat.pdf.sectioned_summary import write_summary
 from secretariat.projects import documents
-from secretariat.projects.documents.carrier_letters import ATTESTATION, CarrierLetters
+from secretariat.projects.documents.project_lead_letters import ATTESTATION, CarrierLetters
 from secretariat.projects.models import Project
 from secretariat.projects.queries import load_projects
 from secretariat.projects.rows import ProjectRow
-from secretariat.projects.service.common import ProjectStageError, load_project
+from secretariat.projects.service.locking_and_resolution_sync import ProjectStageError, load_project
 from secretariat.projects.text.letter_templates import NEWS, NOTIFICATION
 
 _NEWS_REQUEST_LEAD = timedelta(days=30)

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from fractions import Fraction
 
-from secretariat.core.formatting import NO_BREAK, format_date, format_number
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import NO_BREAK, format_date, format_number
 from secretariat.projects.rows import OpinionRow, ProjectRow
 from secretariat.projects.rules import Opinion, ProjectStage
 from secretariat.projects.rules.scoring_grid import truncate_score

@@ -1,4 +1,4 @@
-"""Define the templates and merge fields of letters to project carriers."""
+"""Define the templates and merge fields of letters to project leads."""
 
 from __future__ import annotations
 

@@ -9,7 +9,12 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 
 from secretariat.association.rules import Territory
-from secretariat.core.dates import add_months, compute_local_holidays, compute_public_holidays, holiday_name
+from secretariat.core.date_parsing_and_holidays import (
+    add_months,
+    compute_local_holidays,
+    compute_public_holidays,
+    holiday_name,
+)
 
 DAY, WEEK = timedelta(days=1), timedelta(days=7)
 _MONDAY, _FRIDAY = 0, 4

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from secretariat.association.documents import build_letterhead
 from secretariat.association.rows import AssociationDetail
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _
 from secretariat.pdf.annual_report import AnnualReportDocument, PdfReportChapter
 from secretariat.pdf.annual_report_charts import (
@@ -66,7 +66,7 @@ def build_full_report(report: AnnualReport, association: AssociationDetail, logo
                     ),
                 )
             )
-    assembly = report.assembly_on and _("Assembly of {day}", day=formatting.format_date(report.assembly_on))
+    assembly = report.assembly_on and _("Assembly of {day}", day=locale_formatting.format_date(report.assembly_on))
     return AnnualReportDocument(
         letterhead=build_letterhead(association, logo),
         title=_("Activity report {year}", year=reports_text.format_report_period_name(report)),
@@ -89,7 +89,7 @@ def build_portrait(report: AnnualReport, association: AssociationDetail, logo: b
     members = report.sentences.get(ReportCard.MEMBERS)
     contact_details = (
         association.email,
-        formatting.format_phone(association.phone) if association.phone else "",
+        locale_formatting.format_phone(association.phone) if association.phone else "",
         association.website.removeprefix("https://"),
     )
     return AnnualReportDocument(
@@ -158,7 +158,9 @@ def _build_card_part(
     sentence = report.sentences[card].text if with_sentence and card in report.sentences else ""
     compared = report.compared_label if any(figure.before is not None for figure in figures) else ""
     if card is ReportCard.COMERS:
-        parts = tuple((figure.value, f"{formatting.format_number(figure.value)} {figure.name}") for figure in figures)
+        parts = tuple(
+            (figure.value, f"{locale_formatting.format_number(figure.value)} {figure.name}") for figure in figures
+        )
         return PdfStackedBar(title=title, parts=parts, sentence=sentence)
     if card in FACT_CARDS:
         facts = tuple(

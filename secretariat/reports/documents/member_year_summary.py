@@ -10,10 +10,10 @@ from functools import cache
 
 from secretariat.association.documents import build_letterhead
 from secretariat.association.rows import Stationery
-from secretariat.core import formatting
-from secretariat.core.dates import add_months
-from secretariat.core.formatting import format_duration
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_duration
 from secretariat.core.text_normalization import split_words
 from secretariat.pdf.member_year_summary import (
     MAX_COST_ROWS,
@@ -23,7 +23,7 @@ from secretariat.pdf.member_year_summary import (
     YearSummaryTexts,
 )
 from secretariat.reports.rows.member_year_summary import AllMembersYear, MemberYear, OpenEvent, Visit
-from secretariat.reports.text import member_year_summary as phrases
+from secretariat.reports.text import member_year_summary as summary_text
 
 _MAX_LISTED_VISITS, _MAX_SUGGESTED_EVENTS = 3, 3
 _MIN_NOTABLE_SAVING = {"EUR": Decimal(30), "XPF": Decimal(3580)}
@@ -36,13 +36,15 @@ def build_summary_labels(year: AllMembersYear, stationery: Stationery) -> YearSu
     return YearSummaryTexts(
         letterhead=build_letterhead(stationery.association, stationery.logo),
         title=_("Your year with us"),
-        year=phrases.format_span_years(year.span),
-        months=tuple(formatting.format_short_month(add_months(year.span.first_on, rank)) for rank in range(12)),
+        year=summary_text.format_span_years(year.span),
+        months=tuple(locale_formatting.format_short_month(add_months(year.span.first_on, rank)) for rank in range(12)),
         people_title=_("Who came from your side"),
         costs_title=_("What it cost you"),
         cost_columns=(pgettext("who pays", "you"), pgettext("who pays", "a guest")),
         correction=_("A mistake, a visit left out? Answer this letter and we will correct it."),
-        signer=phrases.format_signer_with_title(signer.name, signer.title) if signer else stationery.association.name,
+        signer=summary_text.format_signer_with_title(signer.name, signer.title)
+        if signer
+        else stationery.association.name,
     )
 
 
@@ -52,24 +54,26 @@ def build_member_year_page(member: MemberYear, year: AllMembersYear, stationery:
     coming, remark = _suggest_events(member, year.coming)
     years = {event.starts_at.year for event in coming}
     reference = (
-        _("as of {date}", date=formatting.format_day_month(year.today)) if year.today < year.span.last_on else "",
+        _("as of {date}", date=locale_formatting.format_day_month(year.today))
+        if year.today < year.span.last_on
+        else "",
         _("Member no. {number}", number=member.number) if member.number else "",
     )
     page = YearSummaryPage(
         reference=" · ".join(filter(None, reference)),
-        sentence=phrases.format_summary_opening(member, year.span),
+        sentence=summary_text.format_summary_opening(member, year.span),
         title=_("{name}, your first year with us", name=member.name)
         if member.is_first_year
         else _("{name}, your year with us", name=member.name),
         coming_title=_("In {year}, for you", year=str(min(years))) if len(years) == 1 else _("Soon, for you"),
         coming_remark=remark,
         coming=tuple(
-            (phrases.format_weekday_and_time(event.starts_at), ", ".join(filter(None, (event.title, event.city))))
+            (summary_text.format_weekday_and_time(event.starts_at), ", ".join(filter(None, (event.title, event.city))))
             for event in coming
         ),
     )
     if not visits:
-        return replace(page, call=phrases.format_contact_invitation(stationery))
+        return replace(page, call=summary_text.format_contact_invitation(stationery))
     kinds, first_month = _group_visits(visits), year.span.first_on.month
     costs, costs_remark = _build_cost_table(kinds, member.dues, association.currency)
     page = replace(
@@ -81,9 +85,9 @@ def build_member_year_page(member: MemberYear, year: AllMembersYear, stationery:
     )
     if len(visits) <= _MAX_LISTED_VISITS:
         events = Counter((visit.event_id, visit.on, visit.title) for visit in visits)
-        listed = tuple((formatting.format_date(on), title, count) for (_id, on, title), count in events.items())
+        listed = tuple((locale_formatting.format_date(on), title, count) for (_id, on, title), count in events.items())
         return replace(page, events_title=_("Your gatherings"), events=listed)
-    rows = [(phrases.format_visit_group_name(group), group) for group in kinds[:MAX_KIND_ROWS]]
+    rows = [(summary_text.format_visit_group_name(group), group) for group in kinds[:MAX_KIND_ROWS]]
     if others := [visit for group in kinds[MAX_KIND_ROWS:] for visit in group]:
         rows.append((pgettext("gatherings", "Others"), others))
     matrix = []
@@ -107,14 +111,19 @@ def _build_key_figures(member: MemberYear) -> tuple[tuple[str, str], ...]:
     visits = member.visits
     events, people = len({visit.event_id for visit in visits}), len({visit.who for visit in visits})
     figures = [
-        (formatting.format_number(len(visits)), ngettext("participation", "participations", len(visits))),
-        (formatting.format_number(events), ngettext("gathering", "gatherings", events)),
+        (locale_formatting.format_number(len(visits)), ngettext("participation", "participations", len(visits))),
+        (locale_formatting.format_number(events), ngettext("gathering", "gatherings", events)),
     ]
     if not member.is_person:
-        figures.append((formatting.format_number(people), ngettext("person who came", "persons who came", people)))
+        figures.append(
+            (locale_formatting.format_number(people), ngettext("person who came", "persons who came", people))
+        )
     if minutes := sum(entry.minutes for entry in member.hours):
         caption = ngettext(
-            "given {to_whom}", "given {to_whom}", minutes // 60, to_whom=phrases.format_hours_beneficiary(member.hours)
+            "given {to_whom}",
+            "given {to_whom}",
+            minutes // 60,
+            to_whom=summary_text.format_hours_beneficiary(member.hours),
         )
         figures.append((format_duration(minutes), caption))
     return tuple(figures)
@@ -145,7 +154,7 @@ def _build_cost_table(
     ]
     if not priced:
         return (), _("Nothing more than your dues.") if dues else _("All of it was free of charge.")
-    rows = [(phrases.format_visit_count(group), group) for group in priced[:MAX_COST_ROWS]]
+    rows = [(summary_text.format_visit_count(group), group) for group in priced[:MAX_COST_ROWS]]
     if others := [visit for group in priced[MAX_COST_ROWS:] for visit in group]:
         rows.append((ngettext("{count} other place", "{count} other places", len(others)), others))
     rows.append((_("All in all"), [visit for group in priced for visit in group]))
@@ -158,13 +167,13 @@ def _build_cost_table(
         for name, group in rows
     ]
     _name, paid, guest = sums[-1]
-    remark, saving = "", formatting.format_short_money(guest - paid, currency)
+    remark, saving = "", locale_formatting.format_short_money(guest - paid, currency)
     if guest - paid > _MIN_NOTABLE_SAVING[currency]:
         remark = (
             _(
                 "That is {less} less, for dues of {dues}.",
                 less=saving,
-                dues=formatting.format_short_money(dues, currency),
+                dues=locale_formatting.format_short_money(dues, currency),
             )
             if dues
             else _("That is {less} less.", less=saving)
@@ -172,8 +181,8 @@ def _build_cost_table(
     return tuple(
         (
             name,
-            formatting.format_short_money(paid, currency) if paid else pgettext("in the dues", "included"),
-            formatting.format_short_money(guest, currency),
+            locale_formatting.format_short_money(paid, currency) if paid else pgettext("in the dues", "included"),
+            locale_formatting.format_short_money(guest, currency),
         )
         for name, paid, guest in sums
     ), remark

@@ -6,10 +6,10 @@ from collections.abc import Callable, Iterator
 
 from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.core.text_normalization import normalize
-from secretariat.reports.queries import activity_figures, financial_figures
-from secretariat.reports.queries.committees import count_committees
+from secretariat.reports.queries import financial_figures, non_event_activity_figures
 from secretariat.reports.queries.event_figures import count_events
 from secretariat.reports.queries.figure_helpers import CountedFigure, ReportContext
+from secretariat.reports.queries.governance_figures import count_committees
 from secretariat.reports.queries.member_figures import count_members, count_members_by_year
 from secretariat.reports.rows import FigureSourceLine, IndicatorFigure
 from secretariat.reports.rules import FIXED_ORDER_CARDS, ReportCard
@@ -20,17 +20,17 @@ FigureSource = Callable[[ReportContext, AccountingPeriod], Iterator[CountedFigur
 SOURCES: tuple[FigureSource, ...] = (
     count_members,
     count_events,
-    activity_figures.count_hours,
-    activity_figures.count_newsletters,
-    activity_figures.count_actions,
-    activity_figures.count_projects,
-    activity_figures.count_signatories,
-    activity_figures.count_press,
+    non_event_activity_figures.count_hours,
+    non_event_activity_figures.count_newsletters,
+    non_event_activity_figures.count_actions,
+    non_event_activity_figures.count_projects,
+    non_event_activity_figures.count_signatories,
+    non_event_activity_figures.count_press,
     count_committees,
     financial_figures.count_dues,
     financial_figures.count_grants,
     financial_figures.count_budget,
-    activity_figures.count_assisted_organisations,
+    non_event_activity_figures.count_assisted_organisations,
 )
 """Figure generators. If one finds nothing in a year, that year counts as unrecorded and is not compared with."""
 

@@ -6,8 +6,8 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 
 from secretariat.accounting.rules.periods import AccountingPeriod
-from secretariat.core.dates import add_months
-from secretariat.core.formatting import format_month_year
+from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.locale_formatting import format_month_year
 from secretariat.core.text_normalization import name_key
 from secretariat.events.rules import EventKind
 from secretariat.reports.queries.attendance_and_membership import load_held_events, load_participations

@@ -14,10 +14,10 @@ from sqlalchemy.orm import Session
 
 from secretariat.accounting.rules.periods import DAY, AccountingPeriod
 from secretariat.association.queries import load_association
-from secretariat.core.geography import departement_name
 from secretariat.core.i18n import _
+from secretariat.core.postcode_lookup import departement_name
 from secretariat.members.models import Party
-from secretariat.members.queries.history_coverage import load_member_coverage
+from secretariat.members.queries.membership_history_completeness import load_member_coverage
 from secretariat.members.rules import PartyKind, is_sole_trader
 from secretariat.reports.queries.attendance_and_membership import load_membership_periods, members_on
 from secretariat.reports.rows import FigureSourceLine

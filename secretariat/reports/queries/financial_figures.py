@@ -1,4 +1,4 @@
-"""Sum the dues called and collected, grants received and expenses (domain 10.1)."""
+"""Sum the dues requested and collected, grants received and expenses (domain 10.1)."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from sqlalchemy import select
 
 from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.dues.models import Campaign, Due
-from secretariat.dues.queries.ledger import Ledger, is_due_active
+from secretariat.dues.queries.balance_sql import Ledger, is_due_active
 from secretariat.grants.models import Expense, Grant
 from secretariat.grants.queries import load_received_instalments
 from secretariat.members.models import Category

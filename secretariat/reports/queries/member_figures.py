@@ -8,11 +8,11 @@ from datetime import date
 from sqlalchemy import select
 
 from secretariat.accounting.rules.periods import AccountingPeriod
-from secretariat.core.dates import add_months
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import _
 from secretariat.dues.models import Due
+from secretariat.dues.queries.balance_sql import is_due_active
 from secretariat.dues.queries.dues_status import load_dues_statuses
-from secretariat.dues.queries.ledger import is_due_active
 from secretariat.members.models import Category, CompetenceDomain, Headcount, PartyDomain
 from secretariat.reports.queries.figure_helpers import (
     OUTSIDE,

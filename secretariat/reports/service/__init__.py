@@ -7,18 +7,18 @@ from pathlib import Path
 
 from sqlalchemy import func, select
 
-from secretariat.association.actions import BaseService
+from secretariat.association.base_service import BaseService
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
 from secretariat.db.attachments import store_attachment
 from secretariat.meetings.models import Meeting, MeetingDocument
 from secretariat.meetings.rules import ENDED_MEETING_STATES, DocumentState
-from secretariat.pdf.output_file import Target
+from secretariat.pdf.atomic_output import Target
 from secretariat.reports import mutations
 from secretariat.reports.commands import SaveSentence
 from secretariat.reports.models import ReportText, ReportVersion
-from secretariat.reports.queries import report_versions
+from secretariat.reports.queries import draft_and_frozen_reports
 from secretariat.reports.queries.attendance_and_membership import load_participations
 from secretariat.reports.rows import AnnualReport, ReportDetail
 from secretariat.reports.rules import ReportCard
@@ -38,21 +38,23 @@ class ReportsService(BaseService):
         keeps its comparison year. Raises ``UserError`` or ``NotFoundError``.
         """
         with self._store.read() as unit:
-            return report_versions.load_report_detail(
+            return draft_and_frozen_reports.load_report_detail(
                 unit.session, self._store.clock.now(), year, compared_year, number
             )
 
     def report(self, year: int, *, compared_year: int | None = None, number: int | None = None) -> AnnualReport:
         """Return the figures and sentences of a year's report, by default its latest version."""
         with self._store.read() as unit:
-            return report_versions.load_report(unit.session, self._store.clock.now(), year, compared_year, number)
+            return draft_and_frozen_reports.load_report(
+                unit.session, self._store.clock.now(), year, compared_year, number
+            )
 
     def reporting_year(self, meeting_id: int | None = None) -> int:
         """Return the year currently being reported on, or the one that a given meeting reports on."""
         with self._store.read() as unit:
             if meeting_id is not None:
-                return report_versions.find_meeting_report_year(unit.session, unit.get(Meeting, meeting_id))
-            return report_versions.find_reporting_year(unit.session, self._today(unit))
+                return draft_and_frozen_reports.find_meeting_report_year(unit.session, unit.get(Meeting, meeting_id))
+            return draft_and_frozen_reports.find_reporting_year(unit.session, self._today(unit))
 
     def save_sentence(self, command: SaveSentence) -> None:
         """Save the sentence of a report card.
@@ -107,13 +109,19 @@ class ReportsService(BaseService):
                 unit.get(Meeting, meeting_id),
                 mutations.get_or_create_report_version(unit, year),
             )
-            if meeting.kind not in report_versions.REPORT_MEETING_KINDS or meeting.state in ENDED_MEETING_STATES:
+            if (
+                meeting.kind not in draft_and_frozen_reports.REPORT_MEETING_KINDS
+                or meeting.state in ENDED_MEETING_STATES
+            ):
                 raise UserError(
                     N_("A report is joined to an ordinary general meeting that is still to come: plan one.")
                 )
             if version.approved_on is not None:
                 raise UserError(N_("This version was approved already. Choose “Make the report again” for another."))
-            if version.meeting_id == meeting.id and report_versions.load_report_assembly(session, meeting).is_joined:
+            if (
+                version.meeting_id == meeting.id
+                and draft_and_frozen_reports.load_report_assembly(session, meeting).is_joined
+            ):
                 return
             if version.meeting_id != meeting.id and mutations.is_outdated_partial_version(unit, version):
                 raise UserError(
@@ -127,12 +135,12 @@ class ReportsService(BaseService):
             for other in session.scalars(select(ReportVersion).where(ReportVersion.meeting_id == meeting.id)).all():
                 other.meeting_id = None
             version.meeting_id, version.assembly_on = meeting.id, meeting.held_on
-            report, pdf = report_versions.load_frozen_report(session, version), BytesIO()
+            report, pdf = draft_and_frozen_reports.load_frozen_report(session, version), BytesIO()
             if not report.figures:
                 raise UserError(NO_FIGURES, year=report.label)
             write_report_pdf(session, report, pdf)
             last = select(func.max(MeetingDocument.position)).where(MeetingDocument.meeting_id == meeting.id)
-            document = report_versions.find_report_document(session, meeting.id) or MeetingDocument(
+            document = draft_and_frozen_reports.find_report_document(session, meeting.id) or MeetingDocument(
                 meeting_id=meeting.id, position=(session.scalar(last) or 0) + 1, title=_("Activity report")
             )
             digest = store_attachment(

@@ -8,12 +8,12 @@ from io import BytesIO
 from sqlalchemy.orm import Session
 
 from secretariat.association import queries as association
-from secretariat.pdf.output_file import Target
-from secretariat.reports.queries import report_versions
-from secretariat.reports.queries.activity_figures import count_hours
+from secretariat.pdf.atomic_output import Target
+from secretariat.reports.queries import draft_and_frozen_reports
 from secretariat.reports.queries.event_figures import count_events
 from secretariat.reports.queries.figure_helpers import ReportContext
 from secretariat.reports.queries.member_figures import count_members
+from secretariat.reports.queries.non_event_activity_figures import count_hours
 from secretariat.reports.rows import AnnualReport
 from secretariat.reports.text import format_report_file_name
 
@@ -37,11 +37,11 @@ provinces.
 
 def compute_current_headlines(session: Session, now: datetime) -> dict[str, int]:
     """Compute the headline figures of the current year up to today, by key."""
-    today = report_versions.to_association_date(session, now)
-    year = report_versions.find_association_year(session, today)
+    today = draft_and_frozen_reports.to_association_date(session, now)
+    year = draft_and_frozen_reports.find_association_year(session, today)
     span, year_versions = (
-        report_versions.load_elapsed_span(session, year, today),
-        report_versions.load_report_versions(session, year),
+        draft_and_frozen_reports.load_elapsed_span(session, year, today),
+        draft_and_frozen_reports.load_report_versions(session, year),
     )
     context = ReportContext(session, now, counts_managers=bool(year_versions and year_versions[-1].counts_managers))
     sources = (count_members, count_events, count_hours)
@@ -76,5 +76,5 @@ def write_report_pdf(session: Session, report: AnnualReport, target: Target, *, 
 
 
 def _load_official_report(session: Session, year: int) -> AnnualReport | None:
-    version = report_versions.find_official_version(session, year)
-    return None if version is None else report_versions.load_frozen_report(session, version)
+    version = draft_and_frozen_reports.find_official_version(session, year)
+    return None if version is None else draft_and_frozen_reports.load_frozen_report(session, version)

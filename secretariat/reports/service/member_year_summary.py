@@ -7,9 +7,9 @@ from datetime import date
 from functools import cache, cached_property, partial
 
 from secretariat.association import queries as association
-from secretariat.association.actions import BaseService
+from secretariat.association.base_service import BaseService
 from secretariat.association.rows import Stationery
-from secretariat.core.dates import add_months
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import UserError
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _, ngettext
@@ -17,6 +17,7 @@ from secretariat.core.progress import Progress
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.mailing.rows import Enclosure, MailAttachment
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.letter import ExtraPageWriter
 from secretariat.pdf.member_year_summary import (
     YearSummaryPage,
@@ -25,7 +26,6 @@ from secretariat.pdf.member_year_summary import (
     build_year_summary_pdfs,
     write_year_summaries,
 )
-from secretariat.pdf.output_file import Target
 from secretariat.pdf.writer import PdfWriter
 from secretariat.reports.documents.member_year_summary import build_member_year_page, build_summary_labels
 from secretariat.reports.queries.attendance_and_membership import load_year_span

@@ -8,9 +8,9 @@ from fractions import Fraction
 from itertools import pairwise
 
 from secretariat.committees.rules.volunteer_valuation import FULL_TIME_HOURS
-from secretariat.core import formatting
-from secretariat.core.formatting import MINUS, NO_BREAK, NOTHING
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import MINUS, NO_BREAK, NOTHING
 from secretariat.events.rules.event_kinds import PLURALS, format_kind_plural
 from secretariat.reports.rows import AnnualReport, FigureSourceLine, IndicatorFigure
 from secretariat.reports.rules import (
@@ -103,10 +103,10 @@ def format_secondary_values(card: ReportCard, figures: tuple[IndicatorFigure, ..
     """Format the secondary number of every figure of a card; shares add up to 100 %."""
     if card in SHARE_CARDS:
         return [
-            formatting.format_percent(Fraction(per_mille, 1000))
+            locale_formatting.format_percent(Fraction(per_mille, 1000))
             for per_mille in compute_per_mille_shares([figure.value for figure in figures])
         ]
-    return ["" if figure.aside is None else formatting.format_number(figure.aside) for figure in figures]
+    return ["" if figure.aside is None else locale_formatting.format_number(figure.aside) for figure in figures]
 
 
 def convert_figure_value(value: int | None, whole: int | None, unit: FigureUnit, currency: str) -> int | Decimal | None:
@@ -135,14 +135,14 @@ def format_figure_amount(value: int | None, whole: int | None, unit: FigureUnit,
         return NOTHING
     match unit:
         case FigureUnit.RATE:
-            return formatting.format_percent(Fraction(value, whole or 1))
+            return locale_formatting.format_percent(Fraction(value, whole or 1))
         case FigureUnit.MONEY:
-            return formatting.format_short_money(Decimal(value) / 100, currency)
+            return locale_formatting.format_short_money(Decimal(value) / 100, currency)
         case FigureUnit.MINUTES:
-            return formatting.format_duration(value)
+            return locale_formatting.format_duration(value)
         case FigureUnit.BALANCE:
             return _format_signed(value)
-    return formatting.format_number(convert_figure_value(value, whole, unit, currency) or 0)
+    return locale_formatting.format_number(convert_figure_value(value, whole, unit, currency) or 0)
 
 
 def format_figure_value(report: AnnualReport, figure: IndicatorFigure) -> str:
@@ -179,7 +179,7 @@ def format_figure_change(figure: IndicatorFigure) -> str:
         return ""
     if (percentage := compute_percent_change(figure.value, figure.before)) is None:
         return _("new this year") if figure.value else ""
-    return _format_signed(percentage) + formatting.format_percent(Fraction(0))[1:] if percentage else "="
+    return _format_signed(percentage) + locale_formatting.format_percent(Fraction(0))[1:] if percentage else "="
 
 
 def format_figure_basis(report: AnnualReport, figure: IndicatorFigure) -> str:
@@ -218,15 +218,17 @@ def format_changed_figure_count(count: int) -> str:
 def format_report_period(report: AnnualReport) -> str:
     """Format the dates that a report covers: « Du 1er janvier au 31 décembre 2026 »."""
     first, last = report.span
-    since = formatting.format_day_month(first) if first.year == last.year else formatting.format_date(first)
-    return _("From {first} to {last} included", first=since, last=formatting.format_date(last))
+    since = (
+        locale_formatting.format_day_month(first) if first.year == last.year else locale_formatting.format_date(first)
+    )
+    return _("From {first} to {last} included", first=since, last=locale_formatting.format_date(last))
 
 
 def format_report_period_name(report: AnnualReport) -> str:
     """Name a report's period: « 2026 », or « 2027 jusqu'au 1er juin » for a partial year."""
     if report.is_whole:
         return report.label
-    return _("{year} until {day}", year=report.label, day=formatting.format_day_month(report.span.last_on))
+    return _("{year} until {day}", year=report.label, day=locale_formatting.format_day_month(report.span.last_on))
 
 
 def format_no_figures_notice(report: AnnualReport) -> str:
@@ -238,7 +240,7 @@ def format_report_status(report: AnnualReport) -> str:
     """State whether a report is a draft or frozen, and list any restated comparison figures."""
     text = _("Draft: these figures are not frozen yet.")
     if report.frozen_on is not None:
-        text = _("Figures frozen on {day}.", day=formatting.format_date(report.frozen_on))
+        text = _("Figures frozen on {day}.", day=locale_formatting.format_date(report.frozen_on))
         if report.number > 1:
             text += " " + _("Version {number} of this report.", number=report.number)
     if restated := [f"{figure.label.lower()} {format_figure_value(report, figure)}" for figure in report.restated]:
@@ -261,4 +263,4 @@ def format_report_version_name(first_on: date, number: int) -> str:
 
 
 def _format_signed(value: int) -> str:
-    return f"{'+' if value > 0 else MINUS}{NO_BREAK}{formatting.format_number(abs(value))}" if value else "0"
+    return f"{'+' if value > 0 else MINUS}{NO_BREAK}{locale_formatting.format_number(abs(value))}" if value else "0"

@@ -10,7 +10,7 @@ from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.association.rows import Stationery
 from secretariat.committees.rows import HoursRow
 from secretariat.committees.text import format_hours
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.text_normalization import normalize
 from secretariat.events.rules.event_kinds import format_kind_plural
@@ -66,7 +66,10 @@ def format_summary_opening(member: MemberYear, span: AccountingPeriod) -> str:
     if (people := len({visit.who for visit in member.visits})) > 1:
         in_words = _("two three four five six seven eight nine ten").split()
         clauses.append(
-            _("{people} of you", people=in_words[people - 2] if people <= 10 else formatting.format_number(people))
+            _(
+                "{people} of you",
+                people=in_words[people - 2] if people <= 10 else locale_formatting.format_number(people),
+            )
         )
     if hours_clause:
         clauses.append(_("and {given}", given=hours_clause))
@@ -120,7 +123,7 @@ def format_visit_count(visits: Sequence[Visit]) -> str:
     """Count visits: « 6 petits déjeuners » if one per event, else « Conférences, 8 places »."""
     name = format_visit_group_name(visits)
     if name == _get_kind_plural(visits[0]) and len({visit.event_id for visit in visits}) == len(visits):
-        return f"{len(visits)}{formatting.NO_BREAK}{name.lower()}"
+        return f"{len(visits)}{locale_formatting.NO_BREAK}{name.lower()}"
     short = name if len(name) <= 20 or name == _get_kind_plural(visits[0]) else visits[0].kind_name
     return ngettext("{name}, {count} place", "{name}, {count} places", len(visits), name=short)
 
@@ -132,8 +135,8 @@ def _get_kind_plural(visit: Visit) -> str:
 def format_weekday_and_time(moment: datetime) -> str:
     """Format a date and time without the year: « vendredi 15 janvier, 14 h »."""
     return (
-        f"{formatting.format_weekday(moment.date())} {formatting.format_day_month(moment.date())}, "
-        f"{formatting.format_time(moment.time())}"
+        f"{locale_formatting.format_weekday(moment.date())} {locale_formatting.format_day_month(moment.date())}, "
+        f"{locale_formatting.format_time(moment.time())}"
     )
 
 
@@ -152,7 +155,9 @@ def format_contact_invitation(stationery: Stationery) -> str:
     )
     if association.phone:
         return _(
-            "To talk about it, call {name} on {phone}.", name=name, phone=formatting.format_phone(association.phone)
+            "To talk about it, call {name} on {phone}.",
+            name=name,
+            phone=locale_formatting.format_phone(association.phone),
         )
     if association.email:
         return _("To talk about it, write to {name}: {email}", name=name, email=association.email)

@@ -6,9 +6,9 @@ import re
 from collections.abc import Callable, Sequence
 from fractions import Fraction
 
-from secretariat.core import formatting
-from secretariat.core.formatting import format_number
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, get_language, ngettext
+from secretariat.core.locale_formatting import format_number
 from secretariat.reports.rows import AnnualReport, IndicatorFigure
 from secretariat.reports.rules import SHARE_CARDS, ReportCard
 from secretariat.reports.text import (
@@ -134,7 +134,8 @@ def _describe_top_members(report: AnnualReport, figures: Sequence[IndicatorFigur
         )
     share = Fraction(sum(figure.value for figure in figures[:_TOP_MEMBER_COUNT]), report.value("participations"))
     return _(
-        "The ten members who come most make {share} of the participations.", share=formatting.format_percent(share)
+        "The ten members who come most make {share} of the participations.",
+        share=locale_formatting.format_percent(share),
     )
 
 
@@ -173,7 +174,7 @@ def _describe_membership(report: AnnualReport, _figures: Sequence[IndicatorFigur
             "They employ {count} people (on {day}).",
             jobs.value,
             shown=format_number(jobs.value),
-            day=formatting.format_date(report.span.last_on),
+            day=locale_formatting.format_date(report.span.last_on),
         )
     return f"{text}. " + ngettext(
         "They employ {count} person ({basis}, on {day}).",
@@ -181,7 +182,7 @@ def _describe_membership(report: AnnualReport, _figures: Sequence[IndicatorFigur
         jobs.value,
         shown=format_number(jobs.value),
         basis=format_figure_basis(report, jobs),
-        day=formatting.format_date(report.span.last_on),
+        day=locale_formatting.format_date(report.span.last_on),
     )
 
 
@@ -228,7 +229,7 @@ def _describe_collection(report: AnnualReport, _figures: Sequence[IndicatorFigur
     return _(
         "{share} of the dues that were called had come in on {day}.",
         share=format_figure_value(report, rate),
-        day=formatting.format_date(report.span.last_on),
+        day=locale_formatting.format_date(report.span.last_on),
     )
 
 

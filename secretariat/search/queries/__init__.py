@@ -14,7 +14,12 @@ from secretariat.events.models import Event
 from secretariat.meetings.models import Meeting
 from secretariat.members.models import Party
 from secretariat.overview.routes import EventRoute, MeetingRoute, MemberRoute, Route
-from secretariat.search.queries import activity_and_documents, meetings, people, projects_and_grants
+from secretariat.search.queries import (
+    activity_payment_document_entries,
+    meeting_and_minutes_entries,
+    member_and_guest_entries,
+    project_grant_charter_entries,
+)
 from secretariat.search.rows import SearchEntry
 
 SearchSourceLoader = Callable[[Session, datetime, date], Iterable[SearchEntry]]
@@ -22,18 +27,18 @@ SearchSourceLoader = Callable[[Session, datetime, date], Iterable[SearchEntry]]
 
 # Sources needed during a phone call come first, slow ones last.
 SOURCES: tuple[SearchSourceLoader, ...] = (
-    people.iter_party_entries,
-    meetings.iter_decision_entries,
-    meetings.iter_stored_minutes_entries,
-    meetings.iter_meeting_entries,
-    activity_and_documents.iter_event_entries,
-    activity_and_documents.iter_note_entries,
-    people.iter_guest_entries,
-    projects_and_grants.iter_project_and_grant_entries,
-    activity_and_documents.iter_payment_entries,
-    activity_and_documents.iter_ticket_payment_entries,
-    activity_and_documents.iter_mailing_entries,
-    meetings.iter_generated_minutes_entries,
+    member_and_guest_entries.iter_party_entries,
+    meeting_and_minutes_entries.iter_decision_entries,
+    meeting_and_minutes_entries.iter_stored_minutes_entries,
+    meeting_and_minutes_entries.iter_meeting_entries,
+    activity_payment_document_entries.iter_event_entries,
+    activity_payment_document_entries.iter_note_entries,
+    member_and_guest_entries.iter_guest_entries,
+    project_grant_charter_entries.iter_project_and_grant_entries,
+    activity_payment_document_entries.iter_payment_entries,
+    activity_payment_document_entries.iter_ticket_payment_entries,
+    activity_payment_document_entries.iter_mailing_entries,
+    meeting_and_minutes_entries.iter_generated_minutes_entries,
 )
 _ROUTES_BY_TABLE: dict[str, Callable[[int], Route]] = {
     Party.__tablename__: MemberRoute,

@@ -12,8 +12,8 @@ from sqlalchemy.orm import Session
 
 from secretariat.association.queries import load_time_zone
 from secretariat.association.rules import ASSEMBLIES
-from secretariat.core.formatting import format_money, format_short_day_month
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money, format_short_day_month
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.dues.queries import load_member_dues
 from secretariat.dues.queries.scales import load_currency

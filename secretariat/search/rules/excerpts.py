@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 from secretariat.search.rules.query_parser import SearchQuery
-from secretariat.search.rules.tokenizer import find_token_spans
+from secretariat.search.rules.tokens_and_word_variants import find_token_spans
 
 # The full stops in « M. Besson » and « 2. Budget » do not end a sentence.
 _SENTENCE_END = re.compile(

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from secretariat.search.rules import MatchQuality, SearchGroup
 from secretariat.search.rules.query_parser import Phrase, QueryTerm, QueryWord, SearchQuery
-from secretariat.search.rules.tokenizer import generate_word_forms
+from secretariat.search.rules.tokens_and_word_variants import generate_word_forms
 
 _MIN_PREFIX_LENGTH = 3  # for prefix matches outside names
 

@@ -8,11 +8,11 @@ from dataclasses import dataclass
 from datetime import date
 from functools import cache, cached_property, lru_cache
 
-from secretariat.core.formatting import format_day_month
 from secretariat.core.i18n import _, get_language
+from secretariat.core.locale_formatting import format_day_month
 from secretariat.core.resources import resource_path
 from secretariat.core.text_normalization import normalize
-from secretariat.search.rules.tokenizer import (
+from secretariat.search.rules.tokens_and_word_variants import (
     generate_plural_forms,
     generate_word_forms,
     normalize_number_token,

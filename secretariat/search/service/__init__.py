@@ -12,7 +12,7 @@ from itertools import chain, islice
 
 from sqlalchemy.orm import Session
 
-from secretariat.association.actions import BaseService
+from secretariat.association.base_service import BaseService
 from secretariat.core.errors import NotFoundError, SecretariatError
 from secretariat.core.i18n import get_language
 from secretariat.core.progress import Progress
@@ -20,11 +20,11 @@ from secretariat.db.attachments import load_attachment_content, store_attachment
 from secretariat.db.store import Store
 from secretariat.overview.routes import Route
 from secretariat.search import queries
-from secretariat.search.queries import activity_and_documents, caller_briefing
+from secretariat.search.queries import activity_payment_document_entries, caller_briefing
 from secretariat.search.rows import CallerBriefingLine, SearchEntry, SearchResult, SearchResults
 from secretariat.search.rules import MatchQuality, SearchGroup, compute_group_rank
 from secretariat.search.rules.query_parser import SearchQuery, parse_search_query
-from secretariat.search.rules.tokenizer import MIN_TYPO_LENGTH
+from secretariat.search.rules.tokens_and_word_variants import MIN_TYPO_LENGTH
 from secretariat.search.service.fts_index import SearchIndex
 
 RESULTS_PER_GROUP = 5
@@ -152,9 +152,12 @@ class SearchService(BaseService):
                 if source not in state.tables:
                     self._index_source(state, source, lambda session: source(session, now, today), progress)  # noqa: B023
                     progress.update(done + 1, done + 1)
-            if activity_and_documents.iter_document_entries not in state.tables:
+            if activity_payment_document_entries.iter_document_entries not in state.tables:
                 self._index_source(
-                    state, activity_and_documents.iter_document_entries, partial(_iter_documents, state), progress
+                    state,
+                    activity_payment_document_entries.iter_document_entries,
+                    partial(_iter_documents, state),
+                    progress,
                 )
             return len(state.pending_digests)
 
@@ -201,7 +204,10 @@ class SearchService(BaseService):
             ):
                 self._save_text(state, digest, pages)
             self._index_source(
-                state, activity_and_documents.iter_document_entries, partial(_iter_documents, state), progress
+                state,
+                activity_payment_document_entries.iter_document_entries,
+                partial(_iter_documents, state),
+                progress,
             )
             return len(state.pending_digests)
 
@@ -234,9 +240,9 @@ class SearchService(BaseService):
 
 
 def _iter_documents(state: _IndexState, session: Session) -> Iterator[SearchEntry]:
-    texts = state.unsaved_texts | activity_and_documents.load_extracted_texts(session)
+    texts = state.unsaved_texts | activity_payment_document_entries.load_extracted_texts(session)
     pending: dict[str, None] = {}
-    for passage in activity_and_documents.iter_document_entries(session, texts):
+    for passage in activity_payment_document_entries.iter_document_entries(session, texts):
         if passage.file is not None and passage.file.digest not in texts:
             pending[passage.file.digest] = None
         yield passage

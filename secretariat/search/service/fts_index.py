@@ -9,16 +9,16 @@ from datetime import date
 from functools import cache, lru_cache
 from itertools import chain, count
 
-from secretariat.core.formatting import format_phone
 from secretariat.core.i18n import get_language
+from secretariat.core.locale_formatting import format_phone
 from secretariat.overview.routes import Route
 from secretariat.search.rows import SearchEntry, SearchResult, SearchResultSection
 from secretariat.search.rules import MatchQuality, SearchGroup, SearchRank
 from secretariat.search.rules.fts_expressions import FtsExpressionBuilder
 from secretariat.search.rules.query_parser import SearchQuery, build_date_tokens, get_month_tokens
-from secretariat.search.rules.tokenizer import normalize_number_token, tokenize
+from secretariat.search.rules.tokens_and_word_variants import normalize_number_token, tokenize
+from secretariat.search.service.indexed_words import SearchVocabulary
 from secretariat.search.service.name_substring_index import NameSubstringIndex
-from secretariat.search.service.vocabulary import SearchVocabulary
 
 _TABLE_GROUPS = tuple(group for group in SearchGroup if group not in (SearchGroup.PHONES, SearchGroup.ACTIONS))
 _BATCH_SIZE = 400

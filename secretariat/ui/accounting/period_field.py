@@ -7,15 +7,15 @@ from PySide6.QtCore import QSize, Signal
 from secretariat.accounting.commands import build_accounting_period
 from secretariat.accounting.rows import PeriodAccounts
 from secretariat.accounting.rules.periods import AccountingPeriod
-from secretariat.core.dates import DateTense
-from secretariat.core.formatting import format_short_date
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import with_accessible_name
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
 class PeriodField(ComboField):

@@ -12,13 +12,14 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QAbstractItemView
 
 from secretariat.bank.rows import BankAccountDetail, StatementRow
-from secretariat.bank.rules.enums import BankCategory
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory
 from secretariat.bank.text import format_bank_amount, format_statement_issue, get_input_currency
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_date, format_day_month, format_month_year, format_short_date
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date, format_day_month, format_month_year, format_short_date
 from secretariat.ui import theme
 from secretariat.ui.bank.line_tables import build_bank_line_columns
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     ThemedIcon,
     button,
@@ -31,13 +32,12 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
-from secretariat.ui.widgets.value_fields import MoneyEdit
 
 _STATUS_ICONS = {"ok": ("check", "ok_fill"), "warn": ("alert", "warn_fill"), "": ("minus", "text2")}
 

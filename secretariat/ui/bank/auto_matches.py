@@ -13,7 +13,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.ui.bank.line_tables import build_certain_match_columns, format_certain_count, format_match_kind_counts
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, row, wrap_layout
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.panels import Panel, wrap_in_card
+from secretariat.ui.widgets.layout_containers import Panel, wrap_in_card
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_model import RowTableModel
 

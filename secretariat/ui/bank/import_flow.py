@@ -28,7 +28,7 @@ from secretariat.ui.widgets.basic_controls import (
     show_added_widgets,
     wrap_layout,
 )
-from secretariat.ui.widgets.panels import CardPanel, Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
 
 _FILE_PATTERNS = "*.csv *.txt *.ofx *.qfx *.qif *.xml *.cfonb *.dat *.xlsx *.xls *.ods"
 _WIDTH = 640

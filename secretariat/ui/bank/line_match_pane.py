@@ -10,8 +10,8 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 
 from secretariat.bank.rows import MatchRow
-from secretariat.bank.rules.enums import BankCategory, MatchKind
-from secretariat.bank.rules.match_proposals import (
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.bank.rules.match_proposal_types import (
     BankLineShare,
     BankMatchProposal,
     build_category_share,
@@ -20,8 +20,8 @@ from secretariat.bank.rules.match_proposals import (
 )
 from secretariat.bank.text import format_bank_amount, get_input_currency
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_date
 from secretariat.dues.rows import PayerRow
 from secretariat.ui.actions import act
 from secretariat.ui.bank.auto_matches import build_key_hints
@@ -44,8 +44,8 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import CardPanel, Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 
 _CATEGORY_ICONS = {
     BankCategory.GRANT: "bank",

@@ -9,17 +9,17 @@ from datetime import date
 from decimal import Decimal
 
 from secretariat.bank.rows import BankAccountDetail, MatchRow
-from secretariat.bank.rules.enums import MatchKind
 from secretariat.bank.rules.line_text_parsing import split_bank_prefix
-from secretariat.bank.rules.match_proposals import (
+from secretariat.bank.rules.match_kinds_and_categories import MatchKind
+from secretariat.bank.rules.match_proposal_types import (
     PAID_TWICE_MESSAGE,
     PROBABLE_SCORE,
     BankMatchProposal,
     merge_ticket_shares,
 )
 from secretariat.bank.text import format_bank_amount, format_match_proof, format_share_labels
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 
 BankPillState = tuple[str, str, str]

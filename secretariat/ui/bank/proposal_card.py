@@ -8,15 +8,15 @@ from PySide6.QtCore import QRectF, Qt, Signal
 from PySide6.QtGui import QMouseEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QWidget
 
-from secretariat.bank.rules.enums import MatchKind
-from secretariat.bank.rules.match_proposals import BankLineShare, BankMatchProposal, merge_ticket_shares
+from secretariat.bank.rules.match_kinds_and_categories import MatchKind
+from secretariat.bank.rules.match_proposal_types import BankLineShare, BankMatchProposal, merge_ticket_shares
 from secretariat.bank.text import format_bank_amount, format_match_clue, format_share_labels
 from secretariat.core.i18n import _, ngettext
 from secretariat.ui import theme
 from secretariat.ui.bank.line_tables import get_confidence_pill
 from secretariat.ui.widgets.basic_controls import KeyCap, Pill, ThemedIcon, column, label, row, wrap_layout
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.panels import CardPanel
+from secretariat.ui.widgets.layout_containers import CardPanel
 
 _VERDICT_ICONS = {"for": ("check", "ok_fill"), "open": ("minus", "warn_fill"), "against": ("x", "text2")}
 _RING_SIZE = 48

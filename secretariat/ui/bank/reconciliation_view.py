@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QApplication, QWidget
 from secretariat.bank.commands import MatchLine
 from secretariat.bank.rows import BankAccountDetail, BankDetail, BankImportResult, MatchRow, StatementRow
 from secretariat.bank.rules.line_text_parsing import MEMBERSHIP_PATTERN
-from secretariat.bank.rules.match_proposals import BankLineShare
+from secretariat.bank.rules.match_proposal_types import BankLineShare
 from secretariat.bank.text import format_accepted_lines, format_match_confirmation
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import _, pgettext
@@ -32,7 +32,7 @@ from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, label, make_stack, row, wrap_layout
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.panels import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
 from secretariat.ui.widgets.subtabs import SubTabs
 
 _NARROW_WIDTH, _LEFT_PANE_WIDTH = 1180, 520

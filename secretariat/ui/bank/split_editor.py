@@ -10,11 +10,11 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.bank.rows import MatchRow
-from secretariat.bank.rules.enums import BankCategory, MatchKind
-from secretariat.bank.rules.match_proposals import BankLineShare, build_category_share
+from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
+from secretariat.bank.rules.match_proposal_types import BankLineShare, build_category_share
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_money
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import Currency
 from secretariat.dues.rows import PayerRow
 from secretariat.ui import theme
@@ -30,12 +30,12 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     with_accessible_name,
 )
-from secretariat.ui.widgets.form_commands import is_submit_key
-from secretariat.ui.widgets.form_fields import ComboField
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import CardPanel
-from secretariat.ui.widgets.tab_order import set_tab_order
-from secretariat.ui.widgets.value_fields import MoneyEdit
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import CardPanel
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.tab_order_focus_ring import set_tab_order
 
 
 class _ShareEditor(QWidget):

@@ -23,7 +23,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.open_external import open_file
 from secretariat.ui.printing import preview_print
 from secretariat.ui.save_file import get_spreadsheet_file_types, write_file
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
 if TYPE_CHECKING:
     from secretariat.ui.charters.page import ChartersPage

@@ -17,7 +17,7 @@ from secretariat.charters.text import format_edition, format_signature_rate
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.overview.routes import ChartersRoute, MembersRoute, NewSignatureRoute, RequestSignaturesRoute, Route
 from secretariat.ui.actions import submit_form_command
-from secretariat.ui.charters import forms
+from secretariat.ui.charters import charter_and_signature_forms
 from secretariat.ui.charters.menu_actions import CharterActions, popup_under_button
 from secretariat.ui.charters.signatory_columns import build_signatory_columns
 from secretariat.ui.charters.signatory_panels import SignatoryInspector
@@ -29,9 +29,9 @@ from secretariat.ui.dues.side_form import COMPACT_HEIGHT, ListWithSidePanel, Sid
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import button, column, label, set_shown, with_accessible_name
-from secretariat.ui.widgets.form_fields import ComboField, SearchField
-from secretariat.ui.widgets.message_bars import BulkBar
-from secretariat.ui.widgets.panels import EmptyState, Toolbar
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
+from secretariat.ui.widgets.layout_containers import EmptyState, Toolbar
+from secretariat.ui.widgets.notice_status_bulk_bars import BulkBar
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 
 _PageData = tuple[tuple[CharterRow, ...], CharterDetail | None, LobbyingSummary]
@@ -303,7 +303,9 @@ class ChartersPage(Page):
 
     def open_signature_form(self, signatory: SignatoryLine | None, existing: SignatureRow | None = None) -> None:
         """Open the form to record a signature (an outsider's if None) or correct an existing one."""
-        form = forms.build_signature_form(self.context, self.charter, signatory, existing, self._form_defaults)
+        form = charter_and_signature_forms.build_signature_form(
+            self.context, self.charter, signatory, existing, self._form_defaults
+        )
         self._open_form(
             form,
             self.context.opened.charters.save_signature,
@@ -320,12 +322,17 @@ class ChartersPage(Page):
         if not lines:
             self.context.notify(_("All of them have signed this version already."), kind="refused")
             return
-        form = forms.build_bulk_signature_form(self.context, self.charter, lines, self._form_defaults)
+        form = charter_and_signature_forms.build_bulk_signature_form(
+            self.context, self.charter, lines, self._form_defaults
+        )
         self._open_form(form, self.context.opened.charters.record_signatures, self._clear_ticks_and_search)
 
     def open_withdrawal_form(self, signatory: SignatoryLine) -> None:
         """Open the form that withdraws a signatory's signature."""
-        self._open_form(forms.build_withdrawal_form(self.context, signatory), self.context.opened.charters.withdraw)
+        self._open_form(
+            charter_and_signature_forms.build_withdrawal_form(self.context, signatory),
+            self.context.opened.charters.withdraw,
+        )
 
     def open_approach_form(self) -> None:
         """Open the form that records a lobbying approach to an official."""
@@ -333,16 +340,19 @@ class ChartersPage(Page):
         charters = self.context.opened.charters
         remove = partial(self.actions_.run_on_record, charters.remove_approach, then=self._back_to_list)
         self._open_form(
-            forms.build_approach_form(self.context, self.charter, self._lobbying, remove), charters.record_approach
+            charter_and_signature_forms.build_approach_form(self.context, self.charter, self._lobbying, remove),
+            charters.record_approach,
         )
 
     def create_charter(self) -> None:
         """Open the dialog for a new charter or manifesto."""
-        forms.open_charter_dialog(self, None, self._select_charter, is_correction=False)
+        charter_and_signature_forms.open_charter_dialog(self, None, self._select_charter, is_correction=False)
 
     def edit_charter(self, *, is_correction: bool) -> None:
         """Open the dialog to add an edition or correct the current one."""
-        forms.open_charter_dialog(self, self.charter, self._select_charter, is_correction=is_correction)
+        charter_and_signature_forms.open_charter_dialog(
+            self, self.charter, self._select_charter, is_correction=is_correction
+        )
 
     # Page interface
 

@@ -8,9 +8,9 @@ from datetime import date
 from secretariat.charters.rows import SignatoryLine, SignatureRow
 from secretariat.charters.rules import SignatureStatus
 from secretariat.charters.text import format_signer
-from secretariat.core.formatting import NOTHING, format_short_date
 from secretariat.core.i18n import _
-from secretariat.ui.draw import PillSpec
+from secretariat.core.locale_formatting import NOTHING, format_short_date
+from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 
 SIGNATURE_STATUS_STYLES = {

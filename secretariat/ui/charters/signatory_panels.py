@@ -9,8 +9,8 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from secretariat.charters.rows import CharterRow, SignatoryLine, SignatureRow
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date
 from secretariat.overview.routes import ChartersRoute
 from secretariat.ui.charters.signatory_columns import build_signatory_pill, format_publication_consent, format_signature
 from secretariat.ui.context import UiContext
@@ -31,7 +31,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.inspector_items import EntryList, ListEntry
-from secretariat.ui.widgets.panels import Inspector, Panel, SidePanelSection
+from secretariat.ui.widgets.layout_containers import Inspector, Panel, SidePanelSection
 
 
 class SignatoryInspector(Inspector):

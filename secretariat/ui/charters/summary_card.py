@@ -5,17 +5,17 @@ from __future__ import annotations
 from secretariat.charters.rows import CharterDetail, LobbyingSummary
 from secretariat.charters.rules import CharterKind, SignatureStatus
 from secretariat.charters.text import format_edition, format_lobbying_status, format_signature_rate
-from secretariat.core.formatting import NOTHING, format_number
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import NOTHING, format_number
 from secretariat.overview.routes import MailingRoute, RequestSignaturesRoute, Route
+from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.charters.signatory_columns import SIGNATURE_STATUS_STYLES
-from secretariat.ui.draw import BarPart
 from secretariat.ui.dues.campaign_card import CardFigure
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, row, set_shown
 from secretariat.ui.widgets.charts import Legend, StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import CardPanel
+from secretariat.ui.widgets.layout_containers import CardPanel
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 
 
 def build_ask_button_action(detail: CharterDetail) -> tuple[str, Route]:

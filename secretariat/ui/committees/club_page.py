@@ -12,8 +12,8 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.committees.rows import CommitteeRow
 from secretariat.committees.rules import JOINABLE_KINDS, JOINING_LABELS
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.events.rules import EventStatus
 from secretariat.meetings.decisions.rows import DecisionRow
 from secretariat.overview.routes import EventRoute, MeetingRoute, MeetingStep, NewEventRoute
@@ -21,12 +21,12 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.events.calendar_entries import EventCalendarEntry, build_event_entry, build_meeting_entry
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.meetings.decision_columns import build_decision_columns
+from secretariat.ui.meetings.decision_loader_columns_menu import build_decision_columns
 from secretariat.ui.widgets.basic_controls import button, column, make_stack, row, with_accessible_name, wrap_layout
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.form_fields import ComboField
-from secretariat.ui.widgets.panels import EmptyState, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

@@ -7,8 +7,8 @@ from datetime import date
 
 from secretariat.committees.rows import MandateRow
 from secretariat.committees.rules import JOINABLE_KINDS, ORIGIN_LABELS, MandateOrigin
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.ui.widgets.table_column import TableColumn
 
 _SOON_DAYS = 90

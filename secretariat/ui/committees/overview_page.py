@@ -24,11 +24,11 @@ from secretariat.committees.rules import (
     SIGNATURE_LABELS,
     MandateOrigin,
 )
-from secretariat.committees.rules.mandate_terms import compute_renewal_lots
-from secretariat.core.formatting import format_list, format_short_date
+from secretariat.committees.rules.mandate_terms_and_deadlines import compute_renewal_lots
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_list, format_short_date
 from secretariat.meetings.rows import AbsenceRow
-from secretariat.ui import draw
+from secretariat.ui import badge_and_gauge_painting
 from secretariat.ui.widgets.basic_controls import (
     LayoutItem,
     Pill,
@@ -41,8 +41,8 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
     wrap_layout,
 )
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import CardPanel, Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 
 _MAX_NAMES = 8
 
@@ -182,7 +182,7 @@ class CommitteeOverviewPage(QWidget):
     def _build_warning_row(self, text: str, name: str, emit: Callable[[int], None], mandate_id: int | None) -> QWidget:
         """Build a warning row, with an action link if it concerns one mandate."""
         items: list[LayoutItem] = [
-            ThemedIcon("alert", draw.get_tone_text_token("warn"), 16),
+            ThemedIcon("alert", badge_and_gauge_painting.get_tone_text_token("warn"), 16),
             (label(text, "small", wrap=True), 1),
         ]
         if mandate_id is not None:

@@ -11,7 +11,7 @@ from secretariat.committees.rows import CommitteePersonChoice
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.ui.widgets.autocomplete import make_completer
-from secretariat.ui.widgets.form_commands import is_submit_key
+from secretariat.ui.widgets.form_to_command import is_submit_key
 
 
 class CommitteePersonField(QLineEdit):

@@ -26,7 +26,7 @@ from secretariat.committees.rows import (
 )
 from secretariat.committees.rules import CommitteeKind
 from secretariat.committees.service import CommitteesService
-from secretariat.core.dates import DateTense
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.text_normalization import search_key
 from secretariat.events.rows import EventRow
@@ -35,16 +35,17 @@ from secretariat.meetings.rules import MeetingState
 from secretariat.overview.routes import CommitteeRoute, CommitteesRoute
 from secretariat.ui.actions import act
 from secretariat.ui.committees.club_page import ClubPage
-from secretariat.ui.committees.editors import CommitteeEditor, MandateEditor
+from secretariat.ui.committees.committee_and_mandate_editors import CommitteeEditor, MandateEditor
+from secretariat.ui.committees.hours_suggestions_rates_printing import RateEditor
 from secretariat.ui.committees.mandate_columns import build_mandate_columns
 from secretariat.ui.committees.overview_page import CommitteeOverviewData, CommitteeOverviewPage
 from secretariat.ui.committees.volunteer_hours_page import HoursEditor, HoursPage
-from secretariat.ui.committees.volunteer_hours_tools import RateEditor
 from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.meetings.subview_frame import MeetingSubview
 from secretariat.ui.printing import preview_print
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     button,
     fill_layout,
@@ -56,9 +57,8 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.form_fields import ComboField, SearchField
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.panels import EmptyState, Panel, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

@@ -20,27 +20,27 @@ from secretariat.committees.rows import (
     HoursYear,
     VolunteerOccasion,
 )
-from secretariat.committees.rules.mandate_terms import parse_duration_minutes
+from secretariat.committees.rules.mandate_terms_and_deadlines import parse_duration_minutes
 from secretariat.committees.rules.volunteer_valuation import minutes_to_workdays
 from secretariat.committees.text import format_hours_purpose, format_hours_summary, format_rate_warning
-from secretariat.core.dates import DateTense
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_duration, format_number, format_short_date
 from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_duration, format_number, format_short_date
 from secretariat.events.rows import EventRow
+from secretariat.ui.committees.hours_suggestions_rates_printing import HoursSuggestionStrip, build_hours_documents_menu
 from secretariat.ui.committees.person_field import CommitteePersonField
-from secretariat.ui.committees.volunteer_hours_tools import HoursSuggestionStrip, build_hours_documents_menu
 from secretariat.ui.context import UiContext
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, label, row, with_accessible_name
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.form_fields import ComboField
-from secretariat.ui.widgets.panels import CardPanel
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _YEARS, _MEMBER_COLUMN_MIN_WIDTH = 6, 1000
 

@@ -24,9 +24,9 @@ from secretariat.core.i18n import _
 from secretariat.ui import theme
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, icon_button, label, row, set_shown
-from secretariat.ui.widgets.draft_badge import DraftPill
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.form_commands import is_submit_key
+from secretariat.ui.widgets.draft_autosave_badge import DraftPill
+from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 SHORT_WINDOW_HEIGHT = 600
 """Windows below this height use tighter layouts."""

@@ -13,10 +13,10 @@ from secretariat.core.i18n import _
 from secretariat.ui.actions import confirm_duplicate_payment, submit_form_command
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.page_base import Page
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.form_commands import build_command_from_form, show_field_errors
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.record_editor import FormErrorSummary, format_edit_conflict_message
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
 class FormDialog(ModalDialog):

@@ -8,8 +8,8 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
-from secretariat.core.formatting import format_date, format_money, format_percent
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date, format_money, format_percent
 from secretariat.dues.rows import CampaignDetail, CampaignRow
 from secretariat.dues.rows.headcounts import HeadcountTally
 from secretariat.overview.routes import (
@@ -20,12 +20,12 @@ from secretariat.overview.routes import (
     SendFormalNoticeRoute,
     SendRemindersRoute,
 )
-from secretariat.ui.draw import BarPart
+from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import Pill, button, column, icon_button, label, row
 from secretariat.ui.widgets.charts import Legend, StackBar
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.panels import CardPanel
+from secretariat.ui.widgets.layout_containers import CardPanel
 
 _FULL_LAYOUT_WIDTH = 940
 

@@ -11,7 +11,7 @@ from secretariat.dues.rows import CampaignDetail, CampaignDraft
 from secretariat.overview.routes import MemberRoute
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.call_dues_dialog import CallDuesDialog, CallMissingDialog, CallYearDialog
+from secretariat.ui.dues.request_dues_dialog import CallDuesDialog, CallMissingDialog, CallYearDialog
 
 
 class CampaignController(QObject):

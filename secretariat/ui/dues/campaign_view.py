@@ -22,7 +22,8 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dues.campaign_card import CampaignCard
 from secretariat.ui.dues.campaign_controller import CampaignController
-from secretariat.ui.dues.campaign_tasks import build_campaign_tasks, is_promised
+from secretariat.ui.dues.campaign_todo_list import build_campaign_tasks, is_promised
+from secretariat.ui.dues.due_and_payment_columns import DuesColumnContext, build_due_columns, format_due_totals
 from secretariat.ui.dues.due_menu import build_due_actions, submit_due_command
 from secretariat.ui.dues.invoice_actions import DueMenuAction, build_invoice_actions
 from secretariat.ui.dues.list_card import FilteredListCard
@@ -35,11 +36,10 @@ from secretariat.ui.dues.side_form import (
     build_adjust_due_form,
     build_cancel_due_form,
 )
-from secretariat.ui.dues.table_columns import DuesColumnContext, build_due_columns, format_due_totals
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, column
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.panels import EmptyState
+from secretariat.ui.widgets.layout_containers import EmptyState
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -5,13 +5,18 @@ from __future__ import annotations
 from collections.abc import Iterable
 from datetime import date
 
-from secretariat.core.formatting import format_money, format_short_date, format_short_day_month, format_short_money
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import (
+    format_money,
+    format_short_date,
+    format_short_day_month,
+    format_short_money,
+)
 from secretariat.dues.rows.debt_collection import CollectionStatus, DebtRow
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.reminders import ReminderHoldReason, ReminderLevel
-from secretariat.ui.draw import PillSpec
-from secretariat.ui.dues.table_columns import DuesColumnContext
+from secretariat.ui.badge_and_gauge_painting import PillSpec
+from secretariat.ui.dues.due_and_payment_columns import DuesColumnContext
 from secretariat.ui.widgets.table_column import TableColumn
 
 _HOLD_STYLES = {

@@ -8,14 +8,14 @@ from datetime import date, timedelta
 from PySide6.QtCore import Signal
 
 from secretariat.application import Application
-from secretariat.core.formatting import (
+from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import (
     format_date,
     format_money,
     format_phone,
     format_short_date,
     format_short_day_month,
 )
-from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.dues.rows import DueRow, PaymentRow
 from secretariat.dues.rows.debt_collection import DebtRow
@@ -31,10 +31,10 @@ from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.debt_columns import format_reminder_level
+from secretariat.ui.dues.due_and_payment_columns import DuesColumnContext, describe_payment_reversals
 from secretariat.ui.dues.payment_panel import WIDTH
-from secretariat.ui.dues.table_columns import DuesColumnContext, describe_payment_reversals
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.mailing.text import format_delivery_status
+from secretariat.ui.mailing.delivery_status_text import format_delivery_status
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
     KeyCap,
@@ -48,7 +48,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.panels import Inspector, Panel, SidePanelSection
+from secretariat.ui.widgets.layout_containers import Inspector, Panel, SidePanelSection
 from secretariat.ui.widgets.stepper_and_timeline import TimelineItem, TimelineWidget
 
 _MAX_NOTES, _MAX_NOTE_LENGTH = 10, 200  # in the tooltip

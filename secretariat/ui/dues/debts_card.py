@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from PySide6.QtCore import Signal
 
-from secretariat.core.formatting import format_date, format_money, format_short_day_month
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_date, format_money, format_short_day_month
 from secretariat.dues.rows.debt_collection import CollectionStatus, DebtsDetail
 from secretariat.dues.rules import ZERO
 from secretariat.overview.routes import SendFormalNoticeRoute, SendRemindersRoute
-from secretariat.ui.draw import BarPart
+from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.dues.campaign_card import CardFigure
 from secretariat.ui.widgets.basic_controls import button, column, label, row, set_shown
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.panels import CardPanel
+from secretariat.ui.widgets.layout_containers import CardPanel
 
 
 class DebtsCard(CardPanel):

@@ -26,6 +26,7 @@ from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dues.debt_columns import build_debt_columns, format_debt_totals
 from secretariat.ui.dues.debtor_inspector import DebtorInspector
 from secretariat.ui.dues.debts_card import DebtsCard
+from secretariat.ui.dues.due_and_payment_columns import DuesColumnContext
 from secretariat.ui.dues.due_menu import build_due_actions, submit_due_command
 from secretariat.ui.dues.invoice_actions import build_invoice_actions
 from secretariat.ui.dues.list_card import FilteredListCard
@@ -39,11 +40,10 @@ from secretariat.ui.dues.side_form import (
     build_debtor_note_form,
     build_follow_up_form,
 )
-from secretariat.ui.dues.table_columns import DuesColumnContext
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import add_page, button, column, make_stack
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.panels import EmptyState
+from secretariat.ui.widgets.layout_containers import EmptyState
 
 _DETAIL_SHORTCUT = "Alt+Return"
 _SELECTION_DELAY_MS = 80

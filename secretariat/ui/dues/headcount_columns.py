@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from secretariat.core.formatting import format_money, format_short_money
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_money, format_short_money
 from secretariat.dues.rows.headcounts import DueHeadcountRow
 from secretariat.dues.rules.headcount_corrections import HeadcountOutcome
 from secretariat.dues.rules.scale_brackets import format_bracket
 from secretariat.dues.text import format_signed_money
-from secretariat.ui.dues.table_columns import DuesColumnContext
+from secretariat.ui.dues.due_and_payment_columns import DuesColumnContext
 from secretariat.ui.widgets.table_column import TableColumn
 
 _OUTCOME_STYLES: Mapping[HeadcountOutcome, tuple[str, str]] = {

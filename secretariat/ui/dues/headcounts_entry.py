@@ -18,9 +18,9 @@ from secretariat.ui.dues.member_search_field import PayerEdit
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.members.form_widgets import build_headcount_edit
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, row, wrap_layout
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.form_commands import build_command_from_form
-from secretariat.ui.widgets.panels import CardPanel
+from secretariat.ui.widgets.form_to_command import build_command_from_form
+from secretariat.ui.widgets.layout_containers import CardPanel
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _SIDE_WIDTH = 210
 

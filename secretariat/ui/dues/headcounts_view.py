@@ -9,8 +9,8 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
-from secretariat.core.formatting import format_date, format_day_month
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date, format_day_month
 from secretariat.dues.commands import CorrectCalls, RecordHeadcounts
 from secretariat.dues.rows.headcounts import DueHeadcountRow, HeadcountAnswers, HeadcountDetail
 from secretariat.dues.rules import ZERO
@@ -26,21 +26,25 @@ from secretariat.overview.routes import (
     SendDuesCorrectionsRoute,
 )
 from secretariat.ui.actions import act
+from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
-from secretariat.ui.draw import BarPart
+from secretariat.ui.dues.due_and_payment_columns import DuesColumnContext
 from secretariat.ui.dues.headcount_columns import build_headcount_columns
-from secretariat.ui.dues.headcount_corrections_panel import WIDTH, HeadcountCorrectionPanel, format_correct_calls_label
+from secretariat.ui.dues.headcount_dues_adjustment_preview import (
+    WIDTH,
+    HeadcountCorrectionPanel,
+    format_correct_calls_label,
+)
 from secretariat.ui.dues.headcounts_entry import HeadcountEntryForm
 from secretariat.ui.dues.list_card import FilteredListCard
 from secretariat.ui.dues.side_form import COMPACT_HEIGHT, ListWithSidePanel
-from secretariat.ui.dues.table_columns import DuesColumnContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, row
 from secretariat.ui.widgets.charts import Legend, StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.panels import CardPanel, EmptyState
+from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState
 
 _SPREADSHEET_PATTERNS = "*.csv *.tsv *.txt *.xlsx *.xls *.ods"
 _MARGINS = (12, 10, 16, 10)

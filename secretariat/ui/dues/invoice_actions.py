@@ -9,22 +9,22 @@ from typing import Any
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.association.rules import Territory
-from secretariat.core.formatting import format_money
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_money
 from secretariat.dues.commands import CreditInvoice, IssueInvoices
 from secretariat.dues.rows import DueRow
 from secretariat.dues.rows.invoices import InvoiceBook, InvoiceRow
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.invoice_tax import Taxation
-from secretariat.dues.text.invoices import format_undeliverable_invoice_warning
+from secretariat.dues.text.undeliverable_invoice_warning import format_undeliverable_invoice_warning
 from secretariat.overview.routes import SendInvoicesRoute
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.side_form import SideForm
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.printing import preview_print
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 DueMenuAction = tuple[str, Callable[[], object]]
 

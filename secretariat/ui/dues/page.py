@@ -10,8 +10,8 @@ from PySide6.QtCore import QEvent, QKeyCombination, QSignalBlocker, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QStackedWidget, QWidget
 
-from secretariat.core.formatting import format_number
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_number
 from secretariat.grants.rules import NEAR_DAYS
 from secretariat.overview.routes import (
     AccountingRoute,
@@ -32,7 +32,7 @@ from secretariat.overview.routes import (
     Route,
     ScalesRoute,
 )
-from secretariat.ui.accounting.view import AccountsView
+from secretariat.ui.accounting.export_and_lock_page import AccountsView
 from secretariat.ui.bank.reconciliation_view import BankView
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.campaign_view import CampaignView
@@ -45,7 +45,7 @@ from secretariat.ui.grants.view import GrantsView
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import add_page, column
-from secretariat.ui.widgets.form_fields import SearchField
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.subtabs import SubTabs
 
 _SubView = (

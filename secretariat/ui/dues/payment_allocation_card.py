@@ -8,13 +8,13 @@ from decimal import Decimal
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QCheckBox, QLabel, QWidget
 
-from secretariat.core.formatting import format_money
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_money
 from secretariat.dues.rows import OpenDue, PaymentDraft
 from secretariat.dues.rules import ZERO, PaymentSplit, split_payment
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import Pill, clear_layout, column, label, row
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.layout_containers import Panel
 
 
 class _AllocationLine(QWidget):

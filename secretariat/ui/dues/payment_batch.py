@@ -11,30 +11,35 @@ from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QShortcut
 from PySide6.QtWidgets import QAbstractItemView, QMenu, QWidget
 
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_money
 from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import get_currency
 from secretariat.dues.commands import CorrectPayment, RecordPayment
 from secretariat.dues.rows import PayerRow
-from secretariat.dues.rows.payment_batches import DepositSlipRow, PayerAccount, PaymentBatchDetail, PaymentBatchLine
+from secretariat.dues.rows.deposit_slips_and_batches import (
+    DepositSlipRow,
+    PayerAccount,
+    PaymentBatchDetail,
+    PaymentBatchLine,
+)
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.rows.registration_payments import RegistrationBalanceRow
 from secretariat.overview.routes import EventRoute
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.deposit_slips import print_deposit_slip
+from secretariat.ui.dues.deposit_slip_printing import print_deposit_slip
+from secretariat.ui.dues.due_and_payment_columns import DuesColumnContext
 from secretariat.ui.dues.payment_batch_columns import batch_columns, number_batch_lines, sum_batch_lines
 from secretariat.ui.dues.payment_batch_entry import BatchEntry, build_correction_entry
 from secretariat.ui.dues.payment_batch_entry_row import BatchEntryRow
 from secretariat.ui.dues.payment_batch_payer_field import PayerCache
 from secretariat.ui.dues.payment_batch_summary import PaymentBatchSummary
-from secretariat.ui.dues.table_columns import DuesColumnContext
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import column, divider_line, icon_button, label, make_stack, row, wrap_layout
+from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, Panel, make_centred_panel
 from secretariat.ui.widgets.list_panel_splitter import NARROW
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.message_bars import StatusFooter
-from secretariat.ui.widgets.panels import CardPanel, EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.notice_status_bulk_bars import StatusFooter
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 

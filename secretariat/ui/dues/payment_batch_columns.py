@@ -8,13 +8,13 @@ from datetime import date
 from decimal import Decimal
 from itertools import accumulate
 
-from secretariat.core.formatting import format_list, format_money, format_short_day_month, format_short_money
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.dues.rows.payment_batches import PaymentBatchLine
+from secretariat.core.locale_formatting import format_list, format_money, format_short_day_month, format_short_money
+from secretariat.dues.rows.deposit_slips_and_batches import PaymentBatchLine
 from secretariat.dues.rules import ZERO
-from secretariat.dues.rules.payment_batches import ControlTotalStatus, compare_control_total
-from secretariat.ui.draw import PillSpec
-from secretariat.ui.dues.table_columns import DuesColumnContext
+from secretariat.dues.rules.batch_amount_checks import ControlTotalStatus, compare_control_total
+from secretariat.ui.badge_and_gauge_painting import PillSpec
+from secretariat.ui.dues.due_and_payment_columns import DuesColumnContext
 from secretariat.ui.widgets.table_column import TableColumn
 
 

@@ -7,10 +7,10 @@ from datetime import date
 from decimal import Decimal
 from uuid import uuid4
 
-from secretariat.core.formatting import format_list, format_money
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.dues.commands import RecordPayment
-from secretariat.dues.rows.payment_batches import PayerAccount, PaymentBatchLine
+from secretariat.dues.rows.deposit_slips_and_batches import PayerAccount, PaymentBatchLine
 from secretariat.dues.rules import ZERO, PaymentMethod, PaymentSplit, split_payment
 from secretariat.events.rows.registration_payments import RegistrationBalanceRow
 from secretariat.ui.dues.member_search_field import format_payer_label

@@ -10,10 +10,10 @@ from PySide6.QtCore import QEvent, QObject, QStringListModel, Qt, Signal
 from PySide6.QtGui import QGuiApplication, QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QCompleter, QLineEdit, QWidget
 
-from secretariat.core.dates import DateTense
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import DuplicatePaymentError, UserError, ValidationError
-from secretariat.core.formatting import format_money
 from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.locale_formatting import format_money
 from secretariat.dues.rules import ZERO, PaymentMethod
 from secretariat.dues.service.duplicate_payments import DuplicateChequeError
 from secretariat.events.text import format_ticket_balance
@@ -38,13 +38,13 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit, SelectOnFocusEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.form_commands import is_submit_key
-from secretariat.ui.widgets.form_fields import FieldRow
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import CardPanel
-from secretariat.ui.widgets.tab_order import set_tab_order
-from secretariat.ui.widgets.value_fields import MoneyEdit, SelectOnFocusEdit
+from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
+from secretariat.ui.widgets.layout_containers import CardPanel
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.tab_order_focus_ring import set_tab_order
 
 
 class BatchEntryRow(CardPanel):

@@ -15,13 +15,13 @@ from PySide6.QtGui import QFocusEvent, QFontMetrics, QKeyEvent, QPainter
 from PySide6.QtWidgets import QFrame, QLineEdit, QStyledItemDelegate, QStyleOptionViewItem, QWidget
 
 from secretariat.application import Application
-from secretariat.core.formatting import format_list, format_money
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.core.text_normalization import collapse_spaces, name_key, parse_search_terms
 from secretariat.db.change_feed import Changes
 from secretariat.dues.rows import PayerRow
-from secretariat.dues.rows.payment_batches import PayerAccount
+from secretariat.dues.rows.deposit_slips_and_batches import PayerAccount
 from secretariat.dues.service.payments import PAYMENT_TABLES
 from secretariat.events.rows.registration_payments import RegistrationBalanceRow
 from secretariat.ui import theme

@@ -10,10 +10,10 @@ from functools import partial
 from PySide6.QtCore import QObject, Signal
 from PySide6.QtWidgets import QMenu, QPushButton, QWidget
 
-from secretariat.core.formatting import format_money, format_short_day_month
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_money, format_short_day_month
 from secretariat.core.money import get_currency
-from secretariat.dues.rows.payment_batches import (
+from secretariat.dues.rows.deposit_slips_and_batches import (
     DepositSlipRow,
     HeldCheque,
     PaymentBatchDetail,
@@ -23,7 +23,7 @@ from secretariat.dues.rows.payment_batches import (
 from secretariat.dues.rules import ZERO
 from secretariat.dues.text import format_held_cheque
 from secretariat.ui import theme
-from secretariat.ui.draw import BarPart
+from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.dues.payment_batch_columns import get_control_total_hint, sum_batch_lines
 from secretariat.ui.dues.payment_panel import WIDTH
 from secretariat.ui.icons import set_icon
@@ -42,10 +42,10 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.charts import StackBar
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.form_fields import FieldRow
-from secretariat.ui.widgets.panels import Panel, SidePanel, SidePanelSection
-from secretariat.ui.widgets.value_fields import MoneyEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
+from secretariat.ui.widgets.layout_containers import Panel, SidePanel, SidePanelSection
 
 _MAX_HELD_CHEQUES = 5
 

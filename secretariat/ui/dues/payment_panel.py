@@ -12,7 +12,7 @@ from PySide6.QtCore import QStringListModel, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QLineEdit, QVBoxLayout, QWidget
 
-from secretariat.core.dates import DateTense
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.money import get_currency
@@ -35,13 +35,13 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
     wrap_layout,
 )
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.form_commands import build_command_from_form, is_submit_key, show_field_errors
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import Panel, SidePanel
-from secretariat.ui.widgets.value_fields import MoneyEdit
+from secretariat.ui.widgets.form_to_command import build_command_from_form, is_submit_key, show_field_errors
+from secretariat.ui.widgets.layout_containers import Panel, SidePanel
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 WIDTH = 360
 _COMPACT_HEIGHT = 480

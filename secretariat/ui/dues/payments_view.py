@@ -12,8 +12,8 @@ from PySide6.QtCore import QPoint, Signal
 from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
-from secretariat.core.formatting import format_money, format_short_date
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.dues.rows import PayerRow, PaymentRow
 from secretariat.dues.rows.scales import ScaleDetail
 from secretariat.dues.rules import ZERO, PaymentMethod
@@ -21,7 +21,14 @@ from secretariat.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.overview.routes import MemberRoute, SendReceiptsRoute
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.deposit_slips import print_deposit_slip
+from secretariat.ui.dues.deposit_slip_printing import print_deposit_slip
+from secretariat.ui.dues.due_and_payment_columns import (
+    DuesColumnContext,
+    build_payment_columns,
+    describe_payment_reversals,
+    format_payment_status,
+    get_payment_status_style,
+)
 from secretariat.ui.dues.list_card import FilteredListCard
 from secretariat.ui.dues.payment_panel import WIDTH
 from secretariat.ui.dues.side_form import (
@@ -31,14 +38,8 @@ from secretariat.ui.dues.side_form import (
     build_cancel_payment_form,
     build_refund_form,
 )
-from secretariat.ui.dues.table_columns import (
-    DuesColumnContext,
-    build_payment_columns,
-    describe_payment_reversals,
-    format_payment_status,
-    get_payment_status_style,
-)
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     Pill,
     button,
@@ -49,9 +50,8 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     with_accessible_name,
 )
-from secretariat.ui.widgets.form_fields import ComboField
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.panels import EmptyState, Panel, SidePanel
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, SidePanel
 
 
 class PaymentInspector(SidePanel):

@@ -26,9 +26,9 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit, SelectOnFocusEdit
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.panels import CardPanel
-from secretariat.ui.widgets.value_fields import MoneyEdit, SelectOnFocusEdit
+from secretariat.ui.widgets.layout_containers import CardPanel
 
 LEAD_WIDTH, AMOUNT_WIDTH = 256, 112
 

@@ -10,9 +10,9 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
 
 from secretariat.association.documents import build_letterhead
-from secretariat.core.dataclass_fields import copy_fields
-from secretariat.core.dates import DateTense
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import StaleRecordError, UserError, ValidationError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _
 from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
@@ -26,20 +26,20 @@ from secretariat.overview.routes import HeadcountsRoute, UndatedMembersRoute
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
-from secretariat.ui.dues.scale_amounts import Amounts, ScaleAmounts
+from secretariat.ui.dues.scale_adoption_status import ScaleVote
+from secretariat.ui.dues.scale_amounts_editor import Amounts, ScaleAmounts
 from secretariat.ui.dues.scale_bracket_editor import ScaleCategoryCard
 from secretariat.ui.dues.scale_editor_layout import ScaleFrame
 from secretariat.ui.dues.scale_forecast import ScaleComparisonDialog
-from secretariat.ui.dues.scale_vote import ScaleVote
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import column
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.form import ORIGINAL_VALUES_KEY, FormWidget
-from secretariat.ui.widgets.form_commands import is_submit_key
-from secretariat.ui.widgets.form_fields import ComboField
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import CardPanel, Panel
+from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY, FormWidget
 
 _FORECAST_DELAY_MS, _BUSY_DELAY_MS = 200, 600
 

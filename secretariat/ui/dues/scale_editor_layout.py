@@ -9,8 +9,8 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QButtonGroup, QPushButton, QWidget
 
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.dues.rows import ScaleRow
 from secretariat.dues.rows.scales import ForecastDetail
 from secretariat.ui.dues.scale_forecast import WIDTH, ForecastPanel, ForecastTotalLabel
@@ -25,9 +25,9 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.list_panel_splitter import NARROW, PanelSplit
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
 
 _LIST_WIDTH, _NAME_WIDTH = 200, 140
 _MIN_WIDTH_FOR_LIST = 1340

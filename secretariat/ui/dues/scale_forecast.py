@@ -8,8 +8,8 @@ from collections.abc import Sequence
 from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 
-from secretariat.core.formatting import NOTHING, format_list, format_money, format_percent, format_short_money
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import NOTHING, format_list, format_money, format_percent, format_short_money
 from secretariat.dues.rows.scales import ForecastDetail
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.scale_brackets import format_bracket
@@ -24,9 +24,9 @@ from secretariat.dues.text.scale_forecast import (
     format_forecast_exclusions,
     format_members_count,
 )
+from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.draw import BarPart
 from secretariat.ui.dues.list_card import FilteredListCard
 from secretariat.ui.list_export import build_exportable_list, export_list_to_file, preview_list_print
 from secretariat.ui.theme import set_prop
@@ -44,7 +44,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.charts import Legend, StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.panels import Panel, SidePanel
+from secretariat.ui.widgets.layout_containers import Panel, SidePanel
 from secretariat.ui.widgets.table_column import TableColumn
 
 WIDTH = 376

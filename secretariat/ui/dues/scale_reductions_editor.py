@@ -9,9 +9,9 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import MINUS, format_money, format_percent
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.dues.commands.scales import INVALID_PERCENT_MESSAGE
+from secretariat.core.locale_formatting import MINUS, format_money, format_percent
+from secretariat.dues.commands.scales_and_headcounts import INVALID_PERCENT_MESSAGE
 from secretariat.dues.rules.reductions import REDUCTION_PARAMETERS, Reduction, ReductionKind, format_reduction_rule
 from secretariat.dues.rules.scale_forecast import Forecast, ForecastTotal
 from secretariat.dues.text.scale_forecast import format_members_count
@@ -26,10 +26,10 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     with_accessible_name,
 )
+from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.form_fields import ComboField
-from secretariat.ui.widgets.panels import CardPanel
-from secretariat.ui.widgets.value_fields import CountEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import CardPanel
 
 _RULES = tuple((kind, parameter) for kind, parameters in REDUCTION_PARAMETERS.items() for parameter in parameters)
 _DEFAULT_RULES = (

@@ -11,10 +11,10 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 
-from secretariat.core.dates import DateTense
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_money
 from secretariat.core.i18n import N_, _, pgettext
+from secretariat.core.locale_formatting import format_money
 from secretariat.core.money import get_currency
 from secretariat.dues.commands import (
     AdjustDue,
@@ -30,21 +30,21 @@ from secretariat.dues.rows import DueRow, PayerRow, PaymentRow
 from secretariat.dues.rows.debt_collection import DebtRow
 from secretariat.dues.rules import PaymentReversal
 from secretariat.dues.rules.instalments import build_monthly_instalments
+from secretariat.ui.dues.due_and_payment_columns import format_payment_reversal
 from secretariat.ui.dues.member_search_field import PayerEdit
 from secretariat.ui.dues.payment_panel import WIDTH, PaymentMethodSelector
-from secretariat.ui.dues.table_columns import format_payment_reversal
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, make_stack, row, set_layout_spacing
+from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.draft_badge import DraftPill
+from secretariat.ui.widgets.draft_autosave_badge import DraftPill
 from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.form_commands import build_command_from_form, is_submit_key, show_field_errors
+from secretariat.ui.widgets.form_to_command import build_command_from_form, is_submit_key, show_field_errors
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, SidePanel, make_centred_panel
 from secretariat.ui.widgets.list_panel_splitter import PanelSplit
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import EmptyState, Panel, SidePanel, make_centred_panel
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 from secretariat.ui.widgets.table_view import RowTableView
-from secretariat.ui.widgets.value_fields import CountEdit, MoneyEdit
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 COMPACT_HEIGHT = 520
 """Below this height, the cards above a list shrink to leave it space."""

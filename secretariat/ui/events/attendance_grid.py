@@ -8,15 +8,15 @@ from PySide6.QtCore import QAbstractTableModel, QModelIndex, QPersistentModelInd
 from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter, QPen
 from PySide6.QtWidgets import QHeaderView, QStyledItemDelegate, QStyleOptionViewItem, QTableView
 
-from secretariat.core.formatting import format_short_day_month, format_time_range, format_weekday
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_short_day_month, format_time_range, format_weekday
 from secretariat.events.documents import last_name_sort_key
 from secretariat.events.documents.completion_certificates import format_total_duration
 from secretariat.events.rows import RegistrationRow
 from secretariat.events.rows.half_days import HalfDaysDetail
 from secretariat.events.rules import RegistrationState
 from secretariat.events.rules.half_days import HalfDayHours
-from secretariat.ui import draw, theme
+from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.events import event_text
 
 Index = QModelIndex | QPersistentModelIndex
@@ -126,7 +126,7 @@ class _PresenceDelegate(QStyledItemDelegate):
         painter.fillRect(cell, look.color(background))
         painter.fillRect(cell.left(), cell.bottom(), cell.width(), 1, look.color("border"))
         if index.column() != 1 and model.detail is not None:
-            tick = draw.checkbox_pixmap(model.is_ticked(index), grid.devicePixelRatioF())
+            tick = badge_and_gauge_painting.checkbox_pixmap(model.is_ticked(index), grid.devicePixelRatioF())
             half = round(tick.deviceIndependentSize().width() / 2)
             painter.setOpacity(1.0 if set(model.get_cell_scope(index)[1]) & set(model.detail.begun) else 0.35)
             middle = cell.center() if index.column() else QPoint(cell.left() + 18, cell.center().y())

@@ -12,8 +12,8 @@ from secretariat.application import Application
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.committees.rows import CommitteeRow
 from secretariat.committees.rules import JOINABLE_KINDS
-from secretariat.core import formatting
-from secretariat.core.dates import add_months
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.events.rows import EventDefaults, EventRow, YearCounts
@@ -21,7 +21,7 @@ from secretariat.events.rows.kinds_and_venues import EventKindRow, VenueRow
 from secretariat.events.rules import EventGroup, EventStatus
 from secretariat.meetings.rows import MeetingRow
 from secretariat.meetings.rules import MeetingState
-from secretariat.ui.draw import PillSpec
+from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.events import event_text
 from secretariat.ui.events.toolbar import ALL_GROUPS
 
@@ -65,7 +65,7 @@ class EventCalendarEntry:
         return (
             ""
             if event_text.is_whole_day(self.starts_at, self.ends_at)
-            else formatting.format_time(self.starts_at.time())
+            else locale_formatting.format_time(self.starts_at.time())
         )
 
     @property
@@ -153,7 +153,7 @@ def get_entry_heading(entry: EventCalendarEntry, today: date) -> tuple[object, s
     """Return (sort key, text) of the list heading for an entry, such as today, this week or a month."""
     day = entry.starts_at.date()
     if day <= today <= entry.last_on:
-        return (0, day), _("Today · {date}", date=formatting.format_long_date(today).rsplit(" ", 1)[0])
+        return (0, day), _("Today · {date}", date=locale_formatting.format_long_date(today).rsplit(" ", 1)[0])
     monday = today - timedelta(days=today.weekday())
     if day > today:
         if day < monday + timedelta(days=7):
@@ -165,7 +165,7 @@ def get_entry_heading(entry: EventCalendarEntry, today: date) -> tuple[object, s
     first = day.replace(day=1)
     # Months to come follow the present one, months gone by come last, the latest of them first.
     order = (3, first.toordinal()) if day > today else (5, -first.toordinal())
-    return order, formatting.format_month_year(day)
+    return order, locale_formatting.format_month_year(day)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.events.rows import EventCardHolder, EventCheckInResult, PromotedParticipant, RegistrationResult
 from secretariat.events.rules import RegistrationState
@@ -30,7 +30,7 @@ def build_arrival_message(check_in: EventCheckInResult) -> CheckInMessage:
     time_template = (
         pgettext("she", "checked in at {time}") if check_in.is_feminine else pgettext("he", "checked in at {time}")
     )
-    time = formatting.format_time(check_in.arrived_at.time())
+    time = locale_formatting.format_time(check_in.arrived_at.time())
     if check_in.had_waited:
         waited = _("Was on the waiting list: this is one place more. “Undo” if there is none.")
         return CheckInMessage("warn", text.format(name=check_in.name), waited)
@@ -39,7 +39,7 @@ def build_arrival_message(check_in: EventCheckInResult) -> CheckInMessage:
 
 def add_amount_due(message: CheckInMessage, check_in: EventCheckInResult, currency: str) -> CheckInMessage:
     """Turn a check-in message into a warning that shows the amount still to pay."""
-    left = _("{amount} to pay", amount=formatting.format_money(check_in.left, currency))
+    left = _("{amount} to pay", amount=locale_formatting.format_money(check_in.left, currency))
     return CheckInMessage("warn", message.text, f"{left} · {message.detail}")
 
 
@@ -78,10 +78,12 @@ def build_promotion_message(promoted: Sequence[PromotedParticipant]) -> CheckInM
     names = ", ".join(person.name for person in promoted)
     text = ngettext("The place goes to {names}", "The places go to {names}", len(promoted), names=names)
     if len(promoted) == 1:
-        phone = formatting.format_phone(promoted[0].phone) if promoted[0].phone else ""
+        phone = locale_formatting.format_phone(promoted[0].phone) if promoted[0].phone else ""
         contact_details = " · ".join(filter(None, (phone, promoted[0].email)))
         return CheckInMessage(
             "warn", text, contact_details or _("Neither telephone nor e-mail is known: find a way to tell them.")
         )
-    phone_numbers = [f"{person.name} {formatting.format_phone(person.phone)}" for person in promoted if person.phone]
+    phone_numbers = [
+        f"{person.name} {locale_formatting.format_phone(person.phone)}" for person in promoted if person.phone
+    ]
     return CheckInMessage("warn", text, " · ".join(phone_numbers) or _("Tell them: they do not know it yet."))

@@ -11,11 +11,11 @@ from PySide6.QtGui import QFocusEvent, QKeyEvent
 from PySide6.QtWidgets import QApplication, QBoxLayout, QSizePolicy, QWidget
 
 from secretariat.association.rules.signed_qr_codes import is_card_number, is_scanned_code
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.fuzzy import find_similar_names
 from secretariat.core.i18n import _, ngettext
 from secretariat.events.commands import RegisterParticipant
-from secretariat.events.commands.tickets import ImportParticipants
+from secretariat.events.commands.tickets_and_participant_import import ImportParticipants
 from secretariat.events.rows import EventCardHolder, EventDetail, ParticipantSuggestion, RegistrationRow
 from secretariat.events.rules import EventState, EventStatus, RegistrationState
 from secretariat.events.rules.participant_import.participant_line import is_participant_list
@@ -31,11 +31,11 @@ from secretariat.ui.events.checkin_widgets import (
     ScanField,
     build_participant_menu,
 )
+from secretariat.ui.events.event_and_participant_columns import build_participant_columns, sort_participants
 from secretariat.ui.events.mobile_checkin_button import MobileCheckInButton
 from secretariat.ui.events.participant_actions import ParticipantActions
-from secretariat.ui.events.table_columns import build_participant_columns, sort_participants
 from secretariat.ui.widgets.basic_controls import column, divider_line, label, row
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
@@ -148,7 +148,7 @@ class EventCheckInPanel(QWidget):
     def _format_status(self, detail: EventDetail) -> str:
         since = detail.check_in_since
         if self.is_check_in and since is not None and detail.row.status is EventStatus.RUNNING:
-            return _("running since {time}", time=formatting.format_time(since.time()))
+            return _("running since {time}", time=locale_formatting.format_time(since.time()))
         if self._is_over() and detail.registrations:
             return _("↓ passes, Space: has signed")
         free = detail.row.free_count

@@ -12,13 +12,13 @@ from secretariat.core.i18n import _
 from secretariat.events.rows import ParticipantSuggestion, RegistrationRow
 from secretariat.events.rules import RegistrationState
 from secretariat.events.rules.participant_import.participant_line import is_participant_list
-from secretariat.ui import draw, theme
+from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.barcode_scanner import set_accepts_scans
 from secretariat.ui.events.participant_actions import ParticipantMenuEntry
 from secretariat.ui.icons import icon
 from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import ThemedIcon, button, column, label, row
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
 
 
 class ScanField(QLineEdit):
@@ -90,7 +90,9 @@ class CheckInResultBanner(QFrame):
         on_next: Callable[[], object] | None = None,
     ) -> None:
         """Show a result; ``tone`` is ok, warn or bad. ``next_text`` labels a link that calls ``on_next``."""
-        self._icon.set_picture("checkcircle" if tone == "ok" else "alert", draw.get_tone_text_token(tone))
+        self._icon.set_picture(
+            "checkcircle" if tone == "ok" else "alert", badge_and_gauge_painting.get_tone_text_token(tone)
+        )
         self.text.setText(text)
         set_prop(self.text, tone=tone)
         self.detail.setText(detail)

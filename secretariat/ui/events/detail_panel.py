@@ -13,10 +13,10 @@ from secretariat.events.rows import EventDetail, EventRow
 from secretariat.events.rules import EventKind, EventStatus, RegistrationState
 from secretariat.overview.routes import WriteToParticipantsRoute
 from secretariat.ui import theme
+from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
-from secretariat.ui.draw import BarPart
 from secretariat.ui.events import event_text
-from secretariat.ui.events.attendance_actions import open_badges, open_half_days
+from secretariat.ui.events.attendance_dialog_launchers import open_badges, open_half_days
 from secretariat.ui.events.checkin_panel import EventCheckInPanel
 from secretariat.ui.events.participant_actions import PARTICIPANT_FILE_SUFFIXES
 from secretariat.ui.evoting.file_drop import VoteFileDropFilter
@@ -33,7 +33,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.charts import StackBar
-from secretariat.ui.widgets.panels import Panel, SidePanel
+from secretariat.ui.widgets.layout_containers import Panel, SidePanel
 
 WIDTH = 392
 _COMPACT_HEIGHT = 510  # below this height, venue, prices and counts leave no space for three participants

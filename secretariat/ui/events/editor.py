@@ -11,8 +11,8 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
 from secretariat.association.text import check_upcoming_date
 from secretariat.committees.rules import CommitteeKind
-from secretariat.core import formatting
-from secretariat.core.dates import DateTense
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.money import get_currency
 from secretariat.core.text_normalization import name_key
@@ -27,11 +27,11 @@ from secretariat.ui.events import event_text
 from secretariat.ui.events.calendar_entries import EventCalendarEntry, YearCalendar
 from secretariat.ui.events.venue_autofill import VenueAutofill
 from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.form_fields import ComboField, EnumField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.record_editor import RecordEditor
-from secretariat.ui.widgets.value_fields import CountEdit, MoneyEdit
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 WIDTH = 640
 _DEFAULT_START, _DEFAULT_DURATION = time(9), timedelta(minutes=90)
@@ -148,7 +148,7 @@ class EventForm(FormWidget):
         for other in self._others:
             first, last = (moment.replace(tzinfo=None) for moment in (other.starts_at, other.ends_at))
             if first < end and start < last and not other.is_cancelled and name_key(other.place) == name_key(place):
-                hours = formatting.format_time_range(first.time(), last.time())
+                hours = locale_formatting.format_time_range(first.time(), last.time())
                 return "warning", _("Taken by “{title}”, {hours}", title=other.title, hours=hours)
         return None
 

@@ -5,13 +5,13 @@ from __future__ import annotations
 from datetime import date, datetime, timedelta
 from decimal import Decimal
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.text_normalization import matches_search_key, search_key
 from secretariat.events.rows import EventDetail, EventRow, RegistrationRow
 from secretariat.events.rules import EventGroup, EventKind, EventMode, EventStatus, RegistrationState
 from secretariat.meetings.rules import MeetingState
-from secretariat.ui.draw import PillSpec
+from secretariat.ui.badge_and_gauge_painting import PillSpec
 
 ASSEMBLY = "assembly"
 # An event that lasts this many hours is shown as all-day, without a start time.
@@ -117,7 +117,7 @@ def compute_last_date(starts_at: datetime, ends_at: datetime) -> date:
 
 def format_short_day(day: date) -> str:
     """Format a date as an abbreviated weekday and day number, such as « mar. 1er »."""
-    return f"{formatting.format_weekday(day)[:3]}. {formatting.format_date(day).split(' ')[0]}"
+    return f"{locale_formatting.format_weekday(day)[:3]}. {locale_formatting.format_date(day).split(' ')[0]}"
 
 
 def format_short_schedule(starts_at: datetime, ends_at: datetime) -> str:
@@ -125,17 +125,17 @@ def format_short_schedule(starts_at: datetime, ends_at: datetime) -> str:
     last_on = compute_last_date(starts_at, ends_at)
     if last_on != starts_at.date():
         return f"{format_short_day(starts_at.date())} – {format_short_day(last_on)}"
-    hour = _("day") if is_whole_day(starts_at, ends_at) else formatting.format_time(starts_at.time())
+    hour = _("day") if is_whole_day(starts_at, ends_at) else locale_formatting.format_time(starts_at.time())
     return f"{format_short_day(starts_at.date())} · {hour}"
 
 
 def format_long_schedule(starts_at: datetime, ends_at: datetime) -> str:
     """Format an event's dates and hours in full, such as « mardi 1er juin 2027, 8 h 30 – 10 h »."""
-    first, last = formatting.format_time(starts_at.time()), formatting.format_time(ends_at.time())
-    start = f"{formatting.format_long_date(starts_at.date())}, {first}"
+    first, last = locale_formatting.format_time(starts_at.time()), locale_formatting.format_time(ends_at.time())
+    start = f"{locale_formatting.format_long_date(starts_at.date())}, {first}"
     if starts_at.date() == ends_at.date():
         return f"{start} – {last}"
-    return f"{start} – {formatting.format_long_date(ends_at.date())}, {last}"
+    return f"{start} – {locale_formatting.format_long_date(ends_at.date())}, {last}"
 
 
 def format_venue(detail: EventDetail) -> str:
@@ -163,14 +163,14 @@ def format_prices(detail: EventDetail) -> str:
     ):
         return ""
     member, guest = (
-        formatting.format_money(price, detail.currency) for price in (detail.member_price, detail.guest_price)
+        locale_formatting.format_money(price, detail.currency) for price in (detail.member_price, detail.guest_price)
     )
     parts = [_("{member} for members, {guest} for guests", member=member, guest=guest) if member != guest else member]
     parts = parts if detail.member_price or detail.guest_price else []
     if any(row.payments for row in detail.registrations):
         return "\n".join((*parts, _format_payment_totals(detail))).strip()
     if detail.charged_registrations:
-        total = formatting.format_money(
+        total = locale_formatting.format_money(
             sum((row.price for row in detail.charged_registrations), Decimal(0)), detail.currency
         )
         count = len(detail.charged_registrations)
@@ -185,7 +185,7 @@ def _format_payment_totals(detail: EventDetail) -> str:
         (_("{amount} to give back"), -sum(row.left for row in detail.registrations if row.left < 0)),
     )
     parts = (
-        template.format(amount=formatting.format_money(Decimal(total), detail.currency))
+        template.format(amount=locale_formatting.format_money(Decimal(total), detail.currency))
         for template, total in sums
         if total
     )
@@ -200,10 +200,10 @@ def format_participant_subtitle(row: RegistrationRow, detail: EventDetail) -> st
     where = format_affiliation(row.organisation_name, is_member=bool(row.member_number))
     if row.left and detail.tracks_payments:
         template = _("{amount} to pay") if row.left > 0 else _("{amount} to give back")
-        return f"{template.format(amount=formatting.format_money(abs(row.left), detail.currency))} · {where}"
+        return f"{template.format(amount=locale_formatting.format_money(abs(row.left), detail.currency))} · {where}"
     if row.paid:
-        return f"{where} · " + _("paid {amount}", amount=formatting.format_money(row.paid, detail.currency))
-    return f"{where} · {formatting.format_money(row.price, detail.currency)}" if row.price else where
+        return f"{where} · " + _("paid {amount}", amount=locale_formatting.format_money(row.paid, detail.currency))
+    return f"{where} · {locale_formatting.format_money(row.price, detail.currency)}" if row.price else where
 
 
 def format_answer(option: tuple[str, str]) -> str:
@@ -236,7 +236,7 @@ def format_registered_count(row: EventRow) -> str:
 def format_registration_state(row: RegistrationRow, is_over: bool) -> str:
     """Return a participant's arrival time, or a gendered state such as « attendue » or « excusé »."""
     if row.state is RegistrationState.PRESENT:
-        return formatting.format_time(row.arrived_at.time()) if row.arrived_at else _("here")
+        return locale_formatting.format_time(row.arrived_at.time()) if row.arrived_at else _("here")
     state = row.state
     if state is RegistrationState.CANCELLED:
         return pgettext("she", "withdrawn") if row.is_feminine else pgettext("he", "withdrawn")

@@ -12,8 +12,8 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.application.mobile_checkin import MobileCheckInServer
 from secretariat.core.errors import SecretariatError
-from secretariat.core.formatting import format_list, format_time
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_list, format_time
 from secretariat.core.progress import Progress
 from secretariat.events.rows import EventRow, PromotedParticipant
 from secretariat.events.text import REGISTRATION
@@ -34,8 +34,8 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.form_fields import ComboField
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 REFRESH_INTERVAL_MS = 2_000
 _SILENT_AFTER = timedelta(seconds=30)

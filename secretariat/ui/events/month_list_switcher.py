@@ -7,13 +7,13 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QStackedWidget, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.ui.draw import BarPart
+from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.events import event_text
+from secretariat.ui.events.event_and_participant_columns import build_event_columns
 from secretariat.ui.events.month_view import MonthView
-from secretariat.ui.events.table_columns import build_event_columns
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.charts import Legend
-from secretariat.ui.widgets.panels import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
 from secretariat.ui.widgets.table_groups import GroupFunction
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

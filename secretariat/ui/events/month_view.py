@@ -22,12 +22,12 @@ from PySide6.QtGui import (
 )
 from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 
-from secretariat.core import formatting
-from secretariat.core.dates import add_months, clamp_date
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing_and_holidays import add_months, clamp_date
 from secretariat.core.i18n import _, ngettext
 from secretariat.ui import theme
 from secretariat.ui.events.calendar_entries import EventCalendarEntry, group_entries_by_date, shorten_similar_titles
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
 _ENTRIES_TOP, _ENTRY_HEIGHT, _GAP = 27, 19, 3
 
@@ -115,10 +115,12 @@ class MonthView(QWidget):
         entries = self.entries_on(self._day)
         count = ngettext("{count} event", "{count} events", len(entries))
         descriptions = [
-            f"{formatting.format_long_date(self._day)} : {count}" if entries else formatting.format_long_date(self._day)
+            f"{locale_formatting.format_long_date(self._day)} : {count}"
+            if entries
+            else locale_formatting.format_long_date(self._day)
         ]
         descriptions += [f"{entry.hour} {entry.title}".strip() for entry in entries]
-        self.setAccessibleName(_("Month of {month}", month=formatting.format_month_year(self._day)))
+        self.setAccessibleName(_("Month of {month}", month=locale_formatting.format_month_year(self._day)))
         self.setAccessibleDescription(", ".join(descriptions))
         if self.hasFocus():
             QAccessible.updateAccessibility(QAccessibleEvent(self, QAccessible.Event.DescriptionChanged))
@@ -189,7 +191,7 @@ class MonthView(QWidget):
         metrics = QFontMetrics(painter.font())
         for index in range(7):
             cell = self._get_cell_rect(first + timedelta(days=index))
-            weekday_name = formatting.format_weekday(first + timedelta(days=index))
+            weekday_name = locale_formatting.format_weekday(first + timedelta(days=index))
             if metrics.horizontalAdvance(weekday_name) > cell.width() - 12:
                 weekday_name = f"{weekday_name[:3]}."
             box = QRect(cell.left() + 8, 1, cell.width() - 8, self._get_header_height())

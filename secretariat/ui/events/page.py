@@ -11,15 +11,14 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
-from secretariat.core import formatting
-from secretariat.core.dates import add_months
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.overview.routes import EventRoute, MeetingRoute, NewEventRoute, NextSeasonRoute, Route
 from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext
 from secretariat.ui.events import event_text
-from secretariat.ui.events.actions import EventActions
 from secretariat.ui.events.calendar_entries import (
     EventCalendarEntry,
     YearCalendar,
@@ -28,13 +27,14 @@ from secretariat.ui.events.calendar_entries import (
     get_filter_group,
     load_year_calendar,
 )
-from secretariat.ui.events.page_base import EventsPageBase
-from secretariat.ui.events.table_columns import build_event_columns
+from secretariat.ui.events.event_and_participant_columns import build_event_columns
+from secretariat.ui.events.event_menu_actions import EventActions
+from secretariat.ui.events.page_side_panel_base import EventsPageBase
 from secretariat.ui.events.toolbar import ALL_GROUPS, EventsBar
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.basic_controls import column
-from secretariat.ui.widgets.form_fields import SearchField
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 
 if TYPE_CHECKING:
     from secretariat.recurrence.rules.pattern_detection import ScheduledOccasion
@@ -140,7 +140,7 @@ class EventsPage(EventsPageBase, ScanHandler):
 
     def get_exportable_list(self) -> ExportableList:
         """Return the displayed list for export; in month view, the month's entries with all columns."""
-        title = _("Events {month}", month=formatting.format_month_year(self.month.day))
+        title = _("Events {month}", month=locale_formatting.format_month_year(self.month.day))
         if self.views.shows_month:
             return ExportableList(title=title, columns=build_event_columns(), rows=self._get_filtered_entries())
         return replace(build_exportable_list(self.list), title=title)
@@ -302,7 +302,7 @@ class EventsPage(EventsPageBase, ScanHandler):
         return selected or ([] if self._selected_event_id is None else [f"event:{self._selected_event_id}"])
 
     def _repeat(self, keys: Sequence[str]) -> None:
-        from secretariat.ui.recurrence.dialog import RepeatDialog
+        from secretariat.ui.recurrence.repeat_event_dialog import RepeatDialog
 
         dialog = RepeatDialog(self, self.context, keys, self.month.day)
         dialog.created.connect(self._show_first_copy)

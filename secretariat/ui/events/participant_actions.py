@@ -10,7 +10,7 @@ from PySide6.QtCore import QObject
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
 from secretariat.events.rows import EventDetail, RegistrationRow
 from secretariat.events.rules import OCCUPYING_STATES, EventState
@@ -71,15 +71,16 @@ class ParticipantActions(QObject):
             yield _("Note a refund…"), "euro", partial(self.record_payment, detail, row, is_refund=True)
         if row.left < 0:
             keep_text = _(
-                "Keep the {amount}: nothing is given back", amount=formatting.format_money(-row.left, detail.currency)
+                "Keep the {amount}: nothing is given back",
+                amount=locale_formatting.format_money(-row.left, detail.currency),
             )
             yield keep_text, "check", partial(self._run, tickets.keep_overpaid, row.id)
         for payment in row.payments:
             if payment.id is not None:
                 text = _(
                     "Noted by mistake: {amount} on {day}",
-                    amount=formatting.format_money(payment.amount, detail.currency),
-                    day=formatting.format_short_day_month(payment.on),
+                    amount=locale_formatting.format_money(payment.amount, detail.currency),
+                    day=locale_formatting.format_short_day_month(payment.on),
                 )
                 yield text, "trash", partial(self._run, tickets.delete_payment, payment.id)
 
@@ -91,20 +92,20 @@ class ParticipantActions(QObject):
 
     def edit(self, detail: EventDetail, row: RegistrationRow) -> None:
         """Open the form of a registration."""
-        from secretariat.ui.events.registration_forms import open_registration_form
+        from secretariat.ui.events.registration_and_ticket_forms import open_registration_form
 
         if self.may_record:
             open_registration_form(self._page, detail, row)
 
     def record_payment(self, detail: EventDetail, row: RegistrationRow, *, is_refund: bool = False) -> None:
         """Open the form that records a ticket payment or refund."""
-        from secretariat.ui.events.registration_forms import open_ticket_payment_form
+        from secretariat.ui.events.registration_and_ticket_forms import open_ticket_payment_form
 
         open_ticket_payment_form(self._page, detail, row, is_refund=is_refund)
 
     def edit_ticket_types(self, detail: EventDetail) -> None:
         """Open the form of an event's tariffs and options."""
-        from secretariat.ui.events.registration_forms import open_ticket_types_form
+        from secretariat.ui.events.registration_and_ticket_forms import open_ticket_types_form
 
         tickets, show = self._context.opened.tickets, partial(open_ticket_types_form, self._page, detail)
         act(self._context, lambda _progress: tickets.late_pay_as_guests(), on_done=show, owner=self)

@@ -7,10 +7,10 @@ from functools import partial
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.events.rows import EventDetail, RegistrationRow
 from secretariat.events.rules import OCCUPYING_STATES, EventStatus
-from secretariat.events.rules.catering import count_catering_requests, find_form_answer, list_form_questions
-from secretariat.events.rules.ticket_pricing import is_affirmative_answer
+from secretariat.events.rules.catering_counts import count_catering_requests, find_form_answer, list_form_questions
+from secretariat.events.rules.ticket_prices_and_balances import is_affirmative_answer
 from secretariat.ui.events import event_text
-from secretariat.ui.events.table_columns import sort_participants
+from secretariat.ui.events.event_and_participant_columns import sort_participants
 from secretariat.ui.list_export import ExportableList
 from secretariat.ui.widgets.table_column import TableColumn
 

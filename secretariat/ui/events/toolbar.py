@@ -9,16 +9,16 @@ from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QFontMetrics, QResizeEvent
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
 from secretariat.events.rows import YearCounts
 from secretariat.ui import theme
 from secretariat.ui.events import event_text
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, icon_button, label
 from secretariat.ui.widgets.filter_chips import Chip, ChipBar, SegmentedControl
-from secretariat.ui.widgets.form_fields import SearchField
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.panels import Toolbar
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import Toolbar
 
 ALL_GROUPS = ""
 
@@ -76,9 +76,9 @@ class EventsBar(Toolbar):
 
     def set_month(self, day: date) -> None:
         """Show the month's name, reserving the width of the longest name so that nothing shifts."""
-        self.month.setText(formatting.format_month_year(day))
+        self.month.setText(locale_formatting.format_month_year(day))
         metrics = QFontMetrics(theme.current().font("sub"))
-        months = (formatting.format_month_year(date(day.year, month, 1)) for month in range(1, 13))
+        months = (locale_formatting.format_month_year(date(day.year, month, 1)) for month in range(1, 13))
         self.month.setMinimumWidth(max(metrics.horizontalAdvance(month) for month in months) + 2)
 
     def set_counts(self, counts: Mapping[str, int]) -> None:

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QLineEdit
 from secretariat.core.text_normalization import name_key
 from secretariat.events.rows.kinds_and_venues import VenueRow
 from secretariat.ui.widgets.autocomplete import make_completer
-from secretariat.ui.widgets.form import FormWidget
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
 class VenueAutofill(QObject):

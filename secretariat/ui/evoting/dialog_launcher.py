@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.ui.context import UiContext
 
 if TYPE_CHECKING:
-    from secretariat.ui.evoting.dialog import EvotingDialog
+    from secretariat.ui.evoting.export_import_dialog import EvotingDialog
 
 
 def open_evoting_dialog(
@@ -24,7 +24,7 @@ def open_evoting_dialog(
     prepares: bool = False,
 ) -> EvotingDialog:
     """Open a meeting's e-voting dialog and read any given files; ``prepares`` starts on the export tab."""
-    from secretariat.ui.evoting.dialog import EvotingDialog
+    from secretariat.ui.evoting.export_import_dialog import EvotingDialog
 
     dialog = EvotingDialog(parent, context, meeting_id, current_poll_key=current_poll_key, prepares=prepares)
     dialog.open()

@@ -6,18 +6,18 @@ from zoneinfo import ZoneInfo
 
 from PySide6.QtCore import Signal
 
-from secretariat.core.formatting import format_day_month
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_day_month
 from secretariat.meetings.voting.rules.evoting.import_context import VoteImportContext, VoteImportSummary
 from secretariat.meetings.voting.rules.evoting.import_preview import (
     VoteImportBlocker,
     VoteImportOptions,
     VoteImportPreview,
 )
-from secretariat.ui.evoting.text import format_poll_names
-from secretariat.ui.live_meeting.vote_count_entry import translate_reason
+from secretariat.ui.evoting.vote_import_text import format_poll_names
+from secretariat.ui.live_meeting.vote_count_entry_model import translate_reason
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.message_bars import ResultStrip
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 
 _MAX_MAPPINGS_SHOWN = 8
 _CONFIRMATION_QUESTIONS = {

@@ -10,14 +10,17 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.meetings.voting.rules.evoting.ballot_boxes import BallotBox
+from secretariat.meetings.voting.rules.evoting.anonymous_totals_parsing import (
+    compute_remaining_votes,
+    find_totals_mismatch,
+)
+from secretariat.meetings.voting.rules.evoting.ballot_tallies_per_poll import BallotBox
 from secretariat.meetings.voting.rules.evoting.import_context import BALLOT_COUNT_KEY, BLANK, NULL, VoteImportContext
 from secretariat.meetings.voting.rules.evoting.import_preview import VoteImportPreview, count_expected_votes
-from secretariat.meetings.voting.rules.evoting.result_totals import compute_remaining_votes, find_totals_mismatch
 from secretariat.meetings.voting.rules.evoting.summary_text import format_turnout
 from secretariat.meetings.voting.rules.majority import VoteTally
-from secretariat.ui.evoting.result_cards import build_poll_title_label, may_show_result
-from secretariat.ui.live_meeting.digit_input import VoteCountField
+from secretariat.ui.evoting.result_quorum_minutes_cards import build_poll_title_label, may_show_result
+from secretariat.ui.live_meeting.azerty_digit_input import VoteCountField
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
@@ -31,9 +34,9 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.form_commands import is_submit_key
-from secretariat.ui.widgets.panels import CardPanel
-from secretariat.ui.widgets.tab_order import set_tab_order
+from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.layout_containers import CardPanel
+from secretariat.ui.widgets.tab_order_focus_ring import set_tab_order
 
 PollCollegeKey = tuple[str, str]
 """A (poll key, college) pair."""

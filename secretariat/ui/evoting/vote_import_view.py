@@ -13,7 +13,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.formats.table_types import VoteFile
 from secretariat.meetings.voting.rules.electorate import ADVANCE_CHANNELS, get_allowed_advance_channels
 from secretariat.meetings.voting.rules.enums import VoteChannel
-from secretariat.meetings.voting.rules.evoting.ballot_lines import (
+from secretariat.meetings.voting.rules.evoting.ballot_parsing_and_validity import (
     SET_ASIDE,
     UNRESOLVED_BALLOT_STATUSES,
     BallotLine,
@@ -31,14 +31,14 @@ from secretariat.meetings.voting.rules.evoting.import_preview import (
     is_result_mapping_key,
     preview_vote_import,
 )
-from secretariat.ui.evoting import text as evoting_text
-from secretariat.ui.evoting.ballot_table import BallotLinesTable
+from secretariat.ui.evoting import vote_import_text as evoting_text
 from secretariat.ui.evoting.import_banner import VoteImportBanner
-from secretariat.ui.evoting.prompt_bars import MappingPromptBar, VoterPromptBar
-from secretariat.ui.evoting.result_cards import EvotingQuorumCard, MinutesCard, ResultCard
+from secretariat.ui.evoting.result_quorum_minutes_cards import EvotingQuorumCard, MinutesCard, ResultCard
 from secretariat.ui.evoting.totals_form import VoteTotalsCard
 from secretariat.ui.evoting.two_pane_layout import EvotingSplitView
-from secretariat.ui.live_meeting.voter_search import VoterSearchIndex
+from secretariat.ui.evoting.vote_file_mapping_table import BallotLinesTable
+from secretariat.ui.evoting.voter_and_mapping_prompts import MappingPromptBar, VoterPromptBar
+from secretariat.ui.live_meeting.voter_search_index import VoterSearchIndex
 from secretariat.ui.widgets.basic_controls import (
     IconTile,
     button,
@@ -50,9 +50,9 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.form_fields import ComboField
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import CardPanel, EmptyState, make_centred_panel
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, make_centred_panel
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 
 
 class VoteImportView(EvotingSplitView):

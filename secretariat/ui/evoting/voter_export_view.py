@@ -10,8 +10,8 @@ from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QGuiApplication
 from PySide6.QtWidgets import QAbstractItemView, QButtonGroup, QPushButton, QSizePolicy, QWidget
 
-from secretariat.core.formatting import format_date_and_time
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_date_and_time
 from secretariat.meetings.text import format_vote_count
 from secretariat.meetings.voting.rules.evoting.import_context import VOTE_OVER_REASON, VoteImportContext
 from secretariat.meetings.voting.rules.evoting.voter_list_export import (
@@ -29,8 +29,8 @@ from secretariat.ui.icons import set_icon
 from secretariat.ui.widgets.basic_controls import Pill, ThemedIcon, button, column, label, row, wrap_layout
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import CardPanel, wrap_in_card
+from secretariat.ui.widgets.layout_containers import CardPanel, wrap_in_card
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

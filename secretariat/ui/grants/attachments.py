@@ -11,8 +11,8 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.grants.rows import GrantDetail, GrantFileRow
@@ -24,10 +24,10 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.notes.file_drop_overlay import FileDropOverlay
 from secretariat.ui.open_external import open_file
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, label
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import wrap_in_card
+from secretariat.ui.widgets.layout_containers import wrap_in_card
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

@@ -11,8 +11,8 @@ from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QKeyEvent
 
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_file_size, format_long_date
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_file_size, format_long_date
 from secretariat.grants import text as grants_text
 from secretariat.grants.documents.dossier_bundle import build_dossier_file_name
 from secretariat.grants.rows.dossier import DossierDocumentRow, DossierFile, GrantDossier
@@ -23,12 +23,12 @@ from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.grants.answer_forms import (
+from secretariat.ui.grants.attachments import attach_grant_files, get_position_below, show_document_kind_menu
+from secretariat.ui.grants.questionnaire_and_report_forms import (
     format_complete_button_label,
     open_grant_answers_form,
     open_grant_narrative_form,
 )
-from secretariat.ui.grants.attachments import attach_grant_files, get_position_below, show_document_kind_menu
 from secretariat.ui.grants.summary_cards import build_readiness_pill
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.notes.file_drop_overlay import FileDropOverlay
@@ -37,9 +37,9 @@ from secretariat.ui.save_file import notify_file_saved
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, icon_button, label, make_stack, row
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.form_commands import is_submit_key
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import EmptyState, Panel, ScrollColumn, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 from secretariat.ui.widgets.pdf_preview import PdfPreview
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column

@@ -14,9 +14,9 @@ from secretariat.core.i18n import N_, _
 from secretariat.grants import text as grants_text
 from secretariat.grants.commands import SaveGrantExpense
 from secretariat.grants.rows import GrantDetail, GrantExpenseRow
-from secretariat.grants.rules import ExpenseCategory, calculations
+from secretariat.grants.rules import ExpenseCategory, shares_and_funding_limits
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.grants.forms import (
+from secretariat.ui.grants.application_and_step_forms import (
     PERCENT_ERROR,
     add_remove_button,
     build_name_completion_field,
@@ -24,10 +24,10 @@ from secretariat.ui.grants.forms import (
 )
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.form import FormWidget, set_control_value
-from secretariat.ui.widgets.form_fields import ComboField
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.value_fields import CountEdit, MoneyEdit
+from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
 _MIN_OTHER_ACTIONS = 2
 
@@ -86,12 +86,12 @@ def open_expense_form(
         share_text = _(
             "Kept here: {amount}",
             amount=grants_text.format_grant_amount(
-                calculations.split_expense(paid, percents, row.currency)[0], row.currency
+                shares_and_funding_limits.split_expense(paid, percents, row.currency)[0], row.currency
             ),
         )
         if total_percent > 100:
             excess = grants_text.format_grant_amount(
-                calculations.compute_overclaimed_amount(paid, percents, row.currency), row.currency
+                shares_and_funding_limits.compute_overclaimed_amount(paid, percents, row.currency), row.currency
             )
             summary.set_result(
                 "bad",

@@ -9,15 +9,15 @@ from PySide6.QtCore import QModelIndex, QRect, QRectF, Qt, Signal
 from PySide6.QtGui import QFontMetrics, QPainter, QPaintEvent
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.formatting import NOTHING
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import NOTHING
 from secretariat.grants import text as grants_text
 from secretariat.grants.rows import GrantDetail, GrantExpenseRow
-from secretariat.ui import draw, theme
+from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.charts import Legend
 from secretariat.ui.widgets.inspector_items import draw_elided_text
-from secretariat.ui.widgets.panels import CardPanel
+from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_delegate import PADDING, CellPainter
 from secretariat.ui.widgets.table_model import RowTableModel
@@ -192,7 +192,7 @@ class GrantExpensesCard(CardPanel):
         parts += [_build_bar_part(100 - total_percent, "neutral_fill")] * (total_percent < 100)
         label_width = look.px(48)
         bar = QRectF(box.left(), box.center().y() - 4, box.width() - label_width, 10)
-        draw.draw_stack_bar(painter, bar, parts, mark=100 if total_percent > 100 else None)
+        badge_and_gauge_painting.draw_stack_bar(painter, bar, parts, mark=100 if total_percent > 100 else None)
         draw_elided_text(
             painter,
             look.font("small"),
@@ -251,5 +251,5 @@ def _elide(name: str) -> str:
     return name if len(name) <= _MAX_NAME_LENGTH else name[: _MAX_NAME_LENGTH - 1] + "…"
 
 
-def _build_bar_part(value: int, token: str, text: str = "") -> draw.BarPart:
-    return draw.BarPart(value=value, token=token, text=text)
+def _build_bar_part(value: int, token: str, text: str = "") -> badge_and_gauge_painting.BarPart:
+    return badge_and_gauge_painting.BarPart(value=value, token=token, text=text)

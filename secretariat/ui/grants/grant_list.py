@@ -8,17 +8,17 @@ from PySide6.QtCore import QRect, Qt
 from PySide6.QtGui import QFontMetrics, QPainter
 from PySide6.QtWidgets import QFrame
 
-from secretariat.core.formatting import format_money, format_short_date
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.text_normalization import search_key
 from secretariat.grants import text as grants_text
 from secretariat.grants.rows import GrantRow, GrantsOverview
 from secretariat.grants.rules import GrantStatus
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, icon_button, label, make_stack, row
-from secretariat.ui.widgets.form_fields import SearchField
 from secretariat.ui.widgets.inspector_items import draw_elided_text
-from secretariat.ui.widgets.panels import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

@@ -7,7 +7,7 @@ from functools import partial
 
 from PySide6.QtCore import Signal
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
 from secretariat.grants import text as grants_text
 from secretariat.grants.rows import GrantDetail, GrantRow
@@ -15,12 +15,12 @@ from secretariat.grants.rows.dossier import DossierDocumentRow, GrantDossier
 from secretariat.grants.rules import PAYMENT_STEPS, GrantStepKind
 from secretariat.grants.rules.dossier_requirements import STORY_KEY, DocumentReadiness, GrantDocumentKind
 from secretariat.grants.text.dossier_checklist import format_document_readiness
-from secretariat.ui import draw
+from secretariat.ui import badge_and_gauge_painting
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.charts import Legend, StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.inspector_items import EntryList, ListEntry, WrappedEntryButton
-from secretariat.ui.widgets.panels import CardPanel
+from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, StepState
 
 _MARGINS = (16, 10, 16, 12)
@@ -41,9 +41,9 @@ def _get_step_state(grant: GrantRow, kind: GrantStepKind, *, is_done: bool) -> S
 def _build_dated_step(grant: GrantRow, kind: GrantStepKind) -> ProgressStep:
     step, today = grant.step(kind), grant.today
     due_on = grant.report_due_on if kind is GrantStepKind.REPORT and grant.granted else step.due_on
-    detail = formatting.format_short_day_month(step.done_on, today) if step.done_on else ""
+    detail = locale_formatting.format_short_day_month(step.done_on, today) if step.done_on else ""
     if not detail and due_on and not grant.is_over:
-        detail = _("no later than {day}", day=formatting.format_short_day_month(due_on, today))
+        detail = _("no later than {day}", day=locale_formatting.format_short_day_month(due_on, today))
     elif not detail and kind is GrantStepKind.CONVENTION and grant.granted and not grant.needs_convention:
         detail = _("not required")
     return ProgressStep(
@@ -72,7 +72,7 @@ def _build_payment_step(grant: GrantRow, kind: GrantStepKind) -> ProgressStep:
     )
 
 
-def build_readiness_pill(document: DossierDocumentRow) -> draw.PillSpec:
+def build_readiness_pill(document: DossierDocumentRow) -> badge_and_gauge_painting.PillSpec:
     """Build the status badge of a dossier document."""
     styles = {
         DocumentReadiness.READY: ("ok", "done"),
@@ -80,7 +80,7 @@ def build_readiness_pill(document: DossierDocumentRow) -> draw.PillSpec:
         DocumentReadiness.MISSING: ("bad", "wait"),
     }
     tone, sign = styles.get(document.readiness, ("warn", "act"))
-    return draw.PillSpec(text=format_document_readiness(document), tone=tone, sign=sign)
+    return badge_and_gauge_painting.PillSpec(text=format_document_readiness(document), tone=tone, sign=sign)
 
 
 def _build_entry(document: DossierDocumentRow) -> ListEntry:
@@ -105,7 +105,7 @@ class FundingSourcesCard(CardPanel):
         grant = detail.row
         grant_amount = grant.received + grant.awaited + grant.unrecorded_amount if grant.granted else grant.asked
         parts = [
-            draw.BarPart(
+            badge_and_gauge_painting.BarPart(
                 value=float(amount),
                 token=token,
                 text=template.format(amount=grants_text.format_grant_amount(amount, grant.currency)),
@@ -164,7 +164,7 @@ class GrantDeadlineCard(CardPanel):
         self.calculation.setVisible(self.calculation.isHidden())
 
     def show_detail(self, detail: GrantDetail) -> None:
-        self.day.setText(formatting.format_long_date(detail.row.report_due_on).capitalize())
+        self.day.setText(locale_formatting.format_long_date(detail.row.report_due_on).capitalize())
         self.explanation.setText(grants_text.format_report_deadline(detail))
         self.calculation.setText("\n".join(grants_text.format_deadline_calculation(detail.row)))
 
@@ -207,7 +207,7 @@ class GrantDossierCard(CardPanel):
         self.copy.setVisible(sent_on is not None)
         for part in (self.count, self.entries):
             part.setVisible(sent_on is None)
-        text = _("Dossier sent on {day}", day=formatting.format_date(sent_on)) if sent_on else _("Sent on…")
+        text = _("Dossier sent on {day}", day=locale_formatting.format_date(sent_on)) if sent_on else _("Sent on…")
         self.sent_button.setText(text)
         self.sent_button.setEnabled(can_write)
 

@@ -11,8 +11,8 @@ from PySide6.QtCore import QPoint, Qt, Signal
 from PySide6.QtGui import QKeySequence, QResizeEvent, QShortcut
 from PySide6.QtWidgets import QApplication, QMenu, QWidget
 
-from secretariat.core.formatting import format_date, format_short_date
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date, format_short_date
 from secretariat.grants import text as grants_text
 from secretariat.grants.rows import GrantBankLine, GrantExpenseRow, GrantRow, GrantsOverview, GrantStepRow
 from secretariat.grants.rows.dossier import GrantDossier
@@ -22,15 +22,16 @@ from secretariat.overview.routes import MemberRoute
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.grants import forms, summary_cards
-from secretariat.ui.grants.answer_forms import open_grant_answers_form, open_grant_narrative_form
+from secretariat.ui.grants import application_and_step_forms, summary_cards
 from secretariat.ui.grants.attachments import GrantFilesDialog, get_position_below, show_document_kind_menu
 from secretariat.ui.grants.expense_form import open_expense_form
 from secretariat.ui.grants.expense_table import GrantExpensesCard
 from secretariat.ui.grants.grant_list import WIDTH, GrantList
+from secretariat.ui.grants.questionnaire_and_report_forms import open_grant_answers_form, open_grant_narrative_form
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.notes.file_drop_overlay import FileDropOverlay
 from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     Pill,
     button,
@@ -43,9 +44,8 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import EmptyState, Panel, ScrollColumn, make_centred_panel
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn, make_centred_panel
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 from secretariat.ui.widgets.stepper_and_timeline import StepsRail
 
 _NARROW_WIDTH, _SIDE_WIDTH = 1240, 320
@@ -301,13 +301,13 @@ class GrantsView(Page):
 
     def new_record(self) -> None:
         if self.overview is not None and self._can_write:
-            forms.open_grant_form(self, self.overview, None, self.show_grant)
+            application_and_step_forms.open_grant_form(self, self.overview, None, self.show_grant)
 
     def edit_record(self) -> None:
         if self.costs.table.hasFocus():
             self.edit_expense(self.costs.table.current_row())
         elif self.overview is not None and self._is_editable:
-            forms.open_grant_form(self, self.overview, self.row, self.show_grant)
+            application_and_step_forms.open_grant_form(self, self.overview, self.row, self.show_grant)
 
     def repeat_record(self) -> None:
         self._run_on_grant(lambda service, id_: service.renew_grant(id_), self.show_grant)
@@ -359,7 +359,7 @@ class GrantsView(Page):
         if kind not in (GrantStepKind.REQUEST, GrantStepKind.DECISION, GrantStepKind.CONVENTION) and not grant.granted:
             self.context.notify(_("Nothing is granted yet: first note the decision of the funder."), kind="refused")
         elif kind not in PAYMENT_STEPS:
-            forms.open_grant_step_form(self, grant, kind)
+            application_and_step_forms.open_grant_step_form(self, grant, kind)
         elif kind is GrantStepKind.BALANCE or not grant.advances:
             self._open_instalment(grant.step(kind))
         else:
@@ -372,7 +372,9 @@ class GrantsView(Page):
 
     def _open_instalment(self, step: GrantStepRow, line_id: int | None = None) -> None:
         if self.row is not None and self.overview is not None:
-            forms.open_grant_instalment_form(self, self.row, step, self.overview.unlinked_lines, line_id)
+            application_and_step_forms.open_grant_instalment_form(
+                self, self.row, step, self.overview.unlinked_lines, line_id
+            )
 
     def _link_bank_line(self) -> None:
         if (grant := self.row) is not None and (bank_line := self._find_unlinked_line()) is not None:
@@ -385,7 +387,7 @@ class GrantsView(Page):
     def open_sent_date_form(self) -> None:
         """Open the form that records when the dossier was sent, which alone completes the step."""
         if self.row is not None:
-            forms.open_grant_step_form(self, self.row, self.row.dossier_step, is_sent=True)
+            application_and_step_forms.open_grant_step_form(self, self.row, self.row.dossier_step, is_sent=True)
 
     def add_expense(self) -> None:
         """Open the form for a new expense, or first offer a share of another action's expense."""

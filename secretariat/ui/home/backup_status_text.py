@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date, datetime
 from typing import TYPE_CHECKING
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
 
 if TYPE_CHECKING:
@@ -20,8 +20,8 @@ def format_last_backup(status: BackupStatus, today: date) -> str:
     if backed_up_at is None:
         return _("no copy yet")
     if backed_up_at.date() == today:
-        return _("copy verified at {time}", time=formatting.format_time(backed_up_at.time()))
-    return _("copy verified on {day}", day=formatting.format_short_day_month(backed_up_at.date(), today))
+        return _("copy verified at {time}", time=locale_formatting.format_time(backed_up_at.time()))
+    return _("copy verified on {day}", day=locale_formatting.format_short_day_month(backed_up_at.date(), today))
 
 
 def format_backup_status(status: BackupStatus) -> str:
@@ -49,4 +49,4 @@ def format_mirror_status(status: BackupStatus) -> str:
 
 def format_backup_time(at: datetime) -> str:
     """Format a date and time to the minute, such as « samedi 12 juin 2027 à 18 h 02 »."""
-    return formatting.format_date_and_time(at.date(), at.time().replace(second=0, microsecond=0))
+    return locale_formatting.format_date_and_time(at.date(), at.time().replace(second=0, microsecond=0))

@@ -9,11 +9,11 @@ from typing import Any
 from PySide6.QtCore import Qt
 
 from secretariat.core.i18n import _
-from secretariat.core.settings import Settings
-from secretariat.ui.association_summary import OpenedAssociation
+from secretariat.core.workstation_settings import Settings
 from secretariat.ui.home.missing_file_recovery import adopt_backup
+from secretariat.ui.opened_association_loader import OpenedAssociation
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.message_bars import ResultStrip
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 from secretariat.ui.window_geometry import encode_window_geometry, restore_window_geometry
 
 

@@ -11,7 +11,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QAbstractButton, QFrame, QGridLayout, QWidget
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
 from secretariat.dues.rows import CampaignDetail
 from secretariat.overview.dashboard import AssemblyFigures, DashboardDetail, EventFigures, MemberFigures, UpcomingDate
@@ -25,7 +25,7 @@ from secretariat.overview.routes import (
     YearReportRoute,
 )
 from secretariat.ui import theme
-from secretariat.ui.draw import BarPart
+from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.widgets.basic_controls import (
     ThemedIcon,
     button,
@@ -40,7 +40,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.charts import KeyFigureButton, Legend, MiniBars, Sparkline, StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.panels import Panel, SectionTitle
+from secretariat.ui.widgets.layout_containers import Panel, SectionTitle
 
 
 class RowButton(QAbstractButton):
@@ -117,14 +117,14 @@ class KeyFiguresPanel(QWidget):
                 grid.setRowMinimumHeight(index, max(card.sizeHint().height() for card in pair))
 
     def _show_members(self, figures: MemberFigures) -> None:
-        joined = _("+{count} since January", count=formatting.format_number(figures.joined_count))
+        joined = _("+{count} since January", count=locale_formatting.format_number(figures.joined_count))
         left = ngettext("{count} departure", "{count} departures", figures.left_count)
         sentence = ", ".join(
             part for part, count in ((joined, figures.joined_count), (left, figures.left_count)) if count
         )
         if not sentence:
             sentence = _("no change since January") if figures.is_year_covered else _("as of today")
-        self.members.set_figure(formatting.format_number(figures.count), sentence)
+        self.members.set_figure(locale_formatting.format_number(figures.count), sentence)
         trend, description = figures.trend, _("No data")
         if len(trend) > 1:
             description = _(
@@ -135,7 +135,7 @@ class KeyFiguresPanel(QWidget):
     def _show_dues(self, detail: CampaignDetail | None) -> None:
         if detail is None or detail.campaign is None:
             self.dues.title.setText(_("Dues"))
-            self.dues.set_figure(formatting.NOTHING, _("No dues have been called yet"))
+            self.dues.set_figure(locale_formatting.NOTHING, _("No dues have been called yet"))
             self.dues_bar.set_parts((), total=1, sentence=_("No dues have been called yet"))
             self.dues_legend.set_parts(())
             return
@@ -144,11 +144,11 @@ class KeyFiguresPanel(QWidget):
         called, collected = figures.called.amount, figures.collected.amount
         sentence = _(
             "{collected} of {called}",
-            collected=formatting.format_money(collected, currency),
-            called=formatting.format_money(called, currency),
+            collected=locale_formatting.format_money(collected, currency),
+            called=locale_formatting.format_money(called, currency),
         )
-        self.dues.set_figure(formatting.format_percent(figures.share), sentence)
-        late = _("{amount} late", amount=formatting.format_money(figures.late.amount, currency))
+        self.dues.set_figure(locale_formatting.format_percent(figures.share), sentence)
+        late = _("{amount} late", amount=locale_formatting.format_money(figures.late.amount, currency))
         parts = (
             BarPart(value=float(collected), token="ok_fill"),
             BarPart(value=float(figures.to_come.amount), token="info_fill"),
@@ -158,7 +158,7 @@ class KeyFiguresPanel(QWidget):
         coming = BarPart(
             value=0,
             token="info_fill",
-            text=_("{amount} to come", amount=formatting.format_money(figures.to_come.amount, currency)),
+            text=_("{amount} to come", amount=locale_formatting.format_money(figures.to_come.amount, currency)),
         )
         self.dues_legend.set_parts((parts[2],) if figures.late.amount else (coming,))
 
@@ -166,17 +166,19 @@ class KeyFiguresPanel(QWidget):
         self.events.set_figure(
             _(
                 "{held} of {total}",
-                held=formatting.format_number(figures.held),
-                total=formatting.format_number(figures.total),
+                held=locale_formatting.format_number(figures.held),
+                total=locale_formatting.format_number(figures.total),
             ),
             ngettext(
                 "{count} attendance",
                 "{count} attendances",
                 figures.attendance_count,
-                shown=formatting.format_number(figures.attendance_count),
+                shown=locale_formatting.format_number(figures.attendance_count),
             ),
         )
-        letters = tuple(formatting.format_month_year(date(figures.year, month, 1))[0].upper() for month in range(1, 13))
+        letters = tuple(
+            locale_formatting.format_month_year(date(figures.year, month, 1))[0].upper() for month in range(1, 13)
+        )
         self.months.set_values(
             figures.months,
             letters,
@@ -188,12 +190,12 @@ class KeyFiguresPanel(QWidget):
         self._assembly_route = MeetingRoute(figures.meeting_id) if figures else MeetingsRoute()
         if figures is None:
             self.assembly.title.setText(_("Next general meeting"))
-            self.assembly.set_figure(formatting.NOTHING, _("None is planned"))
+            self.assembly.set_figure(locale_formatting.NOTHING, _("None is planned"))
             self.quorum_bar.set_parts((), total=1, sentence=_("None is planned"))
             self.quorum_legend.set_parts(())
             return
         self.assembly.title.setText(
-            _("General meeting of {day}", day=formatting.format_short_day_month(figures.held_on))
+            _("General meeting of {day}", day=locale_formatting.format_short_day_month(figures.held_on))
         )
         countdown = _("D − {days}", days=figures.days_left) if figures.days_left else _("Today")
         needed, counted = figures.threshold, figures.counted
@@ -259,9 +261,11 @@ class UpcomingDateRow(RowButton):
     def __init__(self, upcoming: UpcomingDate) -> None:
         super().__init__()
         self.setFixedHeight(38)
-        self.setAccessibleName(f"{formatting.format_long_date(upcoming.on)}, {upcoming.title}, {upcoming.detail}")
+        self.setAccessibleName(
+            f"{locale_formatting.format_long_date(upcoming.on)}, {upcoming.title}, {upcoming.detail}"
+        )
         day = label(str(upcoming.on.day), "strong")
-        name = label(f"{formatting.format_weekday(upcoming.on)[:3]}.", "small")
+        name = label(f"{locale_formatting.format_weekday(upcoming.on)[:3]}.", "small")
         for date_label in (day, name):
             date_label.setAlignment(Qt.AlignmentFlag.AlignHCenter)
         when = QWidget()
@@ -297,9 +301,9 @@ class RecentChangesCard(Panel):
             local = change.at.astimezone(zone)
             same_day = local.date() == today
             when = (
-                formatting.format_time(local.time())
+                locale_formatting.format_time(local.time())
                 if same_day
-                else formatting.format_short_day_month(local.date(), today)
+                else locale_formatting.format_short_day_month(local.date(), today)
             )
             undo = button(_("Undo"), "link", compact=True)
             undo.setAccessibleName(_("Undo: {label}", label=change.label))

@@ -8,13 +8,13 @@ from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import QObject
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.errors import SecretariatError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.ui.actions import act
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.message_bars import ResultStrip
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 
 if TYPE_CHECKING:
     from secretariat.db.repair import RepairResult
@@ -63,27 +63,27 @@ def offer_repair(window: Any, file: Path) -> None:
 
 def format_repair_summary(repaired: RepairResult) -> str:
     """Describe a repair: the rows recovered, taken from a backup, lost and unconfirmed."""
-    from secretariat.application.repair_losses import format_repair_losses
+    from secretariat.application.repair_data_loss_summary import format_repair_losses
 
     parts = [
         ngettext(
             "Repaired: {count} line read",
             "Repaired: {count} lines read",
             repaired.read,
-            shown=formatting.format_number(repaired.read),
+            shown=locale_formatting.format_number(repaired.read),
         )
     ]
     if repaired.copied_at is not None:
-        day = formatting.format_long_date(repaired.copied_at.date())
+        day = locale_formatting.format_long_date(repaired.copied_at.date())
         parts.append(
-            _("{count} taken from the backup of {day}", count=formatting.format_number(repaired.copied), day=day)
+            _("{count} taken from the backup of {day}", count=locale_formatting.format_number(repaired.copied), day=day)
         )
     text = f"{', '.join(parts)}. {format_repair_losses(repaired)}".strip()
     if not repaired.unsure:
         return text
     unsure = _(
         "No backup confirms {count} of them: a letter or a figure may have changed there, check what matters most.",
-        count=formatting.format_number(repaired.unsure),
+        count=locale_formatting.format_number(repaired.unsure),
     )
     return f"{text} {unsure}"
 

@@ -42,7 +42,7 @@ def adopt_backup(window: Any, source: Path) -> None:
     def work(_progress: Progress) -> Path:
         from secretariat.db.backup import is_backup
         from secretariat.db.backup_restore import stage_backup
-        from secretariat.ui.home.unsafe_location import get_default_database_folder
+        from secretariat.ui.home.unsafe_database_location_banner import get_default_database_folder
 
         if not is_backup(source):
             return source

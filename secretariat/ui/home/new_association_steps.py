@@ -11,20 +11,24 @@ from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
 
 from secretariat.application.initial_setup import CURRENCIES
 from secretariat.association.rules import TERRITORY_LABELS, YEAR_KIND_LABELS, Territory, YearKind
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.geography import check_postcode, departement_label, find_departement
 from secretariat.core.i18n import N_, _
 from secretariat.core.identifier_validation import check_email, check_rna
 from secretariat.core.money import get_currency
+from secretariat.core.postcode_lookup import check_postcode, departement_label, find_departement
 from secretariat.ui.context import UiContext
-from secretariat.ui.home.unsafe_location import SUFFIX, format_new_file_warning, get_default_database_folder
+from secretariat.ui.home.unsafe_database_location_banner import (
+    SUFFIX,
+    format_new_file_warning,
+    get_default_database_folder,
+)
 from secretariat.ui.widgets.basic_controls import button, label, row
-from secretariat.ui.widgets.form import FormWidget, make_field_validator
-from secretariat.ui.widgets.form_fields import ComboField, EnumField
+from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
-from secretariat.ui.widgets.value_fields import MoneyEdit
+from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
 
 CURRENCY_LABELS = (("EUR", N_("Euro")), ("XPF", N_("CFP franc")))
 _MONTHS = tuple(range(1, 13))
@@ -219,7 +223,7 @@ class PathField(QWidget):
 
 def month_name(month: int) -> str:
     """Return the localised name of a month from 1 to 12, such as « septembre »."""
-    return formatting.format_month_year(date(2000, month, 1)).rsplit(" ", 1)[0]
+    return locale_formatting.format_month_year(date(2000, month, 1)).rsplit(" ", 1)[0]
 
 
 def _make_validator(check: Any) -> Any:

@@ -16,9 +16,9 @@ from secretariat.core.i18n import _
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.home.new_association_steps import FileLocationStep, IdentityStep, YearStep
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, StepsRail
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -24,7 +24,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.panels import EmptyState, Panel
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel
 
 _GROUPS = ((Urgency.URGENT, N_("Urgent")), (Urgency.TODAY, N_("Today")), (Urgency.WEEK, N_("This week")))
 ROW_HEIGHT = 50

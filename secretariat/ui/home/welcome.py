@@ -23,6 +23,7 @@ from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.loading_page import HEADER_HEIGHT
 from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     IconTile,
     KeyCap,
@@ -34,8 +35,7 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     set_layout_spacing,
 )
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.window_header import AppLogo
 
 _RECENT_COUNT = 3

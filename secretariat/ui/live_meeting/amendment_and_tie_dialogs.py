@@ -9,12 +9,12 @@ from typing import Any
 
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 
-from secretariat.core.dates import DateTense
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _
 from secretariat.meetings.voting.rows import CandidateRow, ResolutionRow
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_meeting.officer_name_completion import complete_names
-from secretariat.ui.meetings.minutes_fact_form import FactDialog
+from secretariat.ui.meetings.minutes_generic_fact_dialog import FactDialog
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.date_time_fields import DateEdit
 

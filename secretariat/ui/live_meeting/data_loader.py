@@ -10,10 +10,10 @@ from secretariat.committees.rules import GOVERNING_KINDS
 from secretariat.core.errors import UserError
 from secretariat.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.meetings.voting.rows import AdvanceVoteIssue, ElectionRow, ResolutionRow, VoteDetail, VoterRow
-from secretariat.meetings.voting.rules.elections import RoundOutcome
+from secretariat.meetings.voting.rules.election_winners import RoundOutcome
 from secretariat.meetings.voting.rules.electorate import get_allowed_advance_channels
 from secretariat.meetings.voting.rules.enums import RoundState
-from secretariat.ui.live_meeting.agenda_column import build_agenda_points
+from secretariat.ui.live_meeting.agenda_and_notes_pane import build_agenda_points
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

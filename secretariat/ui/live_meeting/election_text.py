@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from secretariat.association.rules import TieBreak
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_date
 from secretariat.meetings.text import format_vote_count
 from secretariat.meetings.voting.rows import CandidateRow, ElectionRow, RoundRow
-from secretariat.meetings.voting.rules.elections import keeps_seat
+from secretariat.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.meetings.voting.rules.enums import ElectionKind
 from secretariat.members.rules import Gender
 from secretariat.ui.live_meeting.data_loader import ElectionRoundPreview

@@ -8,11 +8,11 @@ from dataclasses import dataclass, replace
 from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.meetings.voting.commands import RecordRound
 from secretariat.meetings.voting.rows import ElectionRow, RoundRow, VoterRow
-from secretariat.meetings.voting.rules.elections import RoundOutcome, keeps_seat, needs_absolute_majority
+from secretariat.meetings.voting.rules.election_winners import RoundOutcome, keeps_seat, needs_absolute_majority
 from secretariat.meetings.voting.rules.electorate import get_allowed_advance_channels
 from secretariat.meetings.voting.rules.enums import (
     ELECTION_KIND_LABELS,
@@ -24,11 +24,11 @@ from secretariat.meetings.voting.rules.enums import (
 )
 from secretariat.meetings.voting.text import format_round_explanation
 from secretariat.ui.debounce import make_debounce_timer
-from secretariat.ui.live_meeting import text as live_meeting_text
-from secretariat.ui.live_meeting.candidates_card import CandidatesCard
+from secretariat.ui.live_meeting import quorum_attendance_tally_text as live_meeting_text
+from secretariat.ui.live_meeting.azerty_digit_input import VoteCountField
+from secretariat.ui.live_meeting.candidate_vote_counts_card import CandidatesCard
 from secretariat.ui.live_meeting.data_loader import ElectionRoundPreview
-from secretariat.ui.live_meeting.digit_input import VoteCountField
-from secretariat.ui.live_meeting.election_round_counts import add_advance_votes, fill_round_fields
+from secretariat.ui.live_meeting.election_advance_vote_totals import add_advance_votes, fill_round_fields
 from secretariat.ui.live_meeting.election_text import (
     assess_round_counts,
     find_tie_needing_birth_dates,
@@ -49,11 +49,11 @@ from secretariat.ui.live_meeting.resolution_card import (
     build_voting_method_tag,
     set_card_compact,
 )
-from secretariat.ui.live_meeting.voters_card import VotersCard
+from secretariat.ui.live_meeting.roll_call_checklist_card import VotersCard
 from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, label, row
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import CardPanel
-from secretariat.ui.widgets.tab_order import set_tab_order
+from secretariat.ui.widgets.layout_containers import CardPanel
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.tab_order_focus_ring import set_tab_order
 
 AUTOSAVE_DELAY_MS = 700
 

@@ -9,11 +9,11 @@ from PySide6.QtCore import QSize, QTimer, Signal
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QFrame, QWidget
 
-from secretariat.core.formatting import format_time
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_time
 from secretariat.meetings.rules import MeetingState
 from secretariat.ui.live_meeting.meeting_state import LiveMeetingState
-from secretariat.ui.meetings.status_text import format_short_title
+from secretariat.ui.meetings.labels_and_status_pills import format_short_title
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     Pill,

@@ -10,8 +10,8 @@ from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 
 from secretariat.core.i18n import pgettext
 from secretariat.meetings.voting.rules.enums import VotingMethod
-from secretariat.ui.live_meeting.agenda_column import AgendaPoint
-from secretariat.ui.live_meeting.digit_input import VoteCountField, get_key_digit
+from secretariat.ui.live_meeting.agenda_and_notes_pane import AgendaPoint
+from secretariat.ui.live_meeting.azerty_digit_input import VoteCountField, get_key_digit
 from secretariat.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.ui.live_meeting.vote_breakdown import VoteBreakdownCell
 from secretariat.ui.live_meeting.vote_count_boxes import get_choice_keys

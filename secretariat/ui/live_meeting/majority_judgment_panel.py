@@ -12,16 +12,16 @@ from secretariat.core.i18n import _
 from secretariat.meetings.voting.rules.ballot_questions import VoteStage, build_grade_key
 from secretariat.meetings.voting.rules.enums import CHOICE_LABELS, BallotChoice, VoteChannel
 from secretariat.meetings.voting.rules.majority_judgment import compute_majority_grade
-from secretariat.meetings.voting.text.proposal_results import (
+from secretariat.meetings.voting.text.multi_option_vote_results import (
     VoteResult,
     explain_majority_judgment,
     format_belenios_ranking,
 )
-from secretariat.ui import draw, theme
-from secretariat.ui.draw import BarPart
+from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.live_meeting.resolution_card import shorten_to_first_line
 from secretariat.ui.live_meeting.vote_breakdown import VoteBreakdownCell
-from secretariat.ui.live_meeting.vote_count_entry import UNGROUPED, CountGroup, VoteEntry
+from secretariat.ui.live_meeting.vote_count_entry_model import UNGROUPED, CountGroup, VoteEntry
 from secretariat.ui.widgets.basic_controls import (
     Pill,
     clear_layout,
@@ -34,8 +34,8 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.charts import Legend
-from secretariat.ui.widgets.form_fields import ComboField
-from secretariat.ui.widgets.panels import CardPanel
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import CardPanel
 
 GRADE_TONES = ("ok", "info", "neutral", "warn", "bad")
 """Colour tone of each grade, from best to worst."""
@@ -71,7 +71,7 @@ class GradeProfileBar(QWidget):
     def paintEvent(self, event: QPaintEvent) -> None:
         painter, look = QPainter(self), theme.current()
         top, is_counted = self.height() - _BAR_HEIGHT - 4, any(part.value for part in self._parts)
-        draw.draw_stack_bar(
+        badge_and_gauge_painting.draw_stack_bar(
             painter,
             QRectF(0, top, self.width(), _BAR_HEIGHT),
             self._parts,

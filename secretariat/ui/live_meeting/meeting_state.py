@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from secretariat.core.formatting import format_time
+from secretariat.core.locale_formatting import format_time
 from secretariat.meetings.live_meeting.rows import LiveMeetingDetail, MeetingCheckInResult, MovementRow
 from secretariat.meetings.live_meeting.rules import Elector, MovementKind, PresenceSnapshot, QuorumCount
 

@@ -17,12 +17,12 @@ from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.rules.enums import METHOD_LABELS, VoteProcedure
 from secretariat.meetings.voting.rules.majority import MajorityRule
 from secretariat.ui.form_drafts import FormDrafts
-from secretariat.ui.live_meeting import text as live_meeting_text
+from secretariat.ui.live_meeting import quorum_attendance_tally_text as live_meeting_text
 from secretariat.ui.meetings.resolution_editor import AS_STATUTES, list_majority_options, parse_majority_key
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.record_editor import RecordEditor
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _PARTS = {AssemblyPart.ORDINARY: N_("Ordinary part"), AssemblyPart.EXTRAORDINARY: N_("Extraordinary part")}
 

@@ -12,27 +12,27 @@ from secretariat.meetings.live_meeting.rules import QuorumCount
 from secretariat.meetings.rules import AssemblyPart
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.overview.routes import LiveMeetingRoute, MeetingRoute, Route
+from secretariat.ui.accidental_shortcut_guard import TypedNameDetector
 from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
-from secretariat.ui.live_meeting.agenda_column import AgendaColumn, AgendaPoint, build_agenda_points
-from secretariat.ui.live_meeting.attendance_column import MeetingCheckInPanel, PresenceColumn
-from secretariat.ui.live_meeting.centre_pane import LiveMeetingCentre
+from secretariat.ui.live_meeting.agenda_and_notes_pane import AgendaColumn, AgendaPoint, build_agenda_points
+from secretariat.ui.live_meeting.checkin_and_lifecycle_actions import LiveMeetingActions
+from secretariat.ui.live_meeting.current_item_pane import LiveMeetingCentre
 from secretariat.ui.live_meeting.data_loader import LiveMeetingData, load_live_meeting_data
 from secretariat.ui.live_meeting.header_and_key_hints import KeyHintsStrip, LiveMeetingHeader
 from secretariat.ui.live_meeting.keyboard_shortcuts import OVERRIDDEN_KEYS, handle_key, list_key_hints
-from secretariat.ui.live_meeting.meeting_actions import LiveMeetingActions
 from secretariat.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.ui.live_meeting.projector_window import ProjectorWindow
+from secretariat.ui.live_meeting.quorum_and_checkin_pane import MeetingCheckInPanel, PresenceColumn
 from secretariat.ui.live_meeting.signal_wiring import connect_page_signals
-from secretariat.ui.live_meeting.voter_search import VoterSearchIndex
+from secretariat.ui.live_meeting.voter_search_index import VoterSearchIndex
 from secretariat.ui.live_meeting.voting_method_actions import LiveVotingMethodActions
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
-from secretariat.ui.typed_name_detection import TypedNameDetector
 from secretariat.ui.widgets.basic_controls import column, divider_line, row, wrap_layout
 from secretariat.ui.widgets.keystroke_buffer import KeystrokeBuffer
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.layout_containers import Panel
 
 NARROW_WIDTH, LOW_HEIGHT = 1200, 640
 LEFT_WIDTH, NARROW_LEFT_WIDTH = 336, 304

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QFrame, QGridLayout, QLabel, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.meetings.voting.rows import ElectionRow, ResolutionRow
-from secretariat.meetings.voting.rules.elections import keeps_seat
+from secretariat.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.meetings.voting.rules.enums import (
     CHOICE_LABELS,
     BallotChoice,
@@ -19,15 +19,15 @@ from secretariat.meetings.voting.rules.enums import (
     VotingMethod,
 )
 from secretariat.meetings.voting.rules.majority import VoteTally
-from secretariat.meetings.voting.text.proposal_results import (
+from secretariat.meetings.voting.text.multi_option_vote_results import (
     format_majority_grade,
     format_outcome_title,
     format_unexpressed_votes,
     format_voting_method,
 )
 from secretariat.ui import theme
-from secretariat.ui.live_meeting import text as live_meeting_text
-from secretariat.ui.live_meeting.agenda_column import AgendaPoint, format_point_status
+from secretariat.ui.live_meeting import quorum_attendance_tally_text as live_meeting_text
+from secretariat.ui.live_meeting.agenda_and_notes_pane import AgendaPoint, format_point_status
 from secretariat.ui.live_meeting.election_text import format_elected_names
 from secretariat.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.ui.live_meeting.resolution_card import shorten_to_first_line, strip_markdown_marks

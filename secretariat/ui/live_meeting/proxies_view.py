@@ -13,10 +13,10 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
-from secretariat.core.dates import DateTense
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_date, format_time
 from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date, format_time
 from secretariat.core.text_normalization import search_key
 from secretariat.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.meetings.proxies.commands import RecordProxy
@@ -28,16 +28,16 @@ from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_meeting.proxy_columns import COUNTING_STATUSES, build_proxy_columns
-from secretariat.ui.live_meeting.vote_count_entry import translate_reason
+from secretariat.ui.live_meeting.vote_count_entry_model import translate_reason
 from secretariat.ui.live_meeting.voter_picker import VoterPicker
-from secretariat.ui.live_meeting.voter_search import VoterSearchIndex
+from secretariat.ui.live_meeting.voter_search_index import VoterSearchIndex
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.meetings.subview_frame import MeetingSubview
 from secretariat.ui.widgets.basic_controls import button, column, fill_layout, label, row, with_accessible_name
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import CardPanel, Panel, ScrollColumn, wrap_in_card
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn, wrap_in_card
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 

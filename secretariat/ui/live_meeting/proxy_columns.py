@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.meetings.proxies.rows import ProxyRow
 from secretariat.meetings.proxies.rules import PROXY_STATUS_LABELS, ProxyStatus
 from secretariat.meetings.text import capitalise_first, format_vote_count

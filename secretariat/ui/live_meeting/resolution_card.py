@@ -10,11 +10,11 @@ from PySide6.QtWidgets import QPushButton, QWidget
 from secretariat.core.i18n import _, ngettext
 from secretariat.meetings.voting.rows import ElectionRow, VoteDetail
 from secretariat.meetings.voting.rules.enums import METHOD_LABELS, ResolutionState, VoteProcedure, VotingMethod
-from secretariat.meetings.voting.text.proposal_results import format_voting_method
-from secretariat.ui.live_meeting import text as live_meeting_text
+from secretariat.meetings.voting.text.multi_option_vote_results import format_voting_method
+from secretariat.ui.live_meeting import quorum_attendance_tally_text as live_meeting_text
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import Pill, button, column, label, row
-from secretariat.ui.widgets.panels import CardPanel
+from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
 
 MAX_SUMMARY_LENGTH = 220

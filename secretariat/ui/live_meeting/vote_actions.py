@@ -11,13 +11,13 @@ from secretariat.meetings.voting.commands import MarkVoted, RecordCounts, Record
 from secretariat.meetings.voting.rows import AdvanceVoteIssue, CandidateRow
 from secretariat.meetings.voting.rules.enums import BallotChoice, ElectionKind, VoteProcedure
 from secretariat.meetings.voting.rules.result_snapshots import VoteFigures
+from secretariat.ui.accidental_shortcut_guard import make_undo_checkpoint
 from secretariat.ui.actions import act
 from secretariat.ui.evoting.dialog_launcher import open_evoting_dialog
 from secretariat.ui.live_meeting.amendment_and_tie_dialogs import ask_amendment, ask_birth_dates
 from secretariat.ui.live_meeting.election_text import format_vacant_seats
 from secretariat.ui.live_meeting.election_view import ElectionView
-from secretariat.ui.live_meeting.vote_count_entry import VoteEntry
-from secretariat.ui.typed_name_detection import make_undo_checkpoint
+from secretariat.ui.live_meeting.vote_count_entry_model import VoteEntry
 
 if TYPE_CHECKING:
     from secretariat.ui.live_meeting.page import LiveMeetingPage

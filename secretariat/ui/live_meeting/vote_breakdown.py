@@ -9,9 +9,9 @@ from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.meetings.voting.rules.enums import VOTE_CHANNEL_LABELS, BallotChoice, VoteChannel
-from secretariat.ui.live_meeting.digit_input import VoteCountField
+from secretariat.ui.live_meeting.azerty_digit_input import VoteCountField
 from secretariat.ui.live_meeting.vote_count_boxes import format_choice, list_counted_choices
-from secretariat.ui.live_meeting.vote_count_entry import UNGROUPED, CountGroup, VoteEntry
+from secretariat.ui.live_meeting.vote_count_entry_model import UNGROUPED, CountGroup, VoteEntry
 from secretariat.ui.widgets.basic_controls import (
     ThemedIcon,
     clear_layout,
@@ -21,7 +21,7 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
     wrap_layout,
 )
-from secretariat.ui.widgets.panels import CardPanel
+from secretariat.ui.widgets.layout_containers import CardPanel
 
 _ICONS = {
     VoteChannel.ROOM: ("user", "ok"),

@@ -11,16 +11,16 @@ from secretariat.meetings.text import join_clauses
 from secretariat.meetings.voting.rules.ballot_questions import PROPOSAL_LETTERS, VoteStage
 from secretariat.meetings.voting.rules.enums import CHOICE_LABELS, BallotChoice, VotingMethod
 from secretariat.meetings.voting.rules.majority import VoteTally
-from secretariat.meetings.voting.text.proposal_results import (
+from secretariat.meetings.voting.text.multi_option_vote_results import (
     format_proposal_counts,
     format_proposal_name,
     format_version_share,
 )
 from secretariat.ui import theme
-from secretariat.ui.draw import BarPart
-from secretariat.ui.live_meeting import text as live_meeting_text
-from secretariat.ui.live_meeting.digit_input import get_key_digit
-from secretariat.ui.live_meeting.vote_count_entry import MAX_VOTE_COUNT, VoteEntry, VoteResultPreview
+from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui.live_meeting import quorum_attendance_tally_text as live_meeting_text
+from secretariat.ui.live_meeting.azerty_digit_input import get_key_digit
+from secretariat.ui.live_meeting.vote_count_entry_model import MAX_VOTE_COUNT, VoteEntry, VoteResultPreview
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     clear_layout,

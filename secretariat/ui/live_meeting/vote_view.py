@@ -27,18 +27,18 @@ from secretariat.meetings.voting.rules.enums import (
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.live_meeting.majority_judgment_panel import MajorityJudgmentPanel
 from secretariat.ui.live_meeting.pinnable_result_strip import ResultStripSlot
+from secretariat.ui.live_meeting.proposal_slate_warning_cards import SlateCard, VersionsCard
+from secretariat.ui.live_meeting.quorum_attendance_tally_text import format_advance_voters_present
 from secretariat.ui.live_meeting.recusal_secrecy_panels import build_vote_method_menu
 from secretariat.ui.live_meeting.resolution_card import ResolutionCard, build_flow_row
-from secretariat.ui.live_meeting.text import format_advance_voters_present
+from secretariat.ui.live_meeting.roll_call_checklist_card import VotersCard
 from secretariat.ui.live_meeting.vote_breakdown import VoteBreakdownTable
 from secretariat.ui.live_meeting.vote_count_boxes import CountsPanel, VoteBox, list_counted_choices
-from secretariat.ui.live_meeting.vote_count_entry import UNGROUPED, CountGroup, VoteEntry, VoteResultPreview
+from secretariat.ui.live_meeting.vote_count_entry_model import UNGROUPED, CountGroup, VoteEntry, VoteResultPreview
 from secretariat.ui.live_meeting.vote_status_text import describe_vote_state
-from secretariat.ui.live_meeting.vote_subject_cards import SlateCard, VersionsCard
-from secretariat.ui.live_meeting.voters_card import VotersCard
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, make_placeholder_edit, row, wrap_layout
 from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.message_bars import ResultStrip
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 
 AUTOSAVE_DELAY_MS = 700
 _NOT_DONE = (ResolutionState.PENDING, ResolutionState.OPEN)

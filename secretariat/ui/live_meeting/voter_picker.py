@@ -18,9 +18,9 @@ from secretariat.meetings.live_meeting.rules import Elector
 from secretariat.ui import theme
 from secretariat.ui.barcode_scanner import set_accepts_scans
 from secretariat.ui.icons import icon
-from secretariat.ui.live_meeting.people_list import ENTER_KEYS, PeopleList, PersonLine
+from secretariat.ui.live_meeting.people_list_widget import ENTER_KEYS, PeopleList, PersonLine
 from secretariat.ui.live_meeting.vote_count_boxes import SHORTCUT_LETTERS
-from secretariat.ui.live_meeting.voter_search import MAX_NUMBERED_RESULTS, VoterSearchIndex
+from secretariat.ui.live_meeting.voter_search_index import MAX_NUMBERED_RESULTS, VoterSearchIndex
 from secretariat.ui.widgets.basic_controls import column, label
 
 COUNT_LETTERS = tuple(SHORTCUT_LETTERS.lower())

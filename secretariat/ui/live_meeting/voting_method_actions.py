@@ -14,14 +14,14 @@ from secretariat.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.meetings.voting.rules.ballot_questions import MIN_PROPOSALS, VoteQuestion
 from secretariat.meetings.voting.rules.enums import ElectionKind, ResolutionState, VotingMethod
 from secretariat.meetings.voting.service.vote_reset import VotesAlreadyCountedError
-from secretariat.meetings.voting.text.proposal_results import format_proposal_name
-from secretariat.pdf.output_file import Target
+from secretariat.meetings.voting.text.multi_option_vote_results import format_proposal_name
+from secretariat.pdf.atomic_output import Target
 from secretariat.ui.actions import act
-from secretariat.ui.live_meeting.agenda_column import AgendaPoint
+from secretariat.ui.live_meeting.agenda_and_notes_pane import AgendaPoint
 from secretariat.ui.live_meeting.voting_method_popup import VotingMethodPopup
 from secretariat.ui.meetings.voting_method_form import QuestionEditor
 from secretariat.ui.printing import preview_print
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
 if TYPE_CHECKING:
     from secretariat.ui.live_meeting.page import LiveMeetingPage
@@ -117,7 +117,7 @@ class LiveVotingMethodActions:
 
     def edit_candidates(self, kind: ElectionKind | None = None) -> None:
         """Open the dialog for the candidates of the current item, then go to its election."""
-        from secretariat.ui.meetings.candidates_dialog import CandidatesDialog
+        from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
 
         page, point = self._page, self._page.current_point()
         if page.live is not None and point is not None and point.item is not None:

@@ -30,8 +30,8 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.icons import set_icon
-from secretariat.ui.mailing.account_help import AccountTestPanel
-from secretariat.ui.mailing.composer_senders import DRAFTS, SenderSettings
+from secretariat.ui.mailing.account_test_help_panel import AccountTestPanel
+from secretariat.ui.mailing.composer_sender_selection import DRAFTS, SenderSettings
 from secretariat.ui.mailing.drafts_folder_form import DraftsFolderForm
 from secretariat.ui.widgets.basic_controls import (
     add_page,
@@ -45,11 +45,11 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     wrap_layout,
 )
+from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.form import FormWidget, make_field_validator, set_control_value
-from secretariat.ui.widgets.form_fields import ComboField
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
-from secretariat.ui.widgets.value_fields import CountEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator, set_control_value
 
 _SIZE, _LEFT_WIDTH = QSize(888, 520), 466
 _ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)

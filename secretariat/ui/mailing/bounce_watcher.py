@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject, Signal
 
 from secretariat.core.errors import InfrastructureError, UserError
-from secretariat.core.formatting import format_list
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_list
 from secretariat.newsletter.text import UNSUBSCRIBED_MESSAGES
 from secretariat.overview.routes import MailingRoute
 from secretariat.ui.background_jobs import Job, JobRunner
@@ -19,7 +19,7 @@ from secretariat.ui.debounce import make_debounce_timer
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.application.bounces import MailboxScanResult
+    from secretariat.application.bounces_and_unsubscribes import MailboxScanResult
     from secretariat.ui.context import UiContext
 
 _AFTER_SENDING_MS, _POLL_INTERVAL_MS = 60_000, 900_000

@@ -38,15 +38,15 @@ from secretariat.ui.mailing.composer_loaders import (
     is_single_recipient_route,
 )
 from secretariat.ui.mailing.composer_option_handlers import ComposerOptionHandlers
-from secretariat.ui.mailing.composer_options import WIDTH as OPTIONS_WIDTH
-from secretariat.ui.mailing.composer_options import ComposerOptionsPanel
+from secretariat.ui.mailing.composer_options_and_checklist import WIDTH as OPTIONS_WIDTH
+from secretariat.ui.mailing.composer_options_and_checklist import ComposerOptionsPanel
 from secretariat.ui.mailing.composer_preview_pane import PREVIEW_HEADER_HEIGHT
 from secretariat.ui.mailing.composer_recipient_selection import ComposerRecipient, RecipientExclusion
 from secretariat.ui.mailing.composer_recipients_panel import RecipientsPanel
 from secretariat.ui.mailing.composer_rendering import MailPreviewRequest
 from secretariat.ui.mailing.composer_validation import MailValidationResult
 from secretariat.ui.widgets.basic_controls import column, divider_line, row
-from secretariat.ui.widgets.form_fields import SearchField
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 
 _NO_LIMIT = 16_777_215  # Qt's QWIDGETSIZE_MAX
 

@@ -18,7 +18,7 @@ from secretariat.ui.mailing.composer_header_footer import ComposerFooter
 from secretariat.ui.mailing.composer_preview_pane import MailPreviewPane
 from secretariat.ui.mailing.composer_recipient_selection import ComposerRecipient, RecipientSelection
 from secretariat.ui.mailing.composer_rendering import MailPreviewRequest
-from secretariat.ui.mailing.composer_senders import SenderSettings
+from secretariat.ui.mailing.composer_sender_selection import SenderSettings
 from secretariat.ui.mailing.composer_sending import ComposerSendActions
 from secretariat.ui.mailing.composer_validation import LetterPageCounter, MailValidationResult, MailValidator
 from secretariat.ui.page_base import Page

@@ -17,8 +17,8 @@ from secretariat.overview.routes import EditTemplateRoute, Route, WriteToMembers
 from secretariat.overview.text import CUSTOM_TEMPLATE_PREFIX
 from secretariat.ui.context import UiContext
 from secretariat.ui.form_drafts import Draft, FormDrafts
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, set_shown
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
 
 _SENT_PREFIX, _MAX_SENT_DRAFTS = "writing-sent:", 10
 _TEMPLATE_SYNTAX, _EXCERPT_LENGTH = re.compile(r"\{[{%#].*?[}%#]\}|\*\*"), 48

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import QObject, QTimer
 
-from secretariat.application.letter_templates import check_template_content
+from secretariat.application.letter_template_validation import check_template_content
 from secretariat.association.commands import SetTemplate
 from secretariat.association.service import TemplateConflictError
 from secretariat.association.text import load_default_subject, load_default_template

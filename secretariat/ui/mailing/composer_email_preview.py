@@ -13,7 +13,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.mailing.rows import Addressee
 from secretariat.pdf.letter_content import Letter
 from secretariat.ui import theme
-from secretariat.ui.mailing.composer_email_body import EmailBodyView
+from secretariat.ui.mailing.composer_email_body_viewer import EmailBodyView
 from secretariat.ui.mailing.composer_rendering import AttachmentPreview
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
@@ -29,7 +29,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.panels import CardPanel, Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
 from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
 
 _MAX_WIDTH, _MAX_TILE_WIDTH = 760, 240  # two tiles stand side by side on a small window

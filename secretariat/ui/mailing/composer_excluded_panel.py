@@ -13,7 +13,7 @@ from secretariat.meetings.text import capitalise_first
 from secretariat.ui.mailing.composer_recipient_selection import RecipientExclusion
 from secretariat.ui.widgets.basic_controls import button, clear_layout, column, label, row, set_shown, wrap_layout
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.layout_containers import Panel
 
 _MAX_NAMES, _MAX_REASONS = 3, 4
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta
 
-from secretariat.core.formatting import format_weekday
 from secretariat.core.i18n import _, ngettext
-from secretariat.ui.draw import BarPart
+from secretariat.core.locale_formatting import format_weekday
+from secretariat.ui.badge_and_gauge_painting import BarPart
 
 _MINUTES_PER_HOUR = 60
 

@@ -8,7 +8,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QFrame
 
 from secretariat.core.i18n import _
-from secretariat.ui.draw import BarPart
+from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     Pill,

@@ -12,8 +12,8 @@ from secretariat.ui.mailing.composer_recipient_selection import (
     DeliveryChannels,
     RecipientSelection,
 )
-from secretariat.ui.mailing.text import CHANNEL_ICONS
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
+from secretariat.ui.mailing.delivery_status_text import CHANNEL_ICONS
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel

@@ -10,11 +10,11 @@ from pathlib import Path
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
-from secretariat.core.safe_file_access import read_user_file
+from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, check_attachment_size
 from secretariat.mailing.documents import Correspondence
 from secretariat.mailing.rows import Addressee, Enclosure, MailAttachment
-from secretariat.pdf.concatenation import count_pdf_pages, sanitize_pdf
+from secretariat.pdf.concatenation_and_reading import count_pdf_pages, sanitize_pdf
 from secretariat.pdf.letter_content import Letter
 
 

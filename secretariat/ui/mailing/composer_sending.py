@@ -10,8 +10,8 @@ from PySide6.QtCore import QObject
 from shiboken6 import isValid
 
 from secretariat.core.file_names import safe_file_name
-from secretariat.core.formatting import format_time
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_time
 from secretariat.core.progress import Progress
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.mailing.rules import SEND_DELAY_S

@@ -30,9 +30,9 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.form_fields import SearchField
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import CardPanel, Panel
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 
 _DEBOUNCE_MS = 400
 _FIELDS_WIDTH = 236

@@ -8,16 +8,16 @@ from PySide6.QtCore import QPoint, Qt
 from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.application import Application
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.mailing.rows import MailingRow, MessageRow
 from secretariat.mailing.rules import IN_PROGRESS_STATES, NEEDS_REVIEW_STATES, SENT_STATES, MessageState
 from secretariat.overview.routes import DuesRoute, EventRoute, MeetingRoute
+from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
-from secretariat.ui.draw import BarPart
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.mailing import text as mailing_text
+from secretariat.ui.mailing import delivery_status_text as mailing_text
 from secretariat.ui.mailing.failed_deliveries import FailedDeliveriesSection
 from secretariat.ui.mailing.mark_sent_dialog import open_mark_sent_dialog
 from secretariat.ui.mailing.message_list_dialog import open_mailing_recipients
@@ -26,6 +26,7 @@ from secretariat.ui.mailing.returned_letter_dialog import open_returned_letter_d
 from secretariat.ui.mailing.sending_progress_card import MarkSentButton
 from secretariat.ui.mailing.sent_message_dialog import open_sent_message
 from secretariat.ui.mailing.table_columns import build_message_search_key
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     Pill,
     button,
@@ -39,8 +40,7 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.inspector_items import EntryList, ListEntry
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.panels import Panel, SidePanel, SidePanelSection
+from secretariat.ui.widgets.layout_containers import Panel, SidePanel, SidePanelSection
 
 WIDTH = 392
 _MAX_LISTED = 8
@@ -57,7 +57,7 @@ class MailingCountLabel(QWidget):
 
     def set_count(self, number: int, text: str) -> None:
         """Set the count and its caption; hide the widget for zero."""
-        self._number.setText(formatting.format_number(number))
+        self._number.setText(locale_formatting.format_number(number))
         self._text.setText(text)
         set_shown(self, bool(number))
 
@@ -166,10 +166,12 @@ class MailingPanel(SidePanel):
         self.title.setText(mailing.title)
         created_at = self._context.to_local_time(mailing.created_at)
         day = (
-            f"{formatting.format_weekday(created_at.date())} "
+            f"{locale_formatting.format_weekday(created_at.date())} "
             f"{mailing_text.format_day_and_month(created_at.date(), self._context.today())}"
         )
-        when = _("{date} at {time}", date=day[:1].upper() + day[1:], time=formatting.format_time(created_at.time()))
+        when = _(
+            "{date} at {time}", date=day[:1].upper() + day[1:], time=locale_formatting.format_time(created_at.time())
+        )
         self.detail.setText(" · ".join(filter(None, (when, mailing.created_by))))
         self._show_figures(mailing)
         self._show_recipients()
@@ -237,7 +239,7 @@ class MailingPanel(SidePanel):
                 entry.setProperty("answers", True)
                 entry.clicked.connect(partial(self._open_message, index))
         total = len(self._messages)
-        self.all_recipients.setText(_("All {count}", count=formatting.format_number(total)))
+        self.all_recipients.setText(_("All {count}", count=locale_formatting.format_number(total)))
         self.all_recipients.setVisible(total > len(self._listed))
 
     def _build_entry(self, message: MessageRow) -> ListEntry:

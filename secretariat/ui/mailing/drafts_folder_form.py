@@ -10,9 +10,9 @@ from secretariat.core.errors import SecretariatError
 from secretariat.core.i18n import _
 from secretariat.core.user_dirs import documents_folder
 from secretariat.ui.dialogs.file_chooser import ask_folder
-from secretariat.ui.mailing.composer_senders import SenderSettings
+from secretariat.ui.mailing.composer_sender_selection import SenderSettings
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.form import FormWidget
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
 class DraftsFolderForm(FormWidget):

@@ -19,8 +19,9 @@ from secretariat.members.rules import Channel
 from secretariat.overview.routes import MemberRoute
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
-from secretariat.ui.mailing import text as mailing_text
+from secretariat.ui.mailing import delivery_status_text as mailing_text
 from secretariat.ui.mailing.outbox_actions import MailingActions, build_address_correction, save_address_correction
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     Pill,
     ThemedIcon,
@@ -32,12 +33,11 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     wrap_layout,
 )
-from secretariat.ui.widgets.draft_badge import DraftPill
+from secretariat.ui.widgets.draft_autosave_badge import DraftPill
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.form import FormWidget, make_field_validator
-from secretariat.ui.widgets.form_commands import build_command_from_form, show_field_errors
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.panels import SectionTitle, SidePanelSection
+from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
+from secretariat.ui.widgets.layout_containers import SectionTitle, SidePanelSection
+from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
 
 _MAX_LISTED = 12
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.dates import DateTense
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.mailing.rows import MessageRow
@@ -17,8 +17,8 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.mailing.table_columns import build_delivery_columns, build_message_search_key
 from secretariat.ui.widgets.basic_controls import row
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.form_fields import FieldRow, SearchField
-from secretariat.ui.widgets.panels import wrap_in_card
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow, SearchField
+from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.table_column import checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

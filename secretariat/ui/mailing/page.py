@@ -26,7 +26,7 @@ from secretariat.overview.routes import (
 )
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.mailing import text as mailing_text
+from secretariat.ui.mailing import delivery_status_text as mailing_text
 from secretariat.ui.mailing.account_dialog import MailAccountButton, open_saved_account_dialog
 from secretariat.ui.mailing.composer_drafts import LetterDraftsMenu
 from secretariat.ui.mailing.detail_panel import WIDTH, MailingPanel
@@ -36,12 +36,12 @@ from secretariat.ui.mailing.sending_progress_card import SendingProgressCard
 from secretariat.ui.mailing.table_columns import build_mailing_columns
 from secretariat.ui.mailing.template_list import TemplateList
 from secretariat.ui.page_base import Page
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import add_page, button, column, make_stack
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.form_fields import SearchField
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, Toolbar, make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.list_panel_splitter import PanelSplit
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.panels import EmptyState, Panel, Toolbar, make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.subtabs import SubTabs
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

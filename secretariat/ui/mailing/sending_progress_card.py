@@ -10,10 +10,11 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _, ngettext
 from secretariat.mailing.rows import MailingRow
 from secretariat.mailing.rules import SENT_STATES, MessageState, SendingHaltReason
-from secretariat.ui.draw import BarPart
+from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.icons import set_icon
-from secretariat.ui.mailing import text as mailing_text
+from secretariat.ui.mailing import delivery_status_text as mailing_text
 from secretariat.ui.mailing.background_sender import BackgroundMailSender
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     Pill,
     ThemedIcon,
@@ -25,9 +26,8 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.charts import StackBar
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import CardPanel
+from secretariat.ui.widgets.layout_containers import CardPanel
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 
 _SECOND_MS = 1_000
 

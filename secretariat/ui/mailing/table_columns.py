@@ -6,12 +6,12 @@ from collections.abc import Callable, Mapping
 from datetime import date
 from functools import partial
 
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.text_normalization import search_key
 from secretariat.mailing.rows import MailingRow, MessageRow
 from secretariat.mailing.rules import NEEDS_REVIEW_STATES, MessageState
-from secretariat.ui.mailing import text as mailing_text
+from secretariat.ui.mailing import delivery_status_text as mailing_text
 from secretariat.ui.widgets.table_column import TableColumn
 
 

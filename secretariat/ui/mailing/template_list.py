@@ -8,10 +8,10 @@ from datetime import date
 from PySide6.QtCore import QModelIndex
 
 from secretariat.application import Application
-from secretariat.application.letter_templates import GROUPS
+from secretariat.application.letter_template_validation import GROUPS
 from secretariat.association.commands import SetTemplate
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.overview.routes import EditTemplateRoute
 from secretariat.overview.text import CUSTOM_TEMPLATE_PREFIX, list_custom_templates
 from secretariat.ui.actions import act
@@ -19,7 +19,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.mailing.composer_drafts import build_template_draft_key, build_typed_text_key
 from secretariat.ui.widgets.basic_controls import button, label, row, set_shown
-from secretariat.ui.widgets.panels import Panel, wrap_in_card
+from secretariat.ui.widgets.layout_containers import Panel, wrap_in_card
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

@@ -16,12 +16,12 @@ from secretariat.core.text_normalization import is_name_prefix, search_key
 from secretariat.meetings.commands import RecordPresence
 from secretariat.meetings.rows import MeetingAttendanceRow, MeetingDetail
 from secretariat.meetings.rules import PRESENCE_LABELS, AttendanceStatus
+from secretariat.ui.accidental_shortcut_guard import TypedNameDetector, make_undo_checkpoint
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler, set_accepts_scans
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.meetings.subview_frame import MeetingSubview
-from secretariat.ui.typed_name_detection import TypedNameDetector, make_undo_checkpoint
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     button,
@@ -32,8 +32,8 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.form_fields import SearchField
-from secretariat.ui.widgets.panels import wrap_in_card
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

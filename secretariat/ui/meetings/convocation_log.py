@@ -12,10 +12,10 @@ from zoneinfo import ZoneInfo
 from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.dates import DateTense
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_date, format_short_date, format_time
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date, format_short_date, format_time
 from secretariat.core.text_normalization import search_key
 from secretariat.mailing.rules import NEEDS_REVIEW_STATES, MessageState
 from secretariat.mailing.service.delivery_tracking import MessageStateError
@@ -27,8 +27,8 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import build_exportable_list, preview_list_print
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.mailing.text import CHANNEL_ICONS
-from secretariat.ui.meetings import status_text
+from secretariat.ui.mailing.delivery_status_text import CHANNEL_ICONS
+from secretariat.ui.meetings import labels_and_status_pills
 from secretariat.ui.meetings.subview_frame import MeetingSubview
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -42,8 +42,8 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.form_fields import SearchField
-from secretariat.ui.widgets.panels import EmptyState, Panel, wrap_in_card
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, wrap_in_card
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
@@ -80,7 +80,7 @@ def _format_issue_time(row: ConvocationLogRow, zone: ZoneInfo) -> str:
 
 
 def _build_search_key(row: ConvocationLogRow) -> str:
-    return search_key(row.number, row.name, row.address, status_text.format_channel(row.channel))
+    return search_key(row.number, row.name, row.address, labels_and_status_pills.format_channel(row.channel))
 
 
 def _build_columns(zone: Callable[[], ZoneInfo]) -> tuple[TableColumn, ...]:
@@ -99,7 +99,7 @@ def _build_columns(zone: Callable[[], ZoneInfo]) -> tuple[TableColumn, ...]:
             title=lambda: _("Channel"),
             width=136,
             kind="icon_text",
-            text=lambda row: status_text.format_channel(row.channel),
+            text=lambda row: labels_and_status_pills.format_channel(row.channel),
             sign=lambda row: CHANNEL_ICONS[row.channel],
             tone=lambda row: "neutral",
         ),
@@ -210,7 +210,7 @@ class ConvocationLogView(MeetingSubview):
         waiting = sum(convocation.awaits_manual_sending for convocation in self.model.rows)
         count = len(self._find_rows_to_mark_sent())
         self._sending.setVisible(bool(waiting))
-        self.waiting.setText(status_text.format_to_send_count(waiting))
+        self.waiting.setText(labels_and_status_pills.format_to_send_count(waiting))
         self.sent.setText(ngettext("Note {count} as sent", "Note {count} as sent", count))
         self.sent.setEnabled(bool(count))
 

@@ -11,9 +11,9 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QPlainTextEdit, QWidget
 
 from secretariat.committees.rows import CommitteePersonChoice, CommitteeRow
-from secretariat.core.dates import DateTense
-from secretariat.core.formatting import format_short_date
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.meetings.decisions.commands import SaveDecision
 from secretariat.meetings.decisions.rows import DecisionRow
 from secretariat.meetings.decisions.rules import HORIZON_LABELS, DecisionHorizon
@@ -22,9 +22,9 @@ from secretariat.meetings.voting.rows import ResolutionRow
 from secretariat.ui.committees.person_field import CommitteePersonField
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.form_fields import ComboField, EnumField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.record_editor import RecordEditor
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
 class ResponsibleField(CommitteePersonField):

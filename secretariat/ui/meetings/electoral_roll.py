@@ -8,8 +8,8 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.association.rules import ASSEMBLIES
-from secretariat.core.formatting import format_long_date, format_time
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_long_date, format_time
 from secretariat.core.text_normalization import search_key
 from secretariat.meetings.rows import MeetingDetail, RollDetail
 from secretariat.meetings.rules import ENDED_MEETING_STATES, RollEntry
@@ -18,12 +18,12 @@ from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import build_exportable_list, export_list_to_file
-from secretariat.ui.meetings import status_text
+from secretariat.ui.meetings import labels_and_status_pills
 from secretariat.ui.meetings.subview_frame import MeetingSubview
 from secretariat.ui.widgets.basic_controls import Pill, button, fill_layout, label, row
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.form_fields import SearchField
-from secretariat.ui.widgets.panels import wrap_in_card
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
@@ -84,14 +84,14 @@ def _build_columns() -> tuple[TableColumn, ...]:
         TableColumn(
             key="vote",
             title=lambda: _("Right to vote"),
-            text=lambda line: status_text.build_voting_right_pill(line.entry).text,
+            text=lambda line: labels_and_status_pills.build_voting_right_pill(line.entry).text,
             width=300,
             min_width=236,
             max_width=300,
             stretch=1,
             kind="pill",
-            tone=lambda line: status_text.build_voting_right_pill(line.entry).tone,
-            sign=lambda line: status_text.build_voting_right_pill(line.entry).sign,
+            tone=lambda line: labels_and_status_pills.build_voting_right_pill(line.entry).tone,
+            sign=lambda line: labels_and_status_pills.build_voting_right_pill(line.entry).sign,
             sort=lambda line: (line.entry.may_vote, line.entry.votes),
             written=_EXPORTED_VOTE_COLUMNS,
             tip=lambda line: "" if line.entry.may_vote else format_no_vote(line.entry.reasons),

@@ -17,10 +17,10 @@ if TYPE_CHECKING:
     from secretariat.ui.meetings.convocation_log import ConvocationLogView
     from secretariat.ui.meetings.decisions_view import DecisionsView
     from secretariat.ui.meetings.editor_controller import MeetingEditorController
-    from secretariat.ui.meetings.editors import AgendaItemEditor, DocumentEditor, MeetingEditor
     from secretariat.ui.meetings.electoral_roll import RollView
+    from secretariat.ui.meetings.meeting_agenda_document_forms import AgendaItemEditor, DocumentEditor, MeetingEditor
     from secretariat.ui.meetings.minute_book import MinuteBookView
-    from secretariat.ui.meetings.minutes_view import MinutesView
+    from secretariat.ui.meetings.minutes_editor_screen import MinutesView
     from secretariat.ui.meetings.subview_frame import MeetingSubview
 
 P = TypeVar("P", bound="MeetingSubview | MinutesView")
@@ -110,7 +110,7 @@ class MeetingSubviewsMixin:
     @cached_property
     def minutes(self) -> MinutesView:
         """Return the view in which minutes are edited."""
-        from secretariat.ui.meetings.minutes_view import MinutesView
+        from secretariat.ui.meetings.minutes_editor_screen import MinutesView
 
         view = self._add_subview(MinutesView(self.context))
         view.step_requested.connect(self.go_to_step)
@@ -119,7 +119,7 @@ class MeetingSubviewsMixin:
     @cached_property
     def editor(self) -> MeetingEditor:
         """Return the meeting editor."""
-        from secretariat.ui.meetings.editors import MeetingEditor
+        from secretariat.ui.meetings.meeting_agenda_document_forms import MeetingEditor
 
         editor = self._connect_editor(MeetingEditor(self.context.drafts), self.editing.save_meeting)
         self.right.addWidget(editor)
@@ -128,13 +128,13 @@ class MeetingSubviewsMixin:
     @cached_property
     def item_editor(self) -> AgendaItemEditor:
         """Return the agenda item editor."""
-        from secretariat.ui.meetings.editors import AgendaItemEditor
+        from secretariat.ui.meetings.meeting_agenda_document_forms import AgendaItemEditor
 
         return self._connect_editor(AgendaItemEditor(self.context.drafts), self.editing.save_item)
 
     @cached_property
     def document_editor(self) -> DocumentEditor:
         """Return the editor of document titles."""
-        from secretariat.ui.meetings.editors import DocumentEditor
+        from secretariat.ui.meetings.meeting_agenda_document_forms import DocumentEditor
 
         return self._connect_editor(DocumentEditor(self.context.drafts), self.editing.save_document)

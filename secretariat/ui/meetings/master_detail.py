@@ -16,10 +16,10 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, make_stack, row
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.table_view import RowTableView
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _WIDTH, _NARROW_WIDTH, _NARROW_BELOW = 304, 240, 1100
 

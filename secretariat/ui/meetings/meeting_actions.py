@@ -26,7 +26,7 @@ from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.rows import ResolutionRow
 from secretariat.meetings.voting.rules.electorate import get_allowed_advance_channels
 from secretariat.overview.routes import MeetingStep, SendConvocationRoute, YearReportRoute
-from secretariat.pdf.output_file import build_pdf_write_error
+from secretariat.pdf.atomic_output import build_pdf_write_error
 from secretariat.ui.actions import act
 from secretariat.ui.evoting.dialog_launcher import open_evoting_dialog
 from secretariat.ui.meetings.print_actions import MeetingPrintActions
@@ -34,7 +34,7 @@ from secretariat.ui.meetings.resolution_editor import ResolutionEditor
 from secretariat.ui.open_external import open_file
 from secretariat.ui.printing import preview_print
 from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved, write_file
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
 if TYPE_CHECKING:
     from secretariat.ui.meetings.page import MeetingsPage
@@ -198,7 +198,7 @@ class MeetingActions:
 
     def edit_election(self, item: AgendaRow) -> None:
         """Open the dialog for the seats and candidates of an agenda item's election."""
-        from secretariat.ui.meetings.candidates_dialog import CandidatesDialog
+        from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
 
         if self._detail is not None:
             dialog = CandidatesDialog(self._context, self._page, self._detail, item)

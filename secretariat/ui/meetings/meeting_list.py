@@ -12,18 +12,18 @@ from PySide6.QtGui import QFontMetrics, QKeyEvent, QPainter, QResizeEvent
 from PySide6.QtWidgets import QFrame, QListView, QSizePolicy, QStyle, QStyledItemDelegate, QStyleOptionViewItem, QWidget
 
 from secretariat.association.rules import MEETING_KIND_LABELS, MeetingKind
-from secretariat.core.formatting import format_short_date, format_short_day_month, format_time
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_short_date, format_short_day_month, format_time
 from secretariat.core.text_normalization import matches_full_text_key, matches_search_key
 from secretariat.meetings.rows import MeetingRow
 from secretariat.overview.routes import ObjectivesRoute, ProjectsRoute
-from secretariat.ui import draw, theme
-from secretariat.ui.meetings import status_text
+from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui.meetings import labels_and_status_pills
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, divider_line, icon_button, make_stack, row
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.form_fields import SearchField
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.panels import EmptyState, Panel
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel
 from secretariat.ui.widgets.table_column import TableColumn
 
 WIDTH = 304
@@ -56,11 +56,11 @@ class MeetingListModel(QAbstractListModel):
         if role in (Qt.ItemDataRole.DisplayRole, Qt.ItemDataRole.AccessibleTextRole):
             if isinstance(item, str):
                 return item
-            pill = status_text.build_list_pill(item, self.today)
+            pill = labels_and_status_pills.build_list_pill(item, self.today)
             parts = (
                 format_short_day_month(item.held_on, self.today),
-                status_text.format_short_title(item),
-                status_text.format_list_subtitle(item),
+                labels_and_status_pills.format_short_title(item),
+                labels_and_status_pills.format_list_subtitle(item),
             )
             return ", ".join((*parts, pill.text) if pill else parts)
         return None
@@ -96,12 +96,14 @@ class MeetingDelegate(QStyledItemDelegate):
         model = index.model()
         today = model.today if isinstance(model, MeetingListModel) else date.min
         self.paint_date(painter, item.held_on, today, box, is_selected)
-        pill = status_text.build_list_pill(item, today)
+        pill = labels_and_status_pills.build_list_pill(item, today)
         right = box.right() - 12
         if pill is not None:
-            size, ratio = draw.pill_size(pill, True), painter.device().devicePixelRatioF()
+            size, ratio = badge_and_gauge_painting.pill_size(pill, True), painter.device().devicePixelRatioF()
             right -= size.width()
-            painter.drawPixmap(QPoint(right, box.bottom() - 6 - size.height()), draw.pill_pixmap(pill, ratio, True))
+            painter.drawPixmap(
+                QPoint(right, box.bottom() - 6 - size.height()), badge_and_gauge_painting.pill_pixmap(pill, ratio, True)
+            )
             right -= 6
         title, small = look.font("bodyb" if is_selected else "bodym"), look.font("small")
         left, half = box.left() + 62, box.height() // 2
@@ -109,14 +111,14 @@ class MeetingDelegate(QStyledItemDelegate):
         painter.setPen(look.color("text"))
         text_rect = QRect(left, box.top() + 6, box.right() - 10 - left, half - 6)
         elided = QFontMetrics(title).elidedText(
-            status_text.format_short_title(item), Qt.TextElideMode.ElideRight, text_rect.width()
+            labels_and_status_pills.format_short_title(item), Qt.TextElideMode.ElideRight, text_rect.width()
         )
         painter.drawText(text_rect, int(Qt.AlignmentFlag.AlignVCenter), elided)
         painter.setFont(small)
         painter.setPen(look.color("text2"))
         text_rect = QRect(left, box.top() + half, right - left, half - 5)
         elided = QFontMetrics(small).elidedText(
-            status_text.format_list_subtitle(item), Qt.TextElideMode.ElideRight, text_rect.width()
+            labels_and_status_pills.format_list_subtitle(item), Qt.TextElideMode.ElideRight, text_rect.width()
         )
         painter.drawText(text_rect, int(Qt.AlignmentFlag.AlignVCenter), elided)
 
@@ -309,7 +311,10 @@ class MeetingList(QFrame):
         matches = [
             meeting
             for meeting in self._rows
-            if (kind in ("all", "") or kind in (status_text.get_filter_key(meeting.kind), meeting.kind.value))
+            if (
+                kind in ("all", "")
+                or kind in (labels_and_status_pills.get_filter_key(meeting.kind), meeting.kind.value)
+            )
             and (
                 matches_search_key(query, meeting.search_key)
                 or matches_full_text_key(query, self._search_texts.get(meeting.id, ""))
@@ -382,7 +387,7 @@ def build_meeting_list_columns() -> tuple[TableColumn, ...]:
         TableColumn(
             key="minutes",
             title=lambda: _("Minutes"),
-            text=lambda row: status_text.format_minutes_state(row.minutes_state),
+            text=lambda row: labels_and_status_pills.format_minutes_state(row.minutes_state),
             width=130,
         ),
     )

@@ -12,9 +12,9 @@ from secretariat.meetings.planning.rows import AgendaSuggestion, MeetingPlan
 from secretariat.meetings.rows import MeetingDetail, RollDetail
 from secretariat.meetings.rules import LOCKED_MINUTES, MeetingState
 from secretariat.overview.routes import MeetingStep
-from secretariat.ui.meetings import status_text
-from secretariat.ui.meetings.agenda import AgendaCard
-from secretariat.ui.meetings.overview_cards import DocumentsCard, PlanningCard, RulesCard
+from secretariat.ui.meetings import labels_and_status_pills
+from secretariat.ui.meetings.agenda_list_card import AgendaCard
+from secretariat.ui.meetings.documents_rules_deadlines_cards import DocumentsCard, PlanningCard, RulesCard
 from secretariat.ui.meetings.quorum_card import MeetingQuorumCard
 from secretariat.ui.widgets.basic_controls import (
     Pill,
@@ -26,7 +26,7 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     set_layout_spacing,
 )
-from secretariat.ui.widgets.panels import PageHeader, Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import PageHeader, Panel, ScrollColumn
 from secretariat.ui.widgets.stepper_and_timeline import StepsRail
 
 RIGHT_WIDTH = 352
@@ -96,9 +96,9 @@ class MeetingView(QFrame):
         """Show or refresh a meeting with its roll, deadlines and agenda suggestions."""
         self.detail, self.roll, self.plan = detail, roll, plan
         self._update_header()
-        spec = status_text.build_meeting_state_pill(detail)
+        spec = labels_and_status_pills.build_meeting_state_pill(detail)
         self.pill.set_state(spec.text, spec.tone, spec.sign)
-        self.rail.set_steps(status_text.build_meeting_steps(detail))
+        self.rail.set_steps(labels_and_status_pills.build_meeting_steps(detail))
         self.agenda.show_detail(detail)
         is_coming = detail.state in (MeetingState.DRAFT, MeetingState.CONVENED) and detail.held_on >= detail.today
         self.agenda.show_suggestions(suggestions if is_coming and detail.first_meeting_id is None else ())
@@ -172,8 +172,10 @@ class MeetingView(QFrame):
     def _update_header(self) -> None:
         detail = self.detail
         if detail is not None:
-            title = status_text.format_short_title(detail) if self._is_narrow else detail.title
-            self.header.set_texts(title, status_text.format_date_and_venue(detail, is_short=self._is_narrow))
+            title = labels_and_status_pills.format_short_title(detail) if self._is_narrow else detail.title
+            self.header.set_texts(
+                title, labels_and_status_pills.format_date_and_venue(detail, is_short=self._is_narrow)
+            )
             count = str(len(detail.documents) or "")
             full_label = "  ".join(filter(None, (_("Documents"), count)))
             self.documents_button.setText(count if self._is_narrow else full_label)  # leave space for the title

@@ -12,8 +12,8 @@ from PySide6.QtGui import QGuiApplication, QResizeEvent
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import search_key
 from secretariat.meetings.minute_book.rows import MinuteBookVerification, SealRow
@@ -25,11 +25,11 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.meetings.subview_frame import MeetingSubview
 from secretariat.ui.printing import find_parent_window, preview_print, show_pdf
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, fill_layout, make_placeholder_edit, make_stack, row
-from secretariat.ui.widgets.form_fields import SearchField
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import EmptyState, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

@@ -12,7 +12,7 @@ from zoneinfo import ZoneInfo
 
 from PySide6.QtWidgets import QLineEdit, QPlainTextEdit, QWidget
 
-from secretariat.core.dates import DateTense, find_nearest_datetime
+from secretariat.core.date_parsing_and_holidays import DateTense, find_nearest_datetime
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
@@ -29,7 +29,7 @@ from secretariat.meetings.minutes.commands import (
     RecordExternalConvocation,
 )
 from secretariat.meetings.minutes.rows import MinutesPage, get_opening_values
-from secretariat.meetings.minutes.rules.fact_references import MinutesPosition
+from secretariat.meetings.minutes.rules.fact_placeholders import MinutesPosition
 from secretariat.meetings.minutes.rules.meeting_facts import AnnexFact
 from secretariat.meetings.minutes.rules.opening_closing_text import (
     CONVOCATION_CHANNEL_PHRASES,
@@ -39,10 +39,10 @@ from secretariat.meetings.rules import AttendanceStatus
 from secretariat.members.rules import Channel
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.meetings.minutes_fact_form import FactDialog
+from secretariat.ui.meetings.minutes_generic_fact_dialog import FactDialog
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
-from secretariat.ui.widgets.form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 _MOVEMENT_OPTIONS = {
     "room": (MovementKind.ARRIVED, ParticipationMode.ROOM, N_("Arrives in the room")),

@@ -9,7 +9,7 @@ from typing import NamedTuple
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.meetings.minutes.rules.completeness_checks import is_for_or_against
 from secretariat.meetings.minutes.rules.fact_escaping import escape_fact
-from secretariat.meetings.minutes.rules.fact_references import MinutesEntry, MinutesEntryKind
+from secretariat.meetings.minutes.rules.fact_placeholders import MinutesEntry, MinutesEntryKind
 from secretariat.meetings.minutes.rules.meeting_facts import (
     ElectionFact,
     MovementFact,
@@ -23,7 +23,7 @@ from secretariat.meetings.minutes.rules.three_way_merge import split_paragraphs
 from secretariat.meetings.text import capitalise_first
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.meetings.voting.rules.majority import Verdict, VoteTally
-from secretariat.ui.draw import PillSpec
+from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.meetings.minutes_markdown import (
     MarkdownLine,
     MarkdownRun,
@@ -31,7 +31,7 @@ from secretariat.ui.meetings.minutes_markdown import (
     Runs,
     parse_markdown_paragraph,
 )
-from secretariat.ui.meetings.minutes_rich_text import INVISIBLE_TONE, MinutesLineStyle
+from secretariat.ui.meetings.minutes_text_block_io import INVISIBLE_TONE, MinutesLineStyle
 
 CARD_PADDING = 18
 _LABEL_WIDTH = 72

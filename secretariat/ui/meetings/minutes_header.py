@@ -8,8 +8,8 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QFontMetrics
 
 from secretariat.association.rules import ASSEMBLIES
-from secretariat.core.formatting import format_short_day_month
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_short_day_month
 from secretariat.meetings.minute_book.rows import ApprovalRow, ApprovingMeeting
 from secretariat.meetings.rows import MeetingDetail
 from secretariat.meetings.rules import LOCKED_MINUTES, MinutesState
@@ -17,15 +17,15 @@ from secretariat.meetings.text import capitalise_first
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.meetings.minutes_workflow import MinutesWorkflow
-from secretariat.ui.meetings.status_text import format_short_title
+from secretariat.ui.meetings.labels_and_status_pills import format_short_title
+from secretariat.ui.meetings.minutes_sign_approve_actions import MinutesWorkflow
 from secretariat.ui.widgets.basic_controls import Pill, button, column, icon_button, label, row, set_shown
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, StepsRail, StepState
 
 if TYPE_CHECKING:
-    from secretariat.ui.meetings.minutes_view import MinutesView
+    from secretariat.ui.meetings.minutes_editor_screen import MinutesView
 
 _STEP_WIDTH, _STEP_PADDING = 136, 42
 

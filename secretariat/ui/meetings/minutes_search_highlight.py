@@ -9,10 +9,10 @@ from PySide6.QtWidgets import QTextEdit
 from secretariat.overview.routes import MinutesQuote
 from secretariat.search.rules.excerpts import highlight_matches
 from secretariat.search.rules.query_parser import parse_search_query
-from secretariat.search.rules.tokenizer import tokenize
+from secretariat.search.rules.tokens_and_word_variants import tokenize
 from secretariat.ui import theme
 from secretariat.ui.debounce import make_debounce_timer
-from secretariat.ui.meetings.minutes_view import MinutesView
+from secretariat.ui.meetings.minutes_editor_screen import MinutesView
 
 
 class MinutesSearchHighlighter(QObject):

@@ -21,14 +21,14 @@ from PySide6.QtWidgets import (
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.meetings.minutes.rules.completeness_checks import MinutesCheck, MinutesFixTarget
-from secretariat.meetings.minutes.rules.fact_references import MinutesEntryKind
+from secretariat.meetings.minutes.rules.fact_placeholders import MinutesEntryKind
 from secretariat.meetings.minutes.rules.meeting_facts import ItemFact
 from secretariat.ui import theme
 from secretariat.ui.ensure_visible import scroll_into_view
-from secretariat.ui.meetings.minutes_editor import MinutesTextEdit
+from secretariat.ui.meetings.minutes_autocomplete_popups import MinutesSuggestionList
+from secretariat.ui.meetings.minutes_background_painting import BADGE_SIZE, paint_badge
 from secretariat.ui.meetings.minutes_markdown import MarkdownLine, join_run_texts
-from secretariat.ui.meetings.minutes_paint import BADGE_SIZE, paint_badge
-from secretariat.ui.meetings.minutes_suggestions import MinutesSuggestionList
+from secretariat.ui.meetings.minutes_text_edit import MinutesTextEdit
 from secretariat.ui.meetings.rich_text_editor import ENTER
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
@@ -42,7 +42,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.text_list import TextList
 
 _TOP = Qt.AlignmentFlag.AlignTop

@@ -38,19 +38,19 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.meetings.decisions_view import DecisionsView
 from secretariat.ui.meetings.editor_controller import MeetingEditorController
 from secretariat.ui.meetings.electoral_roll import RollView
+from secretariat.ui.meetings.labels_and_status_pills import is_held_today
 from secretariat.ui.meetings.lazy_subviews import MeetingSubviewsMixin
 from secretariat.ui.meetings.meeting_actions import MeetingActions
 from secretariat.ui.meetings.meeting_list import MeetingList, build_meeting_list_columns
 from secretariat.ui.meetings.meeting_overview import MeetingView
 from secretariat.ui.meetings.minute_book import MinuteBookView
+from secretariat.ui.meetings.minutes_editor_screen import MinutesView, is_minutes_only_change
 from secretariat.ui.meetings.minutes_search_highlight import MinutesSearchHighlighter
-from secretariat.ui.meetings.minutes_view import MinutesView, is_minutes_only_change
 from secretariat.ui.meetings.page_queries import MeetingOverviewData, load_meeting_list, load_meeting_overview
-from secretariat.ui.meetings.status_text import is_held_today
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import make_stack, row
-from secretariat.ui.widgets.form_fields import SearchField
-from secretariat.ui.widgets.panels import EmptyState, make_centred_panel
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
 from secretariat.ui.widgets.table_view import RowTableView
 
 _NARROW_BELOW = 1100

@@ -14,11 +14,11 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.file_chooser import ask_folder
-from secretariat.ui.meetings.minutes_signing_dialogs import build_icon_row
+from secretariat.ui.meetings.sign_approve_erratum_dialogs import build_icon_row
 from secretariat.ui.save_file import notify_file_saved
-from secretariat.ui.statutes.document_actions import attach_statutes
+from secretariat.ui.statutes.attach_and_print_actions import attach_statutes
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 
 def open_prefecture_pack_dialog(context: UiContext, owner: QWidget, detail: MeetingDetail) -> None:

@@ -10,19 +10,19 @@ from PySide6.QtCore import QSize, Signal
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QMenu, QWidget
 
 from secretariat.association.rows import SignatoryRow
-from secretariat.core.formatting import format_list
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_list
 from secretariat.meetings.rows import MeetingDetail
 from secretariat.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.printing import PdfWriteFunction, preview_print
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _SIZE = QSize(640, 560)
 _ELECTIONS = 0  # key of the elections check box among the resolution numbers

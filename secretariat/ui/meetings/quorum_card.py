@@ -15,10 +15,10 @@ from secretariat.meetings.text import (
     format_quorum_summary,
     format_vote_count,
 )
-from secretariat.ui.draw import BarPart
+from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.charts import Gauge, Legend
-from secretariat.ui.widgets.panels import CardPanel, SectionTitle
+from secretariat.ui.widgets.layout_containers import CardPanel, SectionTitle
 
 
 class MeetingQuorumCard(CardPanel):

@@ -26,9 +26,9 @@ from secretariat.ui.widgets.basic_controls import (
     show_added_widgets,
     with_accessible_name,
 )
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
-from secretariat.ui.widgets.value_fields import CountEdit
+from secretariat.ui.widgets.count_and_money_fields import CountEdit
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
 class RelatedVotersDialog(ModalDialog):

@@ -9,7 +9,7 @@ from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.association.text import check_upcoming_date
-from secretariat.core.dates import DateTense
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.meetings.planning.commands import CallSecondMeeting
@@ -21,9 +21,9 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import fill_layout, label
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.form_commands import build_command_from_form
-from secretariat.ui.widgets.message_bars import ResultStrip
+from secretariat.ui.widgets.form_to_command import build_command_from_form
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _SIZE = QSize(520, 360)
 

@@ -11,9 +11,9 @@ from PySide6.QtWidgets import QPushButton, QVBoxLayout, QWidget
 
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.committees.commands import RecordDeclaration
-from secretariat.core.dates import add_months
-from secretariat.core.formatting import format_date, format_day_month, format_list, format_short_day_month
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date, format_day_month, format_list, format_short_day_month
 from secretariat.meetings.minute_book.rows import ApprovalRow, PostMeetingTasks
 from secretariat.meetings.minute_book.rules import SealKind, format_fingerprint
 from secretariat.meetings.minute_book.rules.printed_fingerprints import MIN_FINGERPRINT_DIGITS
@@ -32,7 +32,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.meetings.minutes_header import format_approving_meeting
-from secretariat.ui.meetings.minutes_workflow import MinutesWorkflow
+from secretariat.ui.meetings.minutes_sign_approve_actions import MinutesWorkflow
 from secretariat.ui.meetings.prefecture_pack_dialog import open_prefecture_pack_dialog
 from secretariat.ui.meetings.print_actions import MeetingPrintActions
 from secretariat.ui.widgets.basic_controls import (
@@ -47,11 +47,11 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     wrap_layout,
 )
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.ui.meetings.minutes_view import MinutesView
+    from secretariat.ui.meetings.minutes_editor_screen import MinutesView
 
 _TOP = Qt.AlignmentFlag.AlignTop
 

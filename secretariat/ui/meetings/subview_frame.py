@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QFrame, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.ui.widgets.basic_controls import column, divider_line, icon_button, row
-from secretariat.ui.widgets.panels import PageHeader, Panel
+from secretariat.ui.widgets.layout_containers import PageHeader, Panel
 
 
 class MeetingSubview(QFrame):

@@ -13,9 +13,9 @@ from secretariat.meetings.voting.rows import ResolutionRow
 from secretariat.meetings.voting.rules.ballot_questions import MIN_PROPOSALS, VoteQuestion, get_default_grades
 from secretariat.meetings.voting.rules.enums import VotingMethod
 from secretariat.ui.form_drafts import FormDrafts
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.record_editor import RecordEditor
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
 def add_question_fields(form: FormWidget) -> None:

@@ -21,7 +21,7 @@ from secretariat.members.rules import AddressKind, ContactRoleKind
 from secretariat.overview.rows import MemberRow
 from secretariat.pdf.address_labels import AddressLabel, write_labels
 from secretariat.ui.actions import act
-from secretariat.ui.members.label_sheet_dialog import MAX_PREVIEW_CELLS, LabelPlacement, LabelSheetDialog
+from secretariat.ui.members.label_printing_dialog_base import MAX_PREVIEW_CELLS, LabelPlacement, LabelSheetDialog
 
 if TYPE_CHECKING:
     from secretariat.ui.members.page import MembersPage

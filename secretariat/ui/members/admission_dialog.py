@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING, Self
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QLineEdit
 
-from secretariat.core.dates import DateTense
-from secretariat.core.formatting import format_short_date
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.meetings.rows import MeetingRow
 from secretariat.meetings.rules import MeetingState
 from secretariat.members.commands import AdmitMembers
@@ -20,8 +20,8 @@ from secretariat.ui.actions import act
 from secretariat.ui.members.bulk_edit_dialog import BulkCommandDialog
 from secretariat.ui.widgets.basic_controls import fill_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 if TYPE_CHECKING:
     from secretariat.ui.members.page import MembersPage

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, Self
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QLineEdit, QWidget
 
-from secretariat.core.dates import DateTense
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import _, ngettext
 from secretariat.members.commands import BulkChange
@@ -21,11 +21,11 @@ from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import fill_layout
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.form_fields import ComboField
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 if TYPE_CHECKING:
     from secretariat.ui.members.page import MembersPage

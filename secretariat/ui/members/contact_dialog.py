@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtCore import QSize, Signal
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QWidget
 
-from secretariat.core import formatting
-from secretariat.core.dates import DateTense
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import ValidationError
 from secretariat.core.i18n import _
 from secretariat.core.identifier_validation import check_email, check_phone
@@ -24,8 +24,8 @@ from secretariat.ui.members.editor_form import CIVILITIES
 from secretariat.ui.members.form_widgets import CodeEdit, OpenChoiceField
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.form import FormWidget
 from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 if TYPE_CHECKING:
     from secretariat.merge.rows import Namesake
@@ -71,7 +71,7 @@ def open_contact_dialog(
     app, territory = page.app, page.setting.territory
 
     def build_phone_edit() -> CodeEdit:
-        return CodeEdit(lambda text: check_phone(text, territory.value), formatting.format_phone)
+        return CodeEdit(lambda text: check_phone(text, territory.value), locale_formatting.format_phone)
 
     form = FormWidget()
     form.add("civility", _("Civility"), OpenChoiceField(CIVILITIES), 2)
@@ -126,7 +126,7 @@ def open_contact_dialog(
             )
 
         def record_death() -> None:
-            from secretariat.ui.members.contact_lifecycle_dialogs import open_death_dialog
+            from secretariat.ui.members.contact_transfer_death_dialogs import open_death_dialog
 
             dialog.reject()
             open_death_dialog(page, contact_id, then)
@@ -162,7 +162,7 @@ def _switch_to_employer_change(
 
     The draft of a new contact is discarded.
     """
-    from secretariat.ui.members.contact_lifecycle_dialogs import open_employer_change_dialog
+    from secretariat.ui.members.contact_transfer_death_dialogs import open_employer_change_dialog
 
     if initial_values:
         dialog.accept()

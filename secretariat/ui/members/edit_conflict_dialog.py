@@ -8,13 +8,13 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtCore import QSize, Signal
 from PySide6.QtWidgets import QButtonGroup, QGridLayout, QRadioButton, QWidget
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext
 from secretariat.members.rules import CHANNEL_LABELS, Channel
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.members.editor_values import build_member_form_values
+from secretariat.ui.members.form_value_conversion import build_member_form_values
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 if TYPE_CHECKING:
     from secretariat.ui.members.editor import MemberEditor
@@ -117,8 +117,8 @@ class MemberConflictDialog(ModalDialog):
         if isinstance(value, Channel):
             value = _(CHANNEL_LABELS[value])
         elif isinstance(value, date):
-            value = formatting.format_short_date(value)
+            value = locale_formatting.format_short_date(value)
         elif isinstance(value, tuple):
             value = ", ".join(value)
         text = " ".join(str(value if value is not None else "").split())
-        return (text[:60] or formatting.NOTHING).replace("&", "&&")
+        return (text[:60] or locale_formatting.NOTHING).replace("&", "&&")

@@ -9,9 +9,9 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.application import Application
-from secretariat.core.geography import departement_label
 from secretariat.core.i18n import _
 from secretariat.core.postal_addresses import parse_country_code
+from secretariat.core.postcode_lookup import departement_label
 from secretariat.members.rows import SimilarRow
 from secretariat.members.rules import PartyKind, State, find_departement_or_province
 from secretariat.members.rules.member_fields import CONTACT_DETAIL, LOCATION, REGISTRY_ID, list_fields_tagged
@@ -19,13 +19,13 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.members.editor_form import MemberForm
-from secretariat.ui.members.editor_note_tasks import NoteTaskPreview
-from secretariat.ui.members.editor_values import (
+from secretariat.ui.members.form_value_conversion import (
     build_add_member_command,
     build_edit_member_command,
     build_member_form_values,
     build_new_member_values,
 )
+from secretariat.ui.members.note_task_detection_preview import NoteTaskPreview
 from secretariat.ui.members.page_data import MemberEditorData, format_dues_hint
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.date_time_fields import DateEdit

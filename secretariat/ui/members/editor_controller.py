@@ -14,12 +14,12 @@ from secretariat.members.commands import AddMember, EditMember
 from secretariat.members.rules import PartyKind, State
 from secretariat.overview.routes import NewMemberRoute
 from secretariat.ui.actions import act, submit_form_command
+from secretariat.ui.members.contacts_states_consents_sections import ConsentsBox, ContactsBox, StatesBox
 from secretariat.ui.members.editor import MemberEditor
-from secretariat.ui.members.editor_sections import ConsentsBox, ContactsBox, StatesBox
-from secretariat.ui.members.editor_values import build_headcount_command, build_member_form_values
+from secretariat.ui.members.form_value_conversion import build_headcount_command, build_member_form_values
 from secretariat.ui.members.page_data import MemberEditorData, load_member_editor_data
 from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.form import ORIGINAL_VALUES_KEY
+from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY
 
 if TYPE_CHECKING:
     from secretariat.ui.members.page import MembersPage

@@ -8,9 +8,8 @@ from typing import Any
 
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
-from secretariat.core import formatting
-from secretariat.core.dates import DateTense
-from secretariat.core.geography import check_postcode
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _
 from secretariat.core.identifier_validation import (
     check_ape,
@@ -20,6 +19,7 @@ from secretariat.core.identifier_validation import (
     check_ridet,
     check_siret,
 )
+from secretariat.core.postcode_lookup import check_postcode
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.members.importing.importable_fields import ADDRESS, BY_KEY, IDENTITY, MEMBERSHIP, REACH
 from secretariat.members.rules import (
@@ -43,9 +43,9 @@ from secretariat.ui.members.form_widgets import (
 )
 from secretariat.ui.members.page_data import MemberEditorData
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.form import FormWidget, make_field_validator
-from secretariat.ui.widgets.form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
+from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
 
 CIVILITIES = ("Mme", "M.")
 
@@ -108,10 +108,10 @@ class MemberForm(FormWidget):
             self.add("name", _("Legal name"), QLineEdit(), 9, required=True)
         self.add("legal_form", _("Legal form"), build_legal_form_field(), 3)
         if self._territory == "caledonie":
-            self.add("ridet", "RIDET", CodeEdit(check_ridet, formatting.format_ridet), 6)
+            self.add("ridet", "RIDET", CodeEdit(check_ridet, locale_formatting.format_ridet), 6)
         else:
-            self.add("siret", "SIRET", CodeEdit(check_siret, formatting.format_siret), 6)
-        self.add("ape", _("APE code"), CodeEdit(check_ape, formatting.format_ape), 6)
+            self.add("siret", "SIRET", CodeEdit(check_siret, locale_formatting.format_siret), 6)
+        self.add("ape", _("APE code"), CodeEdit(check_ape, locale_formatting.format_ape), 6)
         self.add("headcount", _("Headcount"), build_headcount_edit(), 4)
         self.add("headcount_on", _("Headcount on"), DateEdit(DateTense.PAST, today=lambda: data.setting.today), 4)
         self._add_college_field(4)
@@ -219,7 +219,7 @@ class MemberForm(FormWidget):
         self.add("mobile", _("Mobile"), self._build_phone_edit(), 4)
         channels = [(channel, _(CHANNEL_LABELS[channel])) for channel in Channel]
         self.add("channel", _("Written to by"), ComboField(channels), 4)
-        self.add("iban", "IBAN", CodeEdit(check_iban, formatting.format_iban), 8)
+        self.add("iban", "IBAN", CodeEdit(check_iban, locale_formatting.format_iban), 8)
         self._add_declared_fields(REACH)
 
     def _add_other_address_sections(self) -> None:
@@ -266,7 +266,7 @@ class MemberForm(FormWidget):
 
     def _build_phone_edit(self) -> CodeEdit:
         territory = self.data.setting.territory
-        return CodeEdit(lambda text: check_phone(text, territory.value), formatting.format_phone)
+        return CodeEdit(lambda text: check_phone(text, territory.value), locale_formatting.format_phone)
 
     def _add_extra_widget(self, key: str) -> None:
         widget = self._extras.get(key)

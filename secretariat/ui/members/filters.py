@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QMenu
 
-from secretariat.core.formatting import format_number
-from secretariat.core.geography import departement_label
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_number
+from secretariat.core.postcode_lookup import departement_label
 from secretariat.core.text_normalization import normalize
 from secretariat.members.rows import SavedListRow
 from secretariat.members.rules import CHANNEL_LABELS
@@ -354,9 +354,9 @@ class MemberFilterController(QObject):
         """Add the saved lists with their counts to the filter menu, and actions to edit or create one."""
 
         def open_list(saved: SavedListRow | None) -> None:
-            from secretariat.ui.members import saved_list_dialog
+            from secretariat.ui.members import list_criteria_dialog
 
-            saved_list_dialog.open_saved_list_dialog(self.page, saved)
+            list_criteria_dialog.open_saved_list_dialog(self.page, saved)
 
         if self.is_archived:
             return

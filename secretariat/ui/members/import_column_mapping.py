@@ -31,9 +31,9 @@ from secretariat.members.importing.importable_fields import BY_KEY, FIELDS, KEPT
 from secretariat.members.importing.rows import MemberImportSource
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import clear_layout, column, fill_layout, label, row, show_added_widgets
-from secretariat.ui.widgets.form_fields import ComboField
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import Panel
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 from secretariat.ui.widgets.text_list import TextListModel
 
 SHOWN_ROWS = 20

@@ -21,8 +21,8 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.layout_containers import Panel
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 
 _MAX_EVIDENCE = 4
 

@@ -19,8 +19,8 @@ from secretariat.ui.dialogs.base import SHORT_WINDOW_HEIGHT
 from secretariat.ui.members.import_line_panel import ImportLinePanel
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, divider_line, label, row, wrap_layout
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import Panel, ScrollColumn, wrap_in_card
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn, wrap_in_card
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

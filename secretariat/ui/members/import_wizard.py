@@ -34,8 +34,8 @@ from secretariat.ui.members.import_column_mapping import ColumnsStep
 from secretariat.ui.members.import_review import ReviewStep
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, divider_line, fill_layout, label, row
 from secretariat.ui.widgets.job_progress_bar import JobBar
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import EmptyState, Panel
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 
 _TABLE_PATTERNS = "*.csv *.tsv *.txt *.xlsx *.xls *.ods"
 

@@ -10,17 +10,18 @@ from PySide6.QtCore import QEvent, QObject, QPoint, Qt, Signal
 from PySide6.QtGui import QGuiApplication, QKeyEvent
 from PySide6.QtWidgets import QBoxLayout, QSizePolicy, QWidget
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
 from secretariat.members.rows import ContactRow, MemberDetail
 from secretariat.members.rules import PartyKind
 from secretariat.overview.routes import CustomFieldsRoute
 from secretariat.overview.rows import AttendedRow, FullMemberRecord, JournalLine, MemberOverview
 from secretariat.ui import theme
+from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.charters.signatory_panels import MemberCharters
-from secretariat.ui.draw import PillSpec
-from secretariat.ui.members import display_text
-from secretariat.ui.members.inspector_entries import (
+from secretariat.ui.members import formatters_and_sort_keys
+from secretariat.ui.members.inspector_header import MemberHeader
+from secretariat.ui.members.inspector_list_entries import (
     add_delivery_status,
     build_attendance_entry,
     build_contact_entry,
@@ -29,8 +30,7 @@ from secretariat.ui.members.inspector_entries import (
     build_message_entry,
     select_recent_history,
 )
-from secretariat.ui.members.inspector_header import MemberHeader
-from secretariat.ui.members.inspector_widgets import FieldValues, MemberDraftList, PhoneSuggestionPanel
+from secretariat.ui.members.inspector_optional_sections import FieldValues, MemberDraftList, PhoneSuggestionPanel
 from secretariat.ui.members.page_data import MemberPageSettings, build_default_page_settings
 from secretariat.ui.notes.note_composer import NoteComposer
 from secretariat.ui.notes.pinned_note_box import PinnedNoteBox
@@ -49,7 +49,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.inspector_items import EntryList, FactButton, PillFlow
-from secretariat.ui.widgets.panels import Inspector, SidePanelSection
+from secretariat.ui.widgets.layout_containers import Inspector, SidePanelSection
 
 if TYPE_CHECKING:
     from secretariat.ui.members.page import MembersPage
@@ -308,20 +308,20 @@ class MemberInspector(Inspector):
         copy = _("Click to copy")
         street = ", ".join(part for part in (detail.building, detail.street, detail.locality) if part)
         town = f"{detail.postcode} {detail.city}".strip()
-        departement = display_text.format_departement(detail.departement) if detail.departement else ""
+        departement = formatters_and_sort_keys.format_departement(detail.departement) if detail.departement else ""
         second = " · ".join(part for part in (town, departement) if part)
         self._address.set_fact(street or second, second if street else "", hint=copy)
         phone = detail.phone or detail.mobile
-        self._show_phone(formatting.format_phone(phone) if phone else "")
+        self._show_phone(locale_formatting.format_phone(phone) if phone else "")
         self._website.set_fact(detail.website.removeprefix("https://").removeprefix("http://").rstrip("/"), hint=copy)
         self._mail.set_fact(detail.email, hint=_("Click to write"))
         identifier = ""
         if detail.siret:
-            identifier = f"SIRET{formatting.NO_BREAK}{formatting.format_siret(detail.siret)}"
+            identifier = f"SIRET{locale_formatting.NO_BREAK}{locale_formatting.format_siret(detail.siret)}"
         elif detail.ridet:
-            identifier = f"RIDET{formatting.NO_BREAK}{formatting.format_ridet(detail.ridet)}"
+            identifier = f"RIDET{locale_formatting.NO_BREAK}{locale_formatting.format_ridet(detail.ridet)}"
         jobs = (
-            display_text.format_employee_count(member.headcount)
+            formatters_and_sort_keys.format_employee_count(member.headcount)
             if member.headcount is not None and not self.is_large
             else ""
         )
@@ -340,7 +340,7 @@ class MemberInspector(Inspector):
         pills = [PillSpec(text=name) for name in detail.domains[:_DOMAINS_SHOWN]]
         rest = detail.domains[_DOMAINS_SHOWN:]
         if rest:
-            pills.append(PillSpec(text=f"+{formatting.NO_BREAK}{len(rest)}"))
+            pills.append(PillSpec(text=f"+{locale_formatting.NO_BREAK}{len(rest)}"))
         self._domains.set_pills(pills)
         self._domains.setToolTip(", ".join(detail.domains))
         self._domains_section.setVisible(bool(pills))

@@ -5,16 +5,16 @@ from __future__ import annotations
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QBoxLayout, QSizePolicy, QWidget
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
 from secretariat.members.rules import STATE_LABELS, State
 from secretariat.overview.rows import MemberOverview
-from secretariat.ui.draw import PillSpec
-from secretariat.ui.members import display_text
+from secretariat.ui.badge_and_gauge_painting import PillSpec
+from secretariat.ui.members import formatters_and_sort_keys
 from secretariat.ui.widgets.basic_controls import Avatar, column, label, row
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.inspector_items import FactButton, PillFlow
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.layout_containers import Panel
 
 _NOT_ADMITTED_STATES = (State.PROSPECT, State.CANDIDATE)
 
@@ -59,21 +59,25 @@ class MemberHeader(Panel):
         parts = (
             _("No. {number}", number=membership.number) if membership is not None and membership.number else "",
             detail.legal_form or detail.short_name,
-            display_text.format_employee_count(member.headcount) if is_large and member.headcount is not None else "",
+            formatters_and_sort_keys.format_employee_count(member.headcount)
+            if is_large and member.headcount is not None
+            else "",
             _("since {year}", year=since.year) if since is not None else "",
         )
         facts_text = " · ".join(part for part in parts if part)
         self._facts.setText(facts_text[:1].upper() + facts_text[1:])
         pills = []
         if member.status is not None:
-            tone, sign = display_text.STATUS_STYLES[member.status]
-            pills.append(PillSpec(text=display_text.format_member_status(member.status), tone=tone, sign=sign))
+            tone, sign = formatters_and_sort_keys.STATUS_STYLES[member.status]
+            pills.append(
+                PillSpec(text=formatters_and_sort_keys.format_member_status(member.status), tone=tone, sign=sign)
+            )
         if membership is not None and membership.scheduled_state is not None:
             coming = membership.scheduled_state
             text = _(
                 "{state} on {date}",
                 state=_(STATE_LABELS[coming.state]),
-                date=formatting.format_short_date(coming.since),
+                date=locale_formatting.format_short_date(coming.since),
             )
             pills.append(PillSpec(text=text, tone="warn", sign="wait"))
         if membership is not None:

@@ -12,8 +12,8 @@ from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.application import Application
 from secretariat.association.rules import MembershipPeriod
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
 from secretariat.members.documents import build_card_issuer, build_membership_card
 from secretariat.members.rows import CardsDraft
@@ -21,9 +21,9 @@ from secretariat.overview.rules import MemberStatus
 from secretariat.pdf.membership_card import write_cards
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.members.label_sheet_dialog import MAX_PREVIEW_CELLS, LabelPlacement, LabelSheetDialog
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.form_fields import ComboField
+from secretariat.ui.members.label_printing_dialog_base import MAX_PREVIEW_CELLS, LabelPlacement, LabelSheetDialog
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _DEFAULT_CARD_SHEET = "C32011"
 

@@ -7,13 +7,13 @@ from collections.abc import Collection
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QLabel, QRadioButton, QSizePolicy, QWidget
 
-from secretariat.core.formatting import format_money
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_money
 from secretariat.dues.rules import ZERO
 from secretariat.merge.rows import DuplicateDues, MergeEffect, MergePreview
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import ThemedIcon, button, column, label, row
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.layout_containers import Panel
 
 _MAX_ROWS = 30
 _NAME_WIDTH, _INDENT = 140, 26  # pixels; the indent is the width of a radio button

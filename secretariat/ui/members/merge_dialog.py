@@ -10,8 +10,8 @@ from PySide6.QtGui import QGuiApplication, QKeyEvent
 from PySide6.QtWidgets import QSizePolicy
 
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_list
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list
 from secretariat.members.rows import DuplicatePairRow
 from secretariat.members.rules import PartyKind
 from secretariat.merge.commands import MergeRecords
@@ -40,8 +40,8 @@ from secretariat.ui.widgets.basic_controls import (
     show_added_widgets,
     wrap_layout,
 )
-from secretariat.ui.widgets.form_commands import is_submit_key
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.record_editor import FormErrorSummary
 
 if TYPE_CHECKING:
@@ -243,7 +243,7 @@ def open_merge_dialog(
     service, context = page.app.merge, page.context
 
     def attach() -> None:
-        from secretariat.ui.members.contact_lifecycle_dialogs import open_become_contact_dialog
+        from secretariat.ui.members.contact_transfer_death_dialogs import open_become_contact_dialog
 
         both = (row for row in page.model.rows if row.id in (one_id, other_id))
         person, firm = sorted(both, key=lambda row: row.kind is not PartyKind.PERSON)

@@ -8,8 +8,8 @@ from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QAbstractButton, QGridLayout, QSizePolicy, QWidget
 
-from secretariat.core.formatting import NOTHING
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import NOTHING
 from secretariat.merge.rows import FieldComparison, MergePreview, RecordCard
 from secretariat.merge.rules import ComparedValue
 from secretariat.ui import theme

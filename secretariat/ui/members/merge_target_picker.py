@@ -11,10 +11,10 @@ from secretariat.core.i18n import _
 from secretariat.overview.rows import MemberRow
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.members import display_text
+from secretariat.ui.members import formatters_and_sort_keys
 from secretariat.ui.members.merge_dialog import open_merge_dialog
-from secretariat.ui.widgets.form_fields import SearchField
-from secretariat.ui.widgets.panels import wrap_in_card
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.record_editor import FormErrorSummary
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
@@ -37,11 +37,20 @@ class MergeTargetPicker(ModalDialog):
         self._page, self._member = page, member
         columns = (
             TableColumn(
-                key="number", title=lambda: _("No."), kind="muted", width=58, sort=display_text.member_number_sort_key
+                key="number",
+                title=lambda: _("No."),
+                kind="muted",
+                width=58,
+                sort=formatters_and_sort_keys.member_number_sort_key,
             ),
             TableColumn(key="name", title=lambda: _("Name"), kind="strong", width=220, stretch=3),
             TableColumn(
-                key="city", title=lambda: _("City"), text=display_text.format_city, kind="muted", width=150, stretch=1
+                key="city",
+                title=lambda: _("City"),
+                text=formatters_and_sort_keys.format_city,
+                kind="muted",
+                width=150,
+                stretch=1,
             ),
             TableColumn(
                 key="status",
@@ -49,7 +58,9 @@ class MergeTargetPicker(ModalDialog):
                 kind="muted",
                 width=130,
                 text=lambda row: (
-                    _("Looks alike") if row.id in similar_ids else display_text.format_member_status(row.status)
+                    _("Looks alike")
+                    if row.id in similar_ids
+                    else formatters_and_sort_keys.format_member_status(row.status)
                 ),
             ),
         )

@@ -10,7 +10,7 @@ from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
 
 from secretariat.application import Application
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
 from secretariat.overview.criteria import ALL, CANDIDATES, FORMER
 from secretariat.overview.routes import (
@@ -39,10 +39,14 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.mailing.message_list_dialog import open_member_messages
 from secretariat.ui.mailing.sent_message_dialog import open_sent_message
 from secretariat.ui.members.filters import MemberFilterController, build_state_predicate
+from secretariat.ui.members.footer_and_empty_state import (
+    MemberFooterController,
+    format_print_summary,
+    update_members_empty_state,
+)
 from secretariat.ui.members.inspector import MemberInspector
-from secretariat.ui.members.inspector_widgets import list_member_drafts
-from secretariat.ui.members.list_footer import MemberFooterController, format_print_summary, update_members_empty_state
-from secretariat.ui.members.note_actions import MemberNotesController
+from secretariat.ui.members.inspector_optional_sections import list_member_drafts
+from secretariat.ui.members.note_and_attachment_actions import MemberNotesController
 from secretariat.ui.members.page_data import (
     MemberPageSettings,
     MembersPageData,
@@ -54,9 +58,9 @@ from secretariat.ui.members.table_columns import build_member_columns
 from secretariat.ui.members.toolbar import MembersToolbar
 from secretariat.ui.page_base import Page, SearchInput
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, make_stack
+from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
 from secretariat.ui.widgets.list_panel_splitter import PanelSplit
-from secretariat.ui.widgets.message_bars import BulkBar, ListFooterStack, StatusFooter
-from secretariat.ui.widgets.panels import EmptyState, make_centred_panel
+from secretariat.ui.widgets.notice_status_bulk_bars import BulkBar, ListFooterStack, StatusFooter
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
@@ -88,7 +92,7 @@ class MembersPage(Page):
         return self.context.opened
 
     def _build_list(self) -> None:
-        from secretariat.ui.members.actions import MemberActions
+        from secretariat.ui.members.menu_and_bulk_actions import MemberActions
 
         self.toolbar = MembersToolbar()
         self.model = RowTableModel(build_member_columns(lambda: self.setting), parent=self)
@@ -321,7 +325,7 @@ class MembersPage(Page):
 
     def _on_data_changed(self, changes: Any) -> None:
         if self.context.app is not None and changes.workstation == self.app.store.workstation:
-            self.footer_controller.saved_at = formatting.format_time(
+            self.footer_controller.saved_at = locale_formatting.format_time(
                 self.context.to_local_time(self.app.clock.now()).time()
             )
             self.refresh_counts()

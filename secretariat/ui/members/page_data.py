@@ -9,8 +9,8 @@ from secretariat.application import Application
 from secretariat.association.rows import AssociationDetail
 from secretariat.association.rules import Territory
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_money
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_money
 from secretariat.dues.rows import ScaleRow
 from secretariat.dues.rules.scale_brackets import find_scale_line, format_bracket
 from secretariat.members.rows import CategoryRow, CollegeRow, DomainRow, MemberDetail, SavedListRow

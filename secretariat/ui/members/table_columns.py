@@ -8,15 +8,15 @@ from functools import lru_cache
 from operator import itemgetter
 from typing import Any
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.text_normalization import normalize
-from secretariat.members.importing.existing_members import format_field_value
 from secretariat.members.importing.importable_fields import BY_KEY
+from secretariat.members.importing.stored_values_and_edits import format_field_value
 from secretariat.members.rules import CHANNEL_LABELS, PARTY_KIND_LABELS
 from secretariat.members.rules.extra_fields import ExtraField, ExtraKind, convert_extra_to_cell, format_extra_value
 from secretariat.overview.rows import OTHER_FIELDS, MemberRow
-from secretariat.ui.members import display_text
+from secretariat.ui.members import formatters_and_sort_keys
 from secretariat.ui.members.page_data import MemberPageSettings
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 
@@ -38,7 +38,9 @@ def build_member_columns(setting: Callable[[], MemberPageSettings]) -> tuple[Tab
     """
 
     def money_formatter(name: str) -> Callable[[MemberRow], str]:
-        return lambda row: formatting.format_money(getattr(row, name), setting().currency) if getattr(row, name) else ""
+        return lambda row: (
+            locale_formatting.format_money(getattr(row, name), setting().currency) if getattr(row, name) else ""
+        )
 
     return (
         checkbox_column(),
@@ -48,7 +50,7 @@ def build_member_columns(setting: Callable[[], MemberPageSettings]) -> tuple[Tab
             kind="muted",
             width=58,
             is_brief=True,
-            sort=display_text.member_number_sort_key,
+            sort=formatters_and_sort_keys.member_number_sort_key,
         ),
         TableColumn(
             key="name",
@@ -76,7 +78,7 @@ def build_member_columns(setting: Callable[[], MemberPageSettings]) -> tuple[Tab
         TableColumn(
             key="city",
             title=lambda: _("Town (dept)"),
-            text=display_text.format_city,
+            text=formatters_and_sort_keys.format_city,
             kind="muted",
             width=136,
             stretch=1,
@@ -90,18 +92,18 @@ def build_member_columns(setting: Callable[[], MemberPageSettings]) -> tuple[Tab
             title=lambda: _("Headcount"),
             kind="number",
             width=68,
-            text=lambda row: "" if row.headcount is None else formatting.format_number(row.headcount),
+            text=lambda row: "" if row.headcount is None else locale_formatting.format_number(row.headcount),
             value=lambda row: row.headcount,
         ),
         TableColumn(key="college", title=lambda: _("College"), kind="muted", width=130, is_hidden=True),
         TableColumn(
             key="status",
             title=lambda: _("Status"),
-            text=lambda row: display_text.format_member_status(row.status),
+            text=lambda row: formatters_and_sort_keys.format_member_status(row.status),
             kind="pill",
             width=108,
-            tone=lambda row: display_text.STATUS_STYLES[row.status][0],
-            sign=lambda row: display_text.STATUS_STYLES[row.status][1],
+            tone=lambda row: formatters_and_sort_keys.STATUS_STYLES[row.status][0],
+            sign=lambda row: formatters_and_sort_keys.STATUS_STYLES[row.status][1],
             is_brief=True,
         ),
         TableColumn(
@@ -109,10 +111,10 @@ def build_member_columns(setting: Callable[[], MemberPageSettings]) -> tuple[Tab
             title=lambda: pgettext("column", "Dues {year}", year=setting().year_label),
             kind="icon_text",
             width=170,
-            text=lambda row: display_text.format_dues_cell(row, setting().currency),
-            sign=lambda row: display_text.get_dues_cell_style(row)[1],
-            tone=lambda row: display_text.get_dues_cell_style(row)[2],
-            sort=display_text.dues_sort_key,
+            text=lambda row: formatters_and_sort_keys.format_dues_cell(row, setting().currency),
+            sign=lambda row: formatters_and_sort_keys.get_dues_cell_style(row)[1],
+            tone=lambda row: formatters_and_sort_keys.get_dues_cell_style(row)[2],
+            sort=formatters_and_sort_keys.dues_sort_key,
         ),
         TableColumn(key="short_name", title=lambda: _("Short name"), width=110, is_hidden=True),
         TableColumn(
@@ -127,7 +129,7 @@ def build_member_columns(setting: Callable[[], MemberPageSettings]) -> tuple[Tab
         TableColumn(
             key="siret",
             title=lambda: "SIRET",
-            text=lambda row: formatting.format_siret(row.siret),
+            text=lambda row: locale_formatting.format_siret(row.siret),
             kind="muted",
             value=lambda row: row.siret,
             width=150,
@@ -136,7 +138,7 @@ def build_member_columns(setting: Callable[[], MemberPageSettings]) -> tuple[Tab
         TableColumn(
             key="ridet",
             title=lambda: "RIDET",
-            text=lambda row: formatting.format_ridet(row.ridet),
+            text=lambda row: locale_formatting.format_ridet(row.ridet),
             kind="muted",
             value=lambda row: row.ridet,
             width=120,
@@ -145,7 +147,7 @@ def build_member_columns(setting: Callable[[], MemberPageSettings]) -> tuple[Tab
         TableColumn(
             key="phone",
             title=lambda: _("Phone"),
-            text=lambda row: formatting.format_phone(row.phone) if row.phone else "",
+            text=lambda row: locale_formatting.format_phone(row.phone) if row.phone else "",
             kind="muted",
             width=122,
             is_hidden=True,
@@ -157,7 +159,7 @@ def build_member_columns(setting: Callable[[], MemberPageSettings]) -> tuple[Tab
             kind="muted",
             width=140,
             is_hidden=True,
-            text=lambda row: display_text.format_departement(row.departement) if row.departement else "",
+            text=lambda row: formatters_and_sort_keys.format_departement(row.departement) if row.departement else "",
             sort=lambda row: row.departement or None,
         ),
         TableColumn(key="category", title=lambda: _("Category"), kind="muted", width=140, is_hidden=True),
@@ -183,7 +185,7 @@ def build_member_columns(setting: Callable[[], MemberPageSettings]) -> tuple[Tab
             kind="muted",
             width=104,
             is_hidden=True,
-            text=lambda row: formatting.format_short_date(row.joined_on) if row.joined_on else "",
+            text=lambda row: locale_formatting.format_short_date(row.joined_on) if row.joined_on else "",
             value=lambda row: row.joined_on,
         ),
         TableColumn(
@@ -192,7 +194,7 @@ def build_member_columns(setting: Callable[[], MemberPageSettings]) -> tuple[Tab
             kind="muted",
             width=104,
             is_hidden=True,
-            text=lambda row: formatting.format_short_date(row.left_on) if row.left_on else "",
+            text=lambda row: locale_formatting.format_short_date(row.left_on) if row.left_on else "",
             value=lambda row: row.left_on,
         ),
         TableColumn(

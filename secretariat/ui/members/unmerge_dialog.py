@@ -8,15 +8,15 @@ from PySide6.QtCore import QSize
 from PySide6.QtGui import QKeyEvent
 
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date
 from secretariat.merge.rows import UnmergePreview
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.members.merge_consequences import ConsequenceLine
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.form_commands import is_submit_key
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.record_editor import FormErrorSummary
 
 if TYPE_CHECKING:

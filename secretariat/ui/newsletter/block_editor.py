@@ -19,14 +19,14 @@ from secretariat.ui.actions import act
 from secretariat.ui.mailing.composer_excluded_panel import format_exclusion_reason
 from secretariat.ui.mailing.composer_recipient_selection import RecipientExclusion
 from secretariat.ui.mailing.composer_rendering import read_mail_attachment
-from secretariat.ui.newsletter import captions
-from secretariat.ui.newsletter.automatic_blocks import NewcomersBlock, UpcomingDatesBlock
+from secretariat.ui.newsletter import page_summary_labels
 from secretariat.ui.newsletter.block_list import BlockFrame, NewsletterBlockList
+from secretariat.ui.newsletter.dates_and_newcomers_blocks import NewcomersBlock, UpcomingDatesBlock
 from secretariat.ui.newsletter.readers_dialog import NewsletterReadersDialog
 from secretariat.ui.newsletter.tenders_block import TendersBlock
-from secretariat.ui.newsletter.text_field import NewsletterTextField
+from secretariat.ui.newsletter.text_block_field import NewsletterTextField
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, label, row, set_shown, wrap_layout
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
 
 if TYPE_CHECKING:
     from secretariat.ui.newsletter.page import NewsletterPage
@@ -97,11 +97,13 @@ class NewsletterBlockEditor(QObject):
         match block.kind:
             case BlockKind.PROGRAMME:
                 link_label = pgettext("dates", "Done") if self.programme.is_choosing else _("Choose")
-                return captions.format_programme_summary(issue), link_label if is_draft and issue.dates else ""
+                return page_summary_labels.format_programme_summary(
+                    issue
+                ), link_label if is_draft and issue.dates else ""
             case BlockKind.TENDERS:
                 return _("by the domains of each"), ""
             case BlockKind.NEWCOMERS:
-                return captions.format_newcomer_count(issue), ""
+                return page_summary_labels.format_newcomer_count(issue), ""
             case BlockKind.POLL:
                 return _("a question, then one answer to a line"), ""
         return "", ""

@@ -25,7 +25,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 _DEBOUNCE_MS = 300
 _INDENT, _RIGHT_MARGIN, _SCROLLBAR_WIDTH = 62, 16, 12

@@ -14,8 +14,8 @@ from PySide6.QtWidgets import QApplication, QWidget
 from secretariat.application import Application
 from secretariat.association.rows import AssociationDetail
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_day_month
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_day_month
 from secretariat.mailing.accounts import MailAccount
 from secretariat.newsletter.documents import NewsletterLetters
 from secretariat.newsletter.rows import IssueDetail
@@ -31,13 +31,13 @@ from secretariat.ui.mailing.composer_loaders import list_accounts_without_passwo
 from secretariat.ui.mailing.composer_recipient_selection import ComposerRecipient, build_composer_recipients
 from secretariat.ui.mailing.composer_validation import MailValidationResult
 from secretariat.ui.newsletter.block_editor import NewsletterBlockEditor
-from secretariat.ui.newsletter.header_footer import IssueHeader, SentIssueFooter
+from secretariat.ui.newsletter.page_header_and_footer import IssueHeader, SentIssueFooter
 from secretariat.ui.newsletter.subject_field import SubjectField
+from secretariat.ui.newsletter.text_block_field import get_clipboard_link
 from secretariat.ui.newsletter.text_drafts import NewsletterTextDrafts
-from secretariat.ui.newsletter.text_field import get_clipboard_link
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, make_stack, row
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.panels import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
 
 _WIDTH, _CARD_WIDTH = 488, 640
 _NO_LIMIT = 16_777_215

@@ -9,7 +9,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent, QKeySequence
 from PySide6.QtWidgets import QLineEdit, QWidget
 
-from secretariat.core.dates import DateTense
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.newsletter.commands import SaveTender
@@ -19,8 +19,8 @@ from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.icons import icon
-from secretariat.ui.newsletter.captions import format_tender_summary
-from secretariat.ui.newsletter.text_field import get_clipboard_link
+from secretariat.ui.newsletter.page_summary_labels import format_tender_summary
+from secretariat.ui.newsletter.text_block_field import get_clipboard_link
 from secretariat.ui.widgets.basic_controls import (
     button,
     clear_layout,
@@ -32,12 +32,12 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.draft_badge import DraftPill
-from secretariat.ui.widgets.form import FormWidget, set_control_value
-from secretariat.ui.widgets.form_commands import build_command_from_form, show_field_errors
+from secretariat.ui.widgets.draft_autosave_badge import DraftPill
+from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
 from secretariat.ui.widgets.inspector_items import ListEntry, ListEntryButton
 from secretariat.ui.widgets.record_editor import format_edit_conflict_message
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
+from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
 
 class TenderForm(QWidget):

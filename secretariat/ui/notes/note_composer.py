@@ -10,7 +10,7 @@ from PySide6.QtCore import QRect, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QKeySequence, QResizeEvent, QTextCursor
 from PySide6.QtWidgets import QLabel, QPlainTextEdit, QWidget
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.text_normalization import name_key, split_words
@@ -36,11 +36,11 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.double_submit_guard import FormSubmission
 from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.form_commands import is_submit_key
-from secretariat.ui.widgets.form_fields import ComboField
-from secretariat.ui.widgets.form_submission import FormSubmission
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import Panel
 
 _MAX_LINES = 4
 _ICON_MARGIN, _MARGIN, _MIN_WIDTH_FOR_TIME = 24, 2, 570
@@ -358,7 +358,7 @@ class NoteComposer(Panel):
         for part in (self._with_label, self.person):
             part.setVisible(bool(self._contacts))
         self._time_label.setText(
-            formatting.format_time(context.to_local_time(context.opened.clock.now()).time()) if text else ""
+            locale_formatting.format_time(context.to_local_time(context.opened.clock.now()).time()) if text else ""
         )
 
     def _guess_contact(self, text: str) -> ContactRow | None:

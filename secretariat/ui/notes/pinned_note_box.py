@@ -6,13 +6,13 @@ from datetime import date
 
 from PySide6.QtCore import Qt
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
 from secretariat.overview.rows import FullMemberRecord, JournalLine
 from secretariat.ui.notes.task_list import CaptionedTextButton, TaskList
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import ThemedIcon, button, column, divider_line
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.layout_containers import Panel
 
 _MAX_LINES, _MAX_CHARS = 5, 260
 
@@ -39,7 +39,10 @@ class PinnedNoteBox(Panel):
         self._pinned = pinned
         self._byline = ""
         if is_large and pinned and pinned.note and pinned.on:
-            byline_parts = (pinned.note.author.partition(" ")[0], formatting.format_short_day_month(pinned.on, today))
+            byline_parts = (
+                pinned.note.author.partition(" ")[0],
+                locale_formatting.format_short_day_month(pinned.on, today),
+            )
             self._byline = ", ".join(filter(None, byline_parts))
         self._show_note()
         self.tasks.set_tasks(record.tasks)

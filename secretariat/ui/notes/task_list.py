@@ -22,7 +22,7 @@ from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import Pill, button, column, label, row
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.layout_containers import Panel
 
 _DASHBOARD_TASK_COUNT = 3
 _LONGEST_NAME = 28
@@ -35,7 +35,7 @@ def open_task_editor(
 
     Loads the possible assignees first. Does nothing if the file is read-only.
     """
-    from secretariat.ui.notes.edit_dialogs import open_task_dialog
+    from secretariat.ui.notes.task_and_note_dialogs import open_task_dialog
 
     app = page.context.opened
     if not app.store.is_read_only:

@@ -8,7 +8,7 @@ from functools import partial
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QPlainTextEdit, QWidget
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
 from secretariat.overview.rows import JournalLine
 from secretariat.ui.dialogs.base import ModalDialog
@@ -27,9 +27,9 @@ class JournalLineDialog(ModalDialog):
         when = ""
         if line.on is not None:
             when = (
-                formatting.format_date_and_time(line.on, line.hour)
+                locale_formatting.format_date_and_time(line.on, line.hour)
                 if line.hour
-                else formatting.format_long_date(line.on)
+                else locale_formatting.format_long_date(line.on)
             )
         people = (note.person, note.author and _("noted by {name}", name=note.author)) if note else ()
         title = _(note.kind.label) if note and note.text.startswith(line.title) else line.title

@@ -15,8 +15,8 @@ from secretariat.overview.rows import JournalLine, JournalTopic
 from secretariat.ui.notes.timeline_view import JournalView
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, make_stack, row
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.form_fields import SearchField
-from secretariat.ui.widgets.panels import EmptyState, ScrollColumn, make_centred_panel
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import EmptyState, ScrollColumn, make_centred_panel
 
 _ALL = "all"
 

@@ -10,10 +10,10 @@ from PySide6.QtCore import QAbstractListModel, QModelIndex, QPersistentModelInde
 from PySide6.QtGui import QContextMenuEvent, QFocusEvent, QFontMetrics, QKeyEvent, QMouseEvent, QPainter, QPen
 from PySide6.QtWidgets import QListView, QStyle, QStyledItemDelegate, QStyleOptionViewItem
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
 from secretariat.overview.rows import JournalLine
-from secretariat.ui import draw, theme
+from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.double_click_guard import call_unless_busy
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.widgets.inspector_items import draw_elided_text
@@ -29,8 +29,8 @@ def format_journal_time(line: JournalLine, today: date) -> str:
     if line.on is None:
         return ""
     if line.on == today:
-        return formatting.format_time(line.hour) if line.hour else _("today")
-    return formatting.format_short_day_month(line.on, today)
+        return locale_formatting.format_time(line.hour) if line.hour else _("today")
+    return locale_formatting.format_short_day_month(line.on, today)
 
 
 def _format_heading(day: date | None, today: date) -> str:
@@ -133,7 +133,8 @@ class _JournalDelegate(QStyledItemDelegate):
         painter.setBrush(look.color(f"{line.tone}_soft"))
         painter.drawRoundedRect(tile, 8, 8)
         painter.drawPixmap(
-            tile.topLeft() + QPoint(8, 8), icon_pixmap(line.icon, draw.get_tone_text_token(line.tone), 16, ratio)
+            tile.topLeft() + QPoint(8, 8),
+            icon_pixmap(line.icon, badge_and_gauge_painting.get_tone_text_token(line.tone), 16, ratio),
         )
         right, small = rect.right(), look.font("small")
         if is_current or is_hovered:

@@ -10,9 +10,9 @@ from PySide6.QtCore import QPoint
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QMenu, QWidget
 
-from secretariat.core.dataclass_fields import copy_fields
-from secretariat.core.formatting import format_short_date
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _, pgettext
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.text_normalization import search_key
 from secretariat.meetings.decisions.rules import DecisionHorizon, DecisionState
 from secretariat.objectives import text as objectives_text
@@ -20,19 +20,19 @@ from secretariat.objectives.commands import SaveAction
 from secretariat.objectives.documents import get_progress_report_title
 from secretariat.objectives.rows import ActionPlan, ActionRow, ObjectiveRow
 from secretariat.overview.routes import MeetingRoute, NewActionRoute, ObjectivesRoute, PrintObjectivesRoute, Route
+from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
-from secretariat.ui.draw import BarPart
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.meetings.decision_columns import get_decision_state_style
+from secretariat.ui.meetings.decision_loader_columns_menu import get_decision_state_style
 from secretariat.ui.meetings.master_detail import DetailHeading, MasterDetailPage, popup_below
-from secretariat.ui.objectives.forms import edit_action, edit_objective
+from secretariat.ui.objectives.objective_and_action_forms import edit_action, edit_objective
 from secretariat.ui.printing import preview_print
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, divider_line, icon_button, label, make_stack, row
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.form_fields import SearchField
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.panels import EmptyState, Panel, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

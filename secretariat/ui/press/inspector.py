@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from secretariat.core.formatting import format_date, format_phone, format_short_date
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date, format_phone, format_short_date
 from secretariat.core.text_normalization import is_same_name
 from secretariat.press.rows import CoverageRow, PressContactRow, ReleaseRow
 from secretariat.press.text import format_coverage_counts, format_embargo, format_quote_warning
+from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.charters.menu_actions import CharterMenuItem
-from secretariat.ui.draw import PillSpec
 from secretariat.ui.dues.payment_panel import WIDTH
 from secretariat.ui.press.table_columns import build_press_contact_pill, build_release_pill
 from secretariat.ui.widgets.basic_controls import (
@@ -25,7 +25,7 @@ from secretariat.ui.widgets.basic_controls import (
     show_added_widgets,
     wrap_layout,
 )
-from secretariat.ui.widgets.panels import Inspector, Panel, SidePanelSection
+from secretariat.ui.widgets.layout_containers import Inspector, Panel, SidePanelSection
 
 
 @dataclass(frozen=True, slots=True)

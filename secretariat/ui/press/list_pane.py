@@ -13,7 +13,7 @@ from secretariat.ui.dues.list_card import FilteredListCard
 from secretariat.ui.dues.payment_panel import WIDTH
 from secretariat.ui.dues.side_form import ListWithSidePanel, SideForm
 from secretariat.ui.press.inspector import PressInspector, PressItemSummary
-from secretariat.ui.widgets.panels import EmptyState
+from secretariat.ui.widgets.layout_containers import EmptyState
 
 
 class PressListPane(ListWithSidePanel):

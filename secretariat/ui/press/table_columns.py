@@ -6,11 +6,11 @@ from collections.abc import Callable
 from operator import attrgetter
 from typing import Any
 
-from secretariat.core.formatting import NOTHING, format_phone, format_short_date
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import NOTHING, format_phone, format_short_date
 from secretariat.press.rows import PressContactRow, ReleaseRow
 from secretariat.press.text import format_quote_warning
-from secretariat.ui.draw import PillSpec
+from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.widgets.table_column import TableColumn
 
 

@@ -11,18 +11,18 @@ from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QWidget
 
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_list
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_list
 from secretariat.core.progress import Progress
 from secretariat.privacy.rows import DataSubjectRow, ErasurePlan, ErasureResult
-from secretariat.privacy.rules.identifier_matching import collect_strings
+from secretariat.privacy.rules.pii_matching_and_redaction import collect_strings
 from secretariat.privacy.text import describe_erasure_plan
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import column, label, show_added_widgets, wrap_layout
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 
 _MAX_LISTED_NAMES, _MAX_LISTED_DOCUMENTS = 6, 12
 

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QGridLayout, QWidget
 from secretariat.core.i18n import _, ngettext
 from secretariat.privacy.rows import DossierSection, PersonalDataDossier
 from secretariat.privacy.text import format_retention
-from secretariat.ui.members.consents import ConsentHistoryWidget
+from secretariat.ui.members.consent_history_and_dialog import ConsentHistoryWidget
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
     Pill,
@@ -24,7 +24,7 @@ from secretariat.ui.widgets.basic_controls import (
     show_added_widgets,
     wrap_layout,
 )
-from secretariat.ui.widgets.panels import SectionTitle
+from secretariat.ui.widgets.layout_containers import SectionTitle
 
 _MAX_ROWS = 3
 _MAX_CHARS = 160

@@ -8,8 +8,8 @@ from typing import Any
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QCheckBox, QLineEdit
 
-from secretariat.core import formatting
-from secretariat.core.dates import DateTense
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, get_choice_labels
 from secretariat.core.identifier_validation import check_email
 from secretariat.core.text_normalization import is_same_name
@@ -21,8 +21,8 @@ from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.form import FormWidget, make_field_validator
-from secretariat.ui.widgets.form_fields import EnumField
+from secretariat.ui.widgets.labelled_search_combo_fields import EnumField
+from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
 
 
 class RequesterField(QLineEdit):
@@ -68,7 +68,7 @@ def open_data_request_dialog(
 
     def build_deadline_hint(day: Any) -> tuple[str, str] | None:
         last = compute_answer_deadline(day, is_extended=row is not None and form.value("is_extended")) if day else None
-        return ("ok", _("To answer by {date}", date=formatting.format_date(last))) if last else None
+        return ("ok", _("To answer by {date}", date=locale_formatting.format_date(last))) if last else None
 
     if row is None:
         form.add("name", _("Who asks"), requester_field, 6, required=True, check=requester_field.check)

@@ -11,7 +11,7 @@ from secretariat.privacy.rules import DEFAULT_RETENTION_YEARS, RetentionCategory
 from secretariat.ui.context import UiContext
 from secretariat.ui.settings.section_base import FormSection
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.value_fields import CountEdit
+from secretariat.ui.widgets.count_and_money_fields import CountEdit
 
 if TYPE_CHECKING:
     from secretariat.application import Application

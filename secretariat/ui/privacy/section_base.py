@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
 from secretariat.ui.context import UiContext
 from secretariat.ui.settings.section_base import SettingsSection
@@ -14,7 +14,7 @@ from secretariat.ui.widgets.basic_controls import column, divider_line, fill_lay
 from secretariat.ui.widgets.table_column import TableColumn
 
 if TYPE_CHECKING:
-    from secretariat.ui.privacy.dialog import PrivacyDialog
+    from secretariat.ui.privacy.personal_data_main_dialog import PrivacyDialog
 
 PERSON_COLUMNS = (
     TableColumn(
@@ -34,7 +34,7 @@ PERSON_COLUMNS = (
         value=lambda row: row.until,
         width=150,
         min_width=130,
-        text=lambda row: formatting.format_short_date(row.until) if row.until else "",
+        text=lambda row: locale_formatting.format_short_date(row.until) if row.until else "",
     ),
 )
 

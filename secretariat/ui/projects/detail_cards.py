@@ -10,8 +10,8 @@ from typing import Any
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 
-from secretariat.core.formatting import format_date, format_list, format_long_date, format_money, format_percent
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_date, format_list, format_long_date, format_money, format_percent
 from secretariat.projects import text as projects_text
 from secretariat.projects.rows import FollowUpRow, OpinionRow, ProjectRow, ReviewRow
 from secretariat.projects.rules import ProjectLeadTimes, ProjectStage
@@ -31,7 +31,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.panels import CardPanel, SectionTitle
+from secretariat.ui.widgets.layout_containers import CardPanel, SectionTitle
 
 ProjectActionHandler = Callable[..., Any]
 """Callback taking a ``ProjectPageAction`` and, optionally, the review or follow-up concerned."""

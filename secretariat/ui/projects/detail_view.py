@@ -26,7 +26,7 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
     show_added_widgets,
 )
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.stepper_and_timeline import StepsRail
 
 _RIGHT_WIDTH, _STACKED_BELOW, _UNLIMITED_WIDTH = 320, 820, 16_777_215

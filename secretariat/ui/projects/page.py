@@ -31,12 +31,12 @@ from secretariat.ui.meetings.master_detail import MasterDetailPage, popup_below
 from secretariat.ui.printing import preview_print
 from secretariat.ui.projects import workflow_display
 from secretariat.ui.projects.detail_view import ProjectsPageData, ProjectView
-from secretariat.ui.projects.forms import ProjectForms
 from secretariat.ui.projects.workflow_display import ProjectPageAction
+from secretariat.ui.projects.workflow_step_forms import ProjectForms
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, icon_button, make_stack, row
-from secretariat.ui.widgets.form_fields import SearchField
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.panels import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import enum
 from datetime import date
 
-from secretariat.core.formatting import format_short_date, format_short_day_month
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_short_date, format_short_day_month
 from secretariat.core.text_normalization import search_key
 from secretariat.meetings.rules import MeetingState
 from secretariat.meetings.voting.rules.enums import ResolutionState

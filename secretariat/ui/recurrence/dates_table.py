@@ -9,13 +9,13 @@ from PySide6.QtCore import QEvent, QObject, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QMouseEvent
 from PySide6.QtWidgets import QApplication, QLineEdit
 
-from secretariat.core.formatting import NOTHING
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import NOTHING
 from secretariat.recurrence.rules import WEEK
 from secretariat.recurrence.rules.date_conflicts import PlannedOccurrence
 from secretariat.recurrence.rules.date_proposals import RepeatMode
 from secretariat.recurrence.text import describe_date_issues, summarize_date_issue
-from secretariat.ui.recurrence import text as recurrence_text
+from secretariat.ui.recurrence import repeat_dialog_labels as recurrence_text
 from secretariat.ui.widgets.basic_controls import label, with_accessible_name
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column

@@ -10,8 +10,8 @@ from PySide6.QtCore import QEvent, QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QHelpEvent, QMouseEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 
-from secretariat.core import formatting
-from secretariat.core.dates import add_months
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.i18n import _
 from secretariat.recurrence.rules.date_proposals import RepeatMode
 from secretariat.recurrence.text import format_month_name
@@ -44,7 +44,9 @@ class SeasonCalendarView(QWidget):
     def show_plan(self, plan: RecurrencePlan, current: date | None) -> None:
         """Show a plan's season, with a ring around the ``current`` date."""
         self._plan, self._current = plan, current
-        self.setAccessibleDescription(", ".join(formatting.format_short_day_month(line.day) for line in plan.ticked))
+        self.setAccessibleDescription(
+            ", ".join(locale_formatting.format_short_day_month(line.day) for line in plan.ticked)
+        )
         self.update()
 
     def sizeHint(self) -> QSize:
@@ -82,7 +84,11 @@ class SeasonCalendarView(QWidget):
         for index, month in enumerate(plan.season.months):
             box = self._get_month_rect(index)
             box.setHeight(box.height() / _ROWS_PER_MONTH)
-            name = formatting.format_month_year(month) if index == 0 or month.month == 1 else format_month_name(month)
+            name = (
+                locale_formatting.format_month_year(month)
+                if index == 0 or month.month == 1
+                else format_month_name(month)
+            )
             painter.drawText(box, int(Qt.AlignmentFlag.AlignVCenter), name)
         calendar, is_season = plan.context.calendar, plan.mode is RepeatMode.SEASON
         years = {plan.season.starts_on.year, plan.season.ends_on.year}
@@ -157,7 +163,7 @@ class SeasonCalendarView(QWidget):
             return True
         occasions = [*plan.context.on((day,)), *(line.occasion for line in plan.ticked if line.day == day)]
         parts = (
-            formatting.format_long_date(day),
+            locale_formatting.format_long_date(day),
             plan.context.calendar.get_holiday_name(day),
             *(occasion.title for occasion in occasions),
         )

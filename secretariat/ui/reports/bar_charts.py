@@ -8,7 +8,7 @@ from PySide6.QtCore import QEvent, QPointF, QRectF, QSize, Qt, Signal
 from PySide6.QtGui import QFontMetrics, QHelpEvent, QKeyEvent, QMouseEvent, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QSizePolicy, QToolTip, QWidget
 
-from secretariat.ui import draw, theme
+from secretariat.ui import badge_and_gauge_painting, theme
 
 _ROW_HEIGHT, _BAR_HEIGHT, _GAP, _EDGE = 27, 10, 8, 6
 _PLACEHOLDER_ROWS = 5
@@ -230,9 +230,10 @@ class StackedFigureBar(FigureBarChart):
     def _paint(self, painter: QPainter) -> None:
         look = theme.current()
         parts = [
-            draw.BarPart(value=line.value, token=token) for line, token in zip(self.lines, _SEGMENT_COLORS, strict=True)
+            badge_and_gauge_painting.BarPart(value=line.value, token=token)
+            for line, token in zip(self.lines, _SEGMENT_COLORS, strict=True)
         ]
-        draw.draw_stack_bar(painter, QRectF(_EDGE, 6, self.width() - 2 * _EDGE, 12), parts)
+        badge_and_gauge_painting.draw_stack_bar(painter, QRectF(_EDGE, 6, self.width() - 2 * _EDGE, 12), parts)
         painter.setFont(look.font("small"))
         for index, (line, token) in enumerate(zip(self.lines, _SEGMENT_COLORS, strict=True)):
             box = self.get_line_rect(index)

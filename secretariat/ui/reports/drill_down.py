@@ -11,8 +11,8 @@ from PySide6.QtCore import Signal
 from PySide6.QtGui import QFontMetrics
 from PySide6.QtWidgets import QStackedWidget
 
-from secretariat.core.formatting import NOTHING, format_short_day_month
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import NOTHING, format_short_day_month
 from secretariat.overview import routes
 from secretariat.overview.routes import Route
 from secretariat.reports import text as reports_text
@@ -24,7 +24,7 @@ from secretariat.ui.list_export import build_exportable_list, export_list_to_fil
 from secretariat.ui.reports.figure_cards import ALL_FIGURES_PREFIX
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, icon_button, label, row
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.panels import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

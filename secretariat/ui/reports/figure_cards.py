@@ -8,8 +8,8 @@ from PySide6.QtCore import QSize, Qt, Signal
 from PySide6.QtGui import QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QGridLayout, QPushButton, QSizePolicy, QWidget
 
-from secretariat.core.formatting import NOTHING
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import NOTHING
 from secretariat.overview.routes import EventsRoute, WriteToMembersRoute
 from secretariat.reports import text as reports_text
 from secretariat.reports.rows import AnnualReport, IndicatorFigure, ReportDetail
@@ -20,7 +20,7 @@ from secretariat.ui.reports.bar_charts import ChartLine, FigureBarChart, FigureV
 from secretariat.ui.reports.commentary_editor import ReportSentenceBox
 from secretariat.ui.widgets.basic_controls import button, column, label, row, set_layout_spacing, set_shown
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.panels import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
 
 ALL_FIGURES_PREFIX = "all:"
 """Prefix that, followed by a card, forms the key of the list of all its figures."""

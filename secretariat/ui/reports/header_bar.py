@@ -5,7 +5,7 @@ from __future__ import annotations
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QPushButton
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
 from secretariat.reports import text as reports_text
 from secretariat.reports.rows import AnnualReport, ReportAssembly, ReportDetail
@@ -23,8 +23,8 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.form_fields import ComboField
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import Panel
 
 _MIN_WIDTH_FOR_LABELS = 1120
 
@@ -92,7 +92,9 @@ class ReportHeaderBar(Panel):
         self.compared.set_value(report.compared_year)
         self.compared.setVisible(report.frozen_on is None)
         self.attach_button.setText(
-            _("Join to the AGM of {day}", day=formatting.format_short_day_month(assembly.held_on)) if assembly else ""
+            _("Join to the AGM of {day}", day=locale_formatting.format_short_day_month(assembly.held_on))
+            if assembly
+            else ""
         )
         self.attach_button.setVisible(assembly is not None)
         set_prop(self.pdf, kind="secondary" if assembly else "primary")
@@ -117,9 +119,9 @@ def _set_button_text(push_button: QPushButton, text: str, *, is_short: bool) -> 
 
 def _get_status_pill(report: AnnualReport) -> tuple[str, str, str]:
     if report.approved_on is not None:
-        return _("Approved on {day}", day=formatting.format_short_day_month(report.approved_on)), "ok", "done"
+        return _("Approved on {day}", day=locale_formatting.format_short_day_month(report.approved_on)), "ok", "done"
     if report.frozen_on is not None:
-        return _("Frozen on {day}", day=formatting.format_short_day_month(report.frozen_on)), "ok", "done"
+        return _("Frozen on {day}", day=locale_formatting.format_short_day_month(report.frozen_on)), "ok", "done"
     return _("Draft"), "info", "wait"
 
 
@@ -129,6 +131,6 @@ def _build_subtitle_parts(report: AnnualReport) -> tuple[str, ...]:
     return (
         reports_text.format_report_period(report),
         "" if report.is_whole or not report.has_comparison else same_days,
-        _("joined to the AGM of {day}", day=formatting.format_short_day_month(joined)) if joined else "",
+        _("joined to the AGM of {day}", day=locale_formatting.format_short_day_month(joined)) if joined else "",
         _("a click on a figure opens its rows"),
     )

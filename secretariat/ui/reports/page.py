@@ -11,7 +11,7 @@ from PySide6.QtCore import QEvent, Qt, QTimer
 from PySide6.QtWidgets import QApplication, QMenu, QPushButton, QWidget
 
 from secretariat.application import Application
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
@@ -29,9 +29,9 @@ from secretariat.ui.reports.drill_down import CHANGED, DrillDownPanel
 from secretariat.ui.reports.figure_cards import ReportCardGrid
 from secretariat.ui.reports.header_bar import ReportHeaderBar, find_assembly_to_attach
 from secretariat.ui.save_file import write_file
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import column, divider_line, row
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.panels import ScrollColumn
+from secretariat.ui.widgets.layout_containers import ScrollColumn
 
 
 class ReportPage(Page):
@@ -195,7 +195,9 @@ class ReportPage(Page):
         for number, frozen_on in detail.versions if len(detail.versions) > 1 else ():
             text = _("Version {number}, a draft", number=number)
             if frozen_on is not None:
-                text = _("Version {number}, frozen on {day}", number=number, day=formatting.format_date(frozen_on))
+                text = _(
+                    "Version {number}, frozen on {day}", number=number, day=locale_formatting.format_date(frozen_on)
+                )
             _add_checkable_action(
                 menu, text, number == report.number, partial(self.show_year, report.year, number=number)
             )
@@ -259,7 +261,7 @@ class ReportPage(Page):
             return True
         text = _(
             "Its figures will stop on {day}. “Make the report again” will take in the rest of the year.",
-            day=formatting.format_date(report.span.last_on),
+            day=locale_formatting.format_date(report.span.last_on),
         )
         return self.context.ask(self, _("{year} is not over", year=report.label), text, verb=verb, is_final=False)
 

@@ -11,7 +11,7 @@ from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
-from secretariat.pdf.concatenation import is_pdf, sanitize_pdf
+from secretariat.pdf.concatenation_and_reading import is_pdf, sanitize_pdf
 from secretariat.search.rows import StoredFilePage
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext

@@ -17,7 +17,7 @@ from secretariat.search.rules import SearchGroup
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
-from secretariat.ui.search.palette_actions import PaletteAction
+from secretariat.ui.search.action_collection_and_matching import PaletteAction
 from secretariat.ui.search.palette_controller import PaletteController, PaletteResults
 from secretariat.ui.search.palette_items import PaletteItem
 from secretariat.ui.search.preview_panel import WIDTH, SearchPreviewPanel
@@ -26,7 +26,7 @@ from secretariat.ui.search.results_view import PaletteResultsView
 from secretariat.ui.search.shortcut_hints import PaletteKeyHints, build_key_hint
 from secretariat.ui.widgets.basic_controls import ThemedIcon, column, divider_line, label, row, wrap_layout
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.layout_containers import Panel
 
 _MAX_WIDTH, _MIN_HEIGHT, _MAX_HEIGHT, _TOP, _EDGE = 1_040, 320, 660, 36, 24
 _NARROW = 1_100

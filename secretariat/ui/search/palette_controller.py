@@ -20,7 +20,7 @@ from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.menus import Menus
-from secretariat.ui.search.palette_actions import (
+from secretariat.ui.search.action_collection_and_matching import (
     DynamicPaletteActions,
     PaletteAction,
     collect_palette_actions,

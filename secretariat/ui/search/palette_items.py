@@ -7,14 +7,14 @@ from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
 
-from secretariat.core.formatting import format_short_day_month
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_short_day_month
 from secretariat.overview.routes import EventRoute, MemberRoute, Route
 from secretariat.search.rows import SearchResult, SearchResults
 from secretariat.search.rules import MatchQuality, SearchGroup, SearchRank, compute_group_rank
 from secretariat.search.rules.excerpts import HighlightedText, highlight_matches
 from secretariat.search.rules.query_parser import SearchQuery
-from secretariat.ui.search.palette_actions import PaletteAction
+from secretariat.ui.search.action_collection_and_matching import PaletteAction
 
 _ICONS = {
     SearchGroup.PHONES: "phone",

@@ -8,8 +8,8 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QFont, QResizeEvent, QTextBlockFormat, QTextCharFormat, QTextCursor
 from PySide6.QtWidgets import QSizePolicy, QTextEdit, QWidget
 
-from secretariat.core.formatting import format_short_day_month
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_short_day_month
 from secretariat.meetings.rules import LOCKED_MINUTES, MinutesState
 from secretariat.overview.routes import MemberRoute
 from secretariat.search.rows import CallerBriefingLine, SearchEntrySource, SearchResult
@@ -19,7 +19,7 @@ from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.icons import set_icon
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.meetings.status_text import format_minutes_state
+from secretariat.ui.meetings.labels_and_status_pills import format_minutes_state
 from secretariat.ui.search.palette_items import PaletteItem
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
@@ -34,7 +34,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 WIDTH = 376
 _MARGIN, _PADDING = 20, 16

@@ -6,10 +6,10 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 from typing import NamedTuple
 
-from secretariat.core.formatting import format_number
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_number
 from secretariat.ui import theme
-from secretariat.ui.search.draw_items import DrawItem, DrawLayer, build_text_item, iter_highlight_items
+from secretariat.ui.search.incremental_repaint import DrawItem, DrawLayer, build_text_item, iter_highlight_items
 from secretariat.ui.search.palette_items import PaletteItem, PaletteSection
 
 RESULT_ROW_HEIGHT, RESULT_HEADING_HEIGHT, RESULTS_PADDING = 42, 26, 6

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QAbstractScrollArea, QFrame
 
 from secretariat.core.i18n import _
 from secretariat.ui import theme
-from secretariat.ui.search.draw_items import DrawItem, compute_dirty_rect, paint_draw_items
+from secretariat.ui.search.incremental_repaint import DrawItem, compute_dirty_rect, paint_draw_items
 from secretariat.ui.search.palette_items import PaletteItem, PaletteSection
 from secretariat.ui.search.results_layout import (
     RESULT_HEADING_HEIGHT,

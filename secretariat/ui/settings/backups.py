@@ -7,18 +7,18 @@ from datetime import date
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from secretariat.core import formatting, unsafe_locations
+from secretariat.core import locale_formatting, unsafe_locations
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.db.backup import Backup
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.file_chooser import ask_folder
 from secretariat.ui.home.backup_status_text import format_backup_time, format_mirror_status
-from secretariat.ui.home.unsafe_location import SUFFIX
+from secretariat.ui.home.unsafe_database_location_banner import SUFFIX
 from secretariat.ui.settings.section_base import SettingsSection
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import EmptyState
+from secretariat.ui.widgets.layout_containers import EmptyState
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
@@ -58,7 +58,7 @@ COLUMNS = (
     TableColumn(
         key="members",
         title=lambda: _("Members"),
-        text=lambda line: formatting.format_number(line.backup.member_count),
+        text=lambda line: locale_formatting.format_number(line.backup.member_count),
         sort=lambda line: line.backup.member_count,
         kind="number",
         width=110,
@@ -66,7 +66,7 @@ COLUMNS = (
     TableColumn(
         key="size",
         title=lambda: _("Size"),
-        text=lambda line: formatting.format_file_size(line.backup.size),
+        text=lambda line: locale_formatting.format_file_size(line.backup.size),
         sort=lambda line: line.backup.size,
         kind="number",
         width=110,
@@ -167,7 +167,8 @@ class BackupsSection(SettingsSection):
             self.copy_status.set_result("info", "")
         elif day:
             self.copy_status.set_result(
-                "info", _("Last copy elsewhere: {day}", day=formatting.format_long_date(date.fromisoformat(str(day))))
+                "info",
+                _("Last copy elsewhere: {day}", day=locale_formatting.format_long_date(date.fromisoformat(str(day)))),
             )
         else:
             self.copy_status.set_result(

@@ -12,10 +12,10 @@ from secretariat.members.commands import SaveCustomField
 from secretariat.members.rows import CustomFieldRow
 from secretariat.members.rules.extra_fields import EXTRA_KIND_LABELS, ExtraKind
 from secretariat.ui.context import UiContext
-from secretariat.ui.settings.record_cards import CardList, RecordEditCard
+from secretariat.ui.settings.editable_card_base import CardList, RecordEditCard
 from secretariat.ui.settings.section_base import SettingsSection
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.form_fields import EnumField
+from secretariat.ui.widgets.labelled_search_combo_fields import EnumField
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
 
 if TYPE_CHECKING:

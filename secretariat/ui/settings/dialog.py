@@ -17,7 +17,7 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.icons import set_icon
 from secretariat.ui.settings.section_base import SettingsSection
 from secretariat.ui.widgets.basic_controls import column, divider_line, row, set_layout_spacing
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.layout_containers import Panel
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -46,20 +46,25 @@ SECTIONS = (
         needs_association=False,
     ),
     SectionSpec(
-        key="association", label=N_("Association"), icon="building", section="settings.association:IdentitySection"
+        key="association",
+        label=N_("Association"),
+        icon="building",
+        section="settings.association_identity:IdentitySection",
     ),
     SectionSpec(
         key="signatories",
         label=N_("Logo and signatures"),
         icon="sign",
-        section="settings.signatories:SignatoriesSection",
+        section="settings.logo_and_signatories:SignatoriesSection",
     ),
-    SectionSpec(key="statutes", label=N_("Statutes"), icon="vote", section="settings.statutes:StatutesSection"),
+    SectionSpec(
+        key="statutes", label=N_("Statutes"), icon="vote", section="settings.advanced_statute_rules:StatutesSection"
+    ),
     SectionSpec(
         key="categories",
         label=N_("Categories and colleges"),
         icon="tag",
-        section="settings.categories:CategoriesSection",
+        section="settings.member_categories_and_colleges:CategoriesSection",
     ),
     SectionSpec(
         key="own_fields",
@@ -67,12 +72,14 @@ SECTIONS = (
         icon="columns",
         section="settings.custom_fields:CustomFieldsSection",
     ),
-    SectionSpec(key="events", label=N_("Events"), icon="calendar", section="settings.events:EventsSection"),
+    SectionSpec(
+        key="events", label=N_("Events"), icon="calendar", section="settings.season_closures_event_kinds:EventsSection"
+    ),
     SectionSpec(
         key="account", label=N_("Sending account"), icon="send", section="settings.mail_account:AccountSection"
     ),
     SectionSpec(key="backups", label=N_("Backups"), icon="download", section="settings.backups:BackupsSection"),
-    SectionSpec(key="history", label=N_("History"), icon="clock", section="settings.history:HistorySection"),
+    SectionSpec(key="history", label=N_("History"), icon="clock", section="settings.undo_history:HistorySection"),
 )
 _SIZE = QSize(1200, 664)
 _NAV_WIDTH = 216

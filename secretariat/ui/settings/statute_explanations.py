@@ -22,7 +22,7 @@ from secretariat.association.rules import (
     TieBreak,
     compute_quorum_threshold,
 )
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.overview.rows import MembershipCounts
 
@@ -51,7 +51,7 @@ def format_statute_value(parameter: StatuteParameterSpec, value: Any) -> str:
     if value is None:
         return _("none") if parameter.type is ParameterType.FRACTION else _("no limit")
     if parameter.type is ParameterType.FRACTION:
-        return formatting.format_fraction(Fraction(value))
+        return locale_formatting.format_fraction(Fraction(value))
     if parameter.type is ParameterType.WORD:
         return _(parameter.words[value])
     return str(value)
@@ -124,7 +124,7 @@ def explain_quorum_rule(statutes: Statutes, counts: MembershipCounts) -> str:
         return _("No quorum: the meeting decides whoever is present")
     base = counts.up_to_date if statutes.quorum_base is QuorumBase.ROLL_UP_TO_DATE else counts.members
     needed = compute_quorum_threshold(base, statutes.quorum, statutes.quorum_is_strict)
-    fraction_text = formatting.format_fraction(statutes.quorum)
+    fraction_text = locale_formatting.format_fraction(statutes.quorum)
     fraction_text = fraction_text[:1].upper() + fraction_text[1:]
     if statutes.quorum_is_strict:
         return _(

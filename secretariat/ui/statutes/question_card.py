@@ -10,7 +10,7 @@ from typing import Any
 from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPushButton, QWidget
 
-from secretariat.association.rules.statutes import format_article
+from secretariat.association.rules.statutes_in_force import format_article
 from secretariat.core.i18n import _, ngettext
 from secretariat.meetings.statutes.commands import AnswerQuestion
 from secretariat.meetings.statutes.rules import (
@@ -22,8 +22,9 @@ from secretariat.meetings.statutes.rules import (
 )
 from secretariat.meetings.statutes.rules.interview_answers import build_initial_values
 from secretariat.meetings.statutes.rules.passage_search import StatutesPassage
+from secretariat.ui.statutes.fill_in_blanks_editor import SentenceEdit
 from secretariat.ui.statutes.highlighted_text import HighlightedStatutesText
-from secretariat.ui.statutes.sentence_editor import SentenceEdit
+from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     ThemedIcon,
@@ -37,8 +38,7 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     wrap_layout,
 )
-from secretariat.ui.widgets.literal_text_controls import PlainMenu
-from secretariat.ui.widgets.panels import CardPanel, Panel
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel
 
 SILENCE_KEY = "Alt+N"
 _TOP = Qt.AlignmentFlag.AlignTop

@@ -9,8 +9,8 @@ from PySide6.QtCore import QRectF, Qt, Signal
 from PySide6.QtGui import QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QAbstractButton, QSizePolicy, QWidget
 
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date
 from secretariat.core.text_normalization import matches_search_key, search_key
 from secretariat.meetings.statutes.rows import StatutesInterview
 from secretariat.meetings.statutes.rules import StatuteQuestion
@@ -19,7 +19,7 @@ from secretariat.meetings.statutes.text import iter_answer_pieces
 from secretariat.ui import theme
 from secretariat.ui.statutes.highlighted_text import HighlightedStatutesText
 from secretariat.ui.widgets.basic_controls import Pill, ThemedIcon, column, label, row, wrap_layout
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.layout_containers import Panel
 
 
 class AnswerLine(QAbstractButton):

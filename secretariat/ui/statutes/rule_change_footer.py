@@ -9,10 +9,10 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QWidget
 
 from secretariat.association.rules import ASSEMBLIES, MeetingKind
-from secretariat.core.dates import DateTense
+from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_date
 from secretariat.meetings.statutes.rows import StatutesInterview
 from secretariat.meetings.statutes.rules import StatuteQuestion
 from secretariat.ui.widgets.basic_controls import button, column, label, row, with_accessible_name, wrap_layout

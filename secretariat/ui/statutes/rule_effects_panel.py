@@ -10,12 +10,12 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QFrame, QWidget
 
 from secretariat.association.rules import MeetingKind
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date
 from secretariat.meetings.statutes.rows import StatuteEffect, StatuteEffectsPreview
 from secretariat.meetings.statutes.rules import StatuteAnswer, StatuteQuestion
 from secretariat.meetings.statutes.rules.questions import QUESTIONS_BY_KEY
-from secretariat.ui.draw import BarPart
+from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.widgets.basic_controls import (
     LayoutItem,
     Pill,
@@ -28,7 +28,7 @@ from secretariat.ui.widgets.basic_controls import (
     show_added_widgets,
 )
 from secretariat.ui.widgets.charts import StackBar
-from secretariat.ui.widgets.panels import CardPanel, Panel
+from secretariat.ui.widgets.layout_containers import CardPanel, Panel
 
 _NUMBERS = {key: number for number, key in enumerate(QUESTIONS_BY_KEY, start=1)}
 

@@ -8,11 +8,11 @@ from datetime import datetime
 from PySide6.QtWidgets import QWidget
 
 from secretariat.association.service import TemplateConflictError
-from secretariat.core.formatting import format_time
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_time
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.message_bars import ResultStrip
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 
 
 class TemplateConflictStrip(ResultStrip):

@@ -23,7 +23,7 @@ from secretariat.ui.template_editor.paragraph_editor import ParagraphEditor
 from secretariat.ui.template_editor.paragraph_row import ParagraphRow
 from secretariat.ui.template_editor.popup_base import get_global_cursor_rect
 from secretariat.ui.widgets.basic_controls import column
-from secretariat.ui.widgets.panels import ScrollColumn
+from secretariat.ui.widgets.layout_containers import ScrollColumn
 
 _GAP = "\n\n"
 _EMPTY = "…"  # stands in for a new paragraph, which would vanish if empty

@@ -11,7 +11,7 @@ from PySide6.QtGui import QFontMetricsF, QPainter, QPyTextObject, QTextCharForma
 from secretariat.core.i18n import _
 from secretariat.mailing.text.template_engine import find_merge_field
 from secretariat.mailing.text.template_parser import TemplateFieldNode, TemplateRawNode
-from secretariat.ui import draw, theme
+from secretariat.ui import badge_and_gauge_painting, theme
 
 OBJECT_CHAR = "\ufffc"
 TILE = int(QTextFormat.ObjectTypes.UserObject.value) + 1
@@ -42,7 +42,7 @@ def draw_tile(painter: QPainter, rect: QRectF, text: str, tone: str, *, strong: 
     font = tile_font(tone, strong=strong)
     metrics = QFontMetricsF(font)
     painter.setFont(font)
-    painter.setPen(look.color(draw.get_tone_text_token(tone)))
+    painter.setPen(look.color(badge_and_gauge_painting.get_tone_text_token(tone)))
     top = rect.top() + (rect.height() - metrics.height()) / 2
     painter.drawText(QPointF(rect.left() + _PADDING, top + metrics.ascent()), text)
     painter.restore()

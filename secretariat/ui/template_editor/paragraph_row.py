@@ -22,7 +22,7 @@ from secretariat.meetings.text import capitalise_first
 from secretariat.ui import theme
 from secretariat.ui.template_editor.paragraph_editor import ParagraphEditor
 from secretariat.ui.widgets.basic_controls import column, label, row
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.layout_containers import Panel
 
 _MARGIN = 28
 

@@ -22,10 +22,10 @@ from PySide6.QtWidgets import (
 )
 
 from secretariat.core.i18n import _, pgettext
-from secretariat.ui import draw, theme
+from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.double_click_guard import allow_rapid_clicks, call_unless_busy
 from secretariat.ui.icons import icon_pixmap, set_icon
-from secretariat.ui.widgets.literal_text_controls import PlainButton
+from secretariat.ui.widgets.ampersand_safe_controls import PlainButton
 
 W = TypeVar("W", bound=QWidget)
 LayoutPart = QWidget | QLayout | int | None
@@ -302,13 +302,13 @@ class Pill(QWidget):
         super().__init__(parent)
         self._small = small
         self.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
-        self._spec = draw.PillSpec(text=text, tone=tone, sign=sign)
+        self._spec = badge_and_gauge_painting.PillSpec(text=text, tone=tone, sign=sign)
         self.set_state(text, tone, sign)
         theme.current().changed.connect(self.updateGeometry)
 
     def set_state(self, text: str, tone: str = "neutral", sign: str = "") -> None:
         """Set the badge's label, tone and symbol. An empty label hides it."""
-        self._spec = draw.PillSpec(text=text, tone=tone, sign=sign)
+        self._spec = badge_and_gauge_painting.PillSpec(text=text, tone=tone, sign=sign)
         self.setAccessibleName(text)
         set_shown(self, bool(text))
         self.updateGeometry()
@@ -319,11 +319,13 @@ class Pill(QWidget):
         return self._spec.text
 
     def sizeHint(self) -> QSize:
-        return draw.pill_size(self._spec, self._small)
+        return badge_and_gauge_painting.pill_size(self._spec, self._small)
 
     def paintEvent(self, event: QPaintEvent) -> None:
         painter = QPainter(self)
-        painter.drawPixmap(0, 0, draw.pill_pixmap(self._spec, self.devicePixelRatioF(), self._small))
+        painter.drawPixmap(
+            0, 0, badge_and_gauge_painting.pill_pixmap(self._spec, self.devicePixelRatioF(), self._small)
+        )
         painter.end()
 
 
@@ -344,7 +346,9 @@ class Avatar(QWidget):
         painter = QPainter(self)
         ratio = self.devicePixelRatioF()
         if self._name:
-            painter.drawPixmap(0, 0, draw.avatar_pixmap(self._name, self._size, ratio, self._square))
+            painter.drawPixmap(
+                0, 0, badge_and_gauge_painting.avatar_pixmap(self._name, self._size, ratio, self._square)
+            )
         else:
             painter.drawPixmap(4, 4, icon_pixmap("user", "text2", self._size - 8, ratio))
         painter.end()
@@ -376,7 +380,7 @@ class IconTile(QFrame):
         super().__init__(parent)
         self.setProperty("tile", tone)
         self.setFixedSize(size, size)
-        picture = ThemedIcon(icon, draw.get_tone_text_token(tone), 24 if size >= 48 else 18)
+        picture = ThemedIcon(icon, badge_and_gauge_painting.get_tone_text_token(tone), 24 if size >= 48 else 18)
         self.setLayout(row((picture, Qt.AlignmentFlag.AlignCenter)))
 
 

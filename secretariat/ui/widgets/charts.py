@@ -8,8 +8,8 @@ from PySide6.QtCore import QRectF, QSize, Qt
 from PySide6.QtGui import QFontMetrics, QPainter, QPaintEvent
 from PySide6.QtWidgets import QPushButton, QSizePolicy, QWidget
 
-from secretariat.ui import draw, theme
-from secretariat.ui.draw import BarPart
+from secretariat.ui import badge_and_gauge_painting, theme
+from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.widgets.basic_controls import ThemedIcon, column, fill_layout, label, row
 
 
@@ -60,7 +60,7 @@ class StackBar(_DescribedChart):
         painter = QPainter(self)
         top = (self.height() - self._thickness) / 2
         box = QRectF(0, top, self.width(), self._thickness)
-        draw.draw_stack_bar(painter, box, self._parts, self._total, self._mark)
+        badge_and_gauge_painting.draw_stack_bar(painter, box, self._parts, self._total, self._mark)
         painter.end()
 
 
@@ -146,7 +146,7 @@ class Gauge(_DescribedChart):
         half = self._width / 2
         box = QRectF((self.width() - self._width) / 2, 8, self._width, half)
         thickness = max(12.0, self._width * 0.085)
-        draw.draw_gauge(painter, box, self._parts, self._total, self._threshold, thickness)
+        badge_and_gauge_painting.draw_gauge(painter, box, self._parts, self._total, self._threshold, thickness)
         step = "giant" if self._width >= 220 else "hero" if self._width >= 140 else "fig"
         painter.setPen(look.color("text"))
         painter.setFont(look.font(step))
@@ -176,7 +176,7 @@ class Sparkline(_DescribedChart):
 
     def paintEvent(self, event: QPaintEvent) -> None:
         painter = QPainter(self)
-        draw.draw_sparkline(painter, QRectF(self.rect()), self._values)
+        badge_and_gauge_painting.draw_sparkline(painter, QRectF(self.rect()), self._values)
         painter.end()
 
 
@@ -203,7 +203,7 @@ class MiniBars(_DescribedChart):
 
     def paintEvent(self, event: QPaintEvent) -> None:
         painter = QPainter(self)
-        draw.draw_mini_bars(painter, QRectF(self.rect()), self._values, self._labels, self._past)
+        badge_and_gauge_painting.draw_mini_bars(painter, QRectF(self.rect()), self._values, self._labels, self._past)
         painter.end()
 
 

@@ -9,13 +9,21 @@ from PySide6.QtCore import QDate, QLocale, QPoint, QSize, Qt
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QCalendarWidget, QFrame, QLineEdit, QWidget
 
-from secretariat.core import formatting
-from secretariat.core.dates import FIRST_DAY, LAST_DAY, DateTense, add_months, clamp_date, parse_date, parse_time
+from secretariat.core import locale_formatting
+from secretariat.core.date_parsing_and_holidays import (
+    FIRST_DAY,
+    LAST_DAY,
+    DateTense,
+    add_months,
+    clamp_date,
+    parse_date,
+    parse_time,
+)
 from secretariat.core.i18n import _, get_language
 from secretariat.ui import theme
 from secretariat.ui.icons import icon
 from secretariat.ui.widgets.basic_controls import column
-from secretariat.ui.widgets.value_fields import ValueEdit
+from secretariat.ui.widgets.count_and_money_fields import ValueEdit
 
 
 class DateEdit(ValueEdit[date]):
@@ -53,7 +61,7 @@ class DateEdit(ValueEdit[date]):
 
     def _format(self, value: date | str) -> str:
         # Imported text that is not a date is shown unchanged.
-        return formatting.format_short_date(value) if isinstance(value, date) else value
+        return locale_formatting.format_short_date(value) if isinstance(value, date) else value
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         control = event.modifiers() & Qt.KeyboardModifier.ControlModifier
@@ -114,7 +122,7 @@ class TimeEdit(ValueEdit[time]):
         return parse_time(text)
 
     def _format(self, value: time) -> str:
-        return formatting.format_time(value)
+        return locale_formatting.format_time(value)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
         current = self.value()

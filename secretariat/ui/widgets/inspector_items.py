@@ -9,7 +9,7 @@ from PySide6.QtCore import QPoint, QRect, QSize, Qt
 from PySide6.QtGui import QFont, QFontMetrics, QPainter, QPaintEvent, QPen
 from PySide6.QtWidgets import QAbstractButton, QSizePolicy, QVBoxLayout, QWidget
 
-from secretariat.ui import draw, theme
+from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.icons import icon_pixmap
 
 _TEXT_LEFT = 26
@@ -77,7 +77,7 @@ class ListEntry:
 
     title: str
     detail: str = ""
-    pills: tuple[draw.PillSpec, ...] = ()
+    pills: tuple[badge_and_gauge_painting.PillSpec, ...] = ()
     right: str = ""
     avatar: bool = False
     icon: str = ""
@@ -117,7 +117,9 @@ class ListEntryButton(QAbstractButton):
         painter.translate(inset, _PADDING // 2)  # the first line has its own space above the letters
         left, right, height = 0, self.width() - 2 * inset, self.height() - 2 * _PADDING
         if entry.avatar:
-            painter.drawPixmap(0, (height - 32) // 2 + 1, draw.avatar_pixmap(entry.title, 32, ratio))
+            painter.drawPixmap(
+                0, (height - 32) // 2 + 1, badge_and_gauge_painting.avatar_pixmap(entry.title, 32, ratio)
+            )
             left = _AVATAR_TEXT_LEFT
         elif entry.icon:
             top = (look.px(19) - 16) // 2 + 1
@@ -131,10 +133,10 @@ class ListEntryButton(QAbstractButton):
         end, detail = right, QFontMetrics(look.font("small")).horizontalAdvance(entry.detail) + 8
         are_raised = bool(pills) and not entry.right and right - left - _measure_pills(pills) < detail
         for pill in reversed(pills):
-            size = draw.pill_size(pill, small=True)
+            size = badge_and_gauge_painting.pill_size(pill, small=True)
             right -= size.width()
             top = -(_PADDING // 2) if are_raised else (height - size.height()) // 2
-            painter.drawPixmap(QPoint(right, top), draw.pill_pixmap(pill, ratio, small=True))
+            painter.drawPixmap(QPoint(right, top), badge_and_gauge_painting.pill_pixmap(pill, ratio, small=True))
             right -= 4
         if entry.right:
             font = look.font("bodym")
@@ -193,8 +195,8 @@ class WrappedEntryButton(ListEntryButton):
         painter.drawPixmap(0, 2 * _PADDING, icon_pixmap(entry.icon, entry.icon_tone, 16, ratio))
         left = self.width() - 2 * inset - _measure_pills(entry.pills)
         for pill in entry.pills:
-            painter.drawPixmap(QPoint(left, _PADDING), draw.pill_pixmap(pill, ratio, small=True))
-            left += draw.pill_size(pill, small=True).width() + 4
+            painter.drawPixmap(QPoint(left, _PADDING), badge_and_gauge_painting.pill_pixmap(pill, ratio, small=True))
+            left += badge_and_gauge_painting.pill_size(pill, small=True).width() + 4
         title, detail = self._compute_text_rects(self.width())
         for role, token, text, rect in (
             ("bodym", "accent_text" if self.underMouse() else "text", entry.title, title),
@@ -241,12 +243,12 @@ class PillFlow(QWidget):
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self._pills: tuple[draw.PillSpec, ...] = ()
+        self._pills: tuple[badge_and_gauge_painting.PillSpec, ...] = ()
         policy = QSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Preferred)
         policy.setHeightForWidth(True)
         self.setSizePolicy(policy)
 
-    def set_pills(self, pills: Sequence[draw.PillSpec]) -> None:
+    def set_pills(self, pills: Sequence[badge_and_gauge_painting.PillSpec]) -> None:
         """Replace the badges shown. Hides the widget if there are none."""
         self._pills = tuple(pill for pill in pills if pill.text)
         self.setAccessibleName(", ".join(pill.text for pill in self._pills))
@@ -270,14 +272,14 @@ class PillFlow(QWidget):
     def paintEvent(self, event: QPaintEvent) -> None:
         painter = QPainter(self)
         for pill, rect in zip(self._pills, self._compute_rects(self.width()), strict=True):
-            painter.drawPixmap(rect.topLeft(), draw.pill_pixmap(pill, self.devicePixelRatioF()))
+            painter.drawPixmap(rect.topLeft(), badge_and_gauge_painting.pill_pixmap(pill, self.devicePixelRatioF()))
         painter.end()
 
     def _compute_rects(self, width: int) -> list[QRect]:
         rects: list[QRect] = []
         x = y = 0
         for pill in self._pills:
-            size = draw.pill_size(pill)
+            size = badge_and_gauge_painting.pill_size(pill)
             if x and x + size.width() > width:
                 x, y = 0, y + size.height() + 6
             rects.append(QRect(QPoint(x, y), size))
@@ -285,8 +287,8 @@ class PillFlow(QWidget):
         return rects
 
 
-def _measure_pills(pills: Sequence[draw.PillSpec]) -> int:
-    return sum(draw.pill_size(pill, small=True).width() + 4 for pill in pills) - 4
+def _measure_pills(pills: Sequence[badge_and_gauge_painting.PillSpec]) -> int:
+    return sum(badge_and_gauge_painting.pill_size(pill, small=True).width() + 4 for pill in pills) - 4
 
 
 def draw_elided_text(painter: QPainter, font: QFont, token: str, text: str, rect: QRect) -> None:

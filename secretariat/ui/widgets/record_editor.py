@@ -30,9 +30,9 @@ from secretariat.ui.widgets.basic_controls import (
     label,
     row,
 )
-from secretariat.ui.widgets.form import FormWidget
-from secretariat.ui.widgets.form_commands import build_command_from_form, is_submit_key, show_field_errors
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.form_to_command import build_command_from_form, is_submit_key, show_field_errors
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _DRAFT_PAUSE_MS = 300
 

@@ -11,7 +11,7 @@ from PySide6.QtGui import QFocusEvent, QFontMetrics, QKeyEvent, QMouseEvent, QPa
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.ui import draw, theme
+from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.widgets.basic_controls import button, column
 
 StepState = Literal["done", "current", "later"]
@@ -96,7 +96,7 @@ class StepsRail(QWidget):
             painter.setBrush(look.color("ok_fill" if step.state == "done" else "accent"))
             painter.drawEllipse(disc)
         if step.state == "done":
-            draw.draw_sign(painter, "done", disc.center(), look.color("surface"))
+            badge_and_gauge_painting.draw_sign(painter, "done", disc.center(), look.color("surface"))
         else:
             painter.setPen(look.color(pen_text))
             painter.setFont(look.font("small", 600))

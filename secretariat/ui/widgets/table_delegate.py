@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtCore import QPoint, QRect, Qt
 from PySide6.QtGui import QColor, QFont, QFontMetrics, QPainter, QStaticText, QTextOption
 
-from secretariat.ui import draw, theme
+from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.theme import with_tabular_figures
 from secretariat.ui.widgets.table_column import TableColumn
@@ -26,7 +26,7 @@ class CellPainter:
 
     def __init__(self) -> None:
         self._texts: dict[tuple[str, int, int], tuple[QStaticText, int, QFont]] = {}
-        self._pills: dict[tuple[str, str, str], draw.PillSpec] = {}
+        self._pills: dict[tuple[str, str, str], badge_and_gauge_painting.PillSpec] = {}
         self.ratio = 1.0
         self.refresh()
 
@@ -76,7 +76,9 @@ class CellPainter:
         kind = column.kind
         if kind == "tick":
             is_ticked = column.value(row) if column.value else is_ticked
-            painter.drawPixmap(left + 12, top + (height - 16) // 2, draw.checkbox_pixmap(is_ticked, self.ratio))
+            painter.drawPixmap(
+                left + 12, top + (height - 16) // 2, badge_and_gauge_painting.checkbox_pixmap(is_ticked, self.ratio)
+            )
             return
         cell_width = width - lead - PADDING
         if column.paint is not None:
@@ -146,8 +148,8 @@ class CellPainter:
         key = (text, column.tone(row) if column.tone else "neutral", column.sign(row) if column.sign else "")
         spec = self._pills.get(key)
         if spec is None:
-            spec = self._pills[key] = draw.PillSpec(text=text, tone=key[1], sign=key[2])
-        pixmap = draw.pill_pixmap(spec, self.ratio)
+            spec = self._pills[key] = badge_and_gauge_painting.PillSpec(text=text, tone=key[1], sign=key[2])
+        pixmap = badge_and_gauge_painting.pill_pixmap(spec, self.ratio)
         painter.drawPixmap(left, top + (height - round(pixmap.height() / self.ratio)) // 2, pixmap)
 
     def _paint_text(

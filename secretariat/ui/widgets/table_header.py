@@ -10,10 +10,10 @@ from PySide6.QtGui import QContextMenuEvent, QFontMetrics, QKeyEvent, QPainter, 
 from PySide6.QtWidgets import QCheckBox, QFrame, QHeaderView, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.ui import draw, theme
+from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.widgets.basic_controls import button, column, divider_line
-from secretariat.ui.widgets.panels import Panel, ScrollColumn
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 if TYPE_CHECKING:
     from secretariat.ui.widgets.table_view import RowTableView
@@ -110,7 +110,7 @@ class TableHeader(QHeaderView):
                 painter.drawPixmap(
                     rect.left() + 12,
                     (rect.height() - 16) // 2,
-                    draw.checkbox_pixmap(self._view.is_all_selected(), self.devicePixelRatioF()),
+                    badge_and_gauge_painting.checkbox_pixmap(self._view.is_all_selected(), self.devicePixelRatioF()),
                 )
             return
         font = look.font("small", 500)

@@ -8,8 +8,8 @@ from PySide6.QtCore import QEvent, QObject, QPoint, QRect, QSize, Qt, QTimer, Si
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QFrame, QLayout, QLayoutItem, QLineEdit, QPushButton, QSizePolicy, QWidget
 
-from secretariat.core.geography import matches_any_town
 from secretariat.core.i18n import _
+from secretariat.core.postcode_lookup import matches_any_town
 from secretariat.core.text_normalization import normalize
 from secretariat.ui.icons import set_icon
 from secretariat.ui.theme import set_prop

@@ -10,11 +10,11 @@ import pypdf
 import pypdfium2
 from PIL import Image
 
-from secretariat.pdf.convocation_participation import ParticipationOption, ReplyChoice, ReplyPageContent
-from secretariat.pdf.convocation_texts import Convocation, ConvocationRecipient, LetterListItem
+from secretariat.pdf.convocation_content import Convocation, ConvocationRecipient, LetterListItem
+from secretariat.pdf.convocation_reply_options import ParticipationOption, ReplyChoice, ReplyPageContent
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.membership_card import MembershipCard
-from secretariat.pdf.signatures import DocumentSignatory
+from secretariat.pdf.signature_blocks import DocumentSignatory
 
 DOTS_PER_MM = 8.0
 HEAD = Letterhead(

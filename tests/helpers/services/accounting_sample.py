@@ -16,8 +16,8 @@ from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.application import Application
 from secretariat.association.models import Association
 from secretariat.bank.commands import MatchLine
-from secretariat.bank.rules.enums import MatchKind
-from secretariat.bank.rules.match_proposals import BankLineShare
+from secretariat.bank.rules.match_kinds_and_categories import MatchKind
+from secretariat.bank.rules.match_proposal_types import BankLineShare
 from secretariat.core.clock import FixedClock
 from secretariat.dues.commands import RecordPayment
 from secretariat.members.models import Party

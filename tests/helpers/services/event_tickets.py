@@ -8,7 +8,7 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.dues.rules import PaymentMethod
-from secretariat.events.commands.tickets import (
+from secretariat.events.commands.tickets_and_participant_import import (
     ImportParticipants,
     RecordTicketPayment,
 )

@@ -12,7 +12,7 @@ from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation
 from secretariat.association.rules import MeetingKind
 from secretariat.core.clock import FixedClock
-from secretariat.formats import evoting_exports as reader
+from secretariat.formats import evoting_results_reader as reader
 from secretariat.formats.table_types import Row, VoteFile, VoteFileQuestion
 from secretariat.meetings.commands import SaveMeeting
 from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting

@@ -9,12 +9,12 @@ from typing import Any
 
 from secretariat.application import Application
 from secretariat.dues.commands import RecordPayment
-from secretariat.events.commands.tickets import ImportParticipants, ParticipantFile
+from secretariat.events.commands.tickets_and_participant_import import ImportParticipants, ParticipantFile
 from secretariat.events.rows import RegistrationRow
 from secretariat.events.rules.participant_import import step_labels
 from secretariat.events.rules.participant_import.column_detection import detect_participant_columns
-from secretariat.events.rules.participant_import.import_plan import ParticipantImportPlan
 from secretariat.events.rules.participant_import.import_planner import plan_participant_import
+from secretariat.events.rules.participant_import.plan_types import ParticipantImportPlan
 from secretariat.formats.table_reader import read_table
 from secretariat.members.models import Contact, Party
 from secretariat.members.rules import PartyKind

@@ -19,7 +19,7 @@ from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation, SaveSignatory
 from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import _
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.db.store import Store
 from secretariat.meetings.rules import MeetingState, MinutesState
 from secretariat.members.commands import NewContact, NewMemberData, SaveCategory
@@ -30,12 +30,12 @@ from secretariat.ui.live_meeting.page import LiveMeetingPage
 from secretariat.ui.mailing import composer_sending
 from secretariat.ui.mailing.composer import MailComposerPage
 from secretariat.ui.main_window import POLL_INTERVAL_MS, MainWindow
-from secretariat.ui.meetings.candidates_dialog import CandidatesDialog
-from secretariat.ui.meetings.minutes_signing_dialogs import ApproveDialog, SignDialog
+from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
 from secretariat.ui.meetings.page import MeetingsPage
-from secretariat.ui.statutes.sentence_editor import BlankField
-from secretariat.ui.widgets.form import FormWidget
+from secretariat.ui.meetings.sign_approve_erratum_dialogs import ApproveDialog, SignDialog
+from secretariat.ui.statutes.fill_in_blanks_editor import BlankField
 from secretariat.ui.widgets.record_editor import RecordEditor
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.minute_book import sealed_pdf
 from tests.helpers.real_statutes import parse_answers
 from tests.helpers.ui.signing_steps import dialog, header_of, panel_of, visible_text

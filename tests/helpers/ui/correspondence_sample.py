@@ -19,8 +19,8 @@ from secretariat.mailing.rows import Addressee, Enclosure, MailAttachment
 from secretariat.mailing.text.merge_fields import add_common_fields
 from secretariat.mailing.text.template_engine import TemplateType
 from secretariat.members.rules import Channel
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.letter_content import Letter, LetterList, LetterListItem, LetterParagraphs
-from secretariat.pdf.output_file import Target
 
 _AGENDA = ("Rapport moral", "Rapport d’activité 2026", "Comptes 2026", "Quitus aux administrateurs", "Budget 2027")
 LETTER = TemplateType(name="some text", label="Convocation", fields=add_common_fields({}))

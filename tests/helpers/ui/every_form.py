@@ -18,9 +18,9 @@ from PySide6.QtWidgets import (
 
 import secretariat.ui
 import secretariat.ui.bank.split_editor
-import secretariat.ui.events.registration_forms
-import secretariat.ui.meetings.minutes_signing_dialogs
-import secretariat.ui.members.contact_lifecycle_dialogs
+import secretariat.ui.events.registration_and_ticket_forms
+import secretariat.ui.meetings.sign_approve_erratum_dialogs
+import secretariat.ui.members.contact_transfer_death_dialogs
 from secretariat.association.rules import MeetingKind
 from secretariat.mailing.rules import MessageState
 from secretariat.meetings.live_meeting.commands import OpenLiveMeeting
@@ -44,64 +44,72 @@ from secretariat.overview.routes import (
     RelatedVotersRoute,
 )
 from secretariat.overview.rows import MemberRow
-from secretariat.ui.accounting.forms import open_unlock_dialog
-from secretariat.ui.charters.forms import build_approach_form, build_signature_form, open_charter_dialog
-from secretariat.ui.committees.editors import CommitteeEditor, MandateEditor
+from secretariat.ui.accounting.unlock_and_accounts_dialogs import open_unlock_dialog
+from secretariat.ui.charters.charter_and_signature_forms import (
+    build_approach_form,
+    build_signature_form,
+    open_charter_dialog,
+)
+from secretariat.ui.committees.committee_and_mandate_editors import CommitteeEditor, MandateEditor
+from secretariat.ui.committees.hours_suggestions_rates_printing import RateEditor
 from secretariat.ui.committees.person_field import CommitteePersonField
 from secretariat.ui.committees.volunteer_hours_page import HoursEditor
-from secretariat.ui.committees.volunteer_hours_tools import RateEditor
-from secretariat.ui.dues.call_dues_dialog import CallDuesDialog
 from secretariat.ui.dues.headcounts_entry import HeadcountEntryForm
 from secretariat.ui.dues.invoice_actions import build_invoice_form
 from secretariat.ui.dues.member_search_field import PayerEdit
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.dues.payment_panel import PaymentPanel
+from secretariat.ui.dues.request_dues_dialog import CallDuesDialog
 from secretariat.ui.dues.scale_editor import ScaleView
 from secretariat.ui.dues.side_form import build_adjust_due_form, build_debtor_note_form, build_instalments_form
 from secretariat.ui.events.editor import EventForm
-from secretariat.ui.events.half_days_dialog import open_half_day_form
-from secretariat.ui.events.registration_forms import open_ticket_payment_form, open_ticket_types_form
-from secretariat.ui.grants.answer_forms import open_grant_answers_form
+from secretariat.ui.events.half_day_attendance_dialog import open_half_day_form
+from secretariat.ui.events.registration_and_ticket_forms import open_ticket_payment_form, open_ticket_types_form
+from secretariat.ui.grants.application_and_step_forms import open_grant_form, open_grant_step_form
 from secretariat.ui.grants.expense_form import open_expense_form
-from secretariat.ui.grants.forms import open_grant_form, open_grant_step_form
+from secretariat.ui.grants.questionnaire_and_report_forms import open_grant_answers_form
 from secretariat.ui.live_meeting.new_resolution_editor import NewResolutionEditor
 from secretariat.ui.live_meeting.page import LiveMeetingPage
 from secretariat.ui.mailing.failed_deliveries import FailedDeliveryRow
 from secretariat.ui.mailing.page import MailPage
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.candidates_dialog import CandidatesDialog
 from secretariat.ui.meetings.decision_editors import DecisionEditor
-from secretariat.ui.meetings.editors import AgendaItemEditor, DocumentEditor, MeetingForm
-from secretariat.ui.meetings.minutes_fact_form import FactDialog
-from secretariat.ui.meetings.minutes_workflow import MinutesWorkflow
+from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
+from secretariat.ui.meetings.meeting_agenda_document_forms import AgendaItemEditor, DocumentEditor, MeetingForm
+from secretariat.ui.meetings.minutes_generic_fact_dialog import FactDialog
+from secretariat.ui.meetings.minutes_sign_approve_actions import MinutesWorkflow
 from secretariat.ui.meetings.related_voters_dialog import RelatedVotersDialog
 from secretariat.ui.meetings.resolution_editor import ResolutionEditor
 from secretariat.ui.meetings.second_meeting_dialog import SecondCallDialog
 from secretariat.ui.meetings.voting_method_form import QuestionEditor
-from secretariat.ui.members import membership_dialogs
+from secretariat.ui.members import status_and_headcount_dialogs
 from secretariat.ui.members.admission_dialog import AdmissionDialog
 from secretariat.ui.members.bulk_edit_dialog import BulkEditDialog
-from secretariat.ui.members.consents import open_consent_dialog
+from secretariat.ui.members.consent_history_and_dialog import open_consent_dialog
 from secretariat.ui.members.contact_dialog import open_contact_dialog
-from secretariat.ui.members.contact_lifecycle_dialogs import open_death_dialog, open_employer_change_dialog
+from secretariat.ui.members.contact_transfer_death_dialogs import open_death_dialog, open_employer_change_dialog
 from secretariat.ui.members.editor_form import MemberForm
 from secretariat.ui.members.form_widgets import MemberField
-from secretariat.ui.members.membership_dialogs import open_headcount_dialog
-from secretariat.ui.members.saved_list_dialog import open_saved_list_dialog
+from secretariat.ui.members.list_criteria_dialog import open_saved_list_dialog
+from secretariat.ui.members.status_and_headcount_dialogs import open_headcount_dialog
 from secretariat.ui.newsletter.tenders_block import TenderForm
-from secretariat.ui.notes.edit_dialogs import open_note_dialog, open_task_dialog
+from secretariat.ui.notes.task_and_note_dialogs import open_note_dialog, open_task_dialog
 from secretariat.ui.notes.task_list import open_task_editor
-from secretariat.ui.objectives.forms import edit_action, edit_objective
-from secretariat.ui.press.forms import build_coverage_form, build_press_contact_form, open_release_dialog
-from secretariat.ui.privacy.dialog import open_privacy
+from secretariat.ui.objectives.objective_and_action_forms import edit_action, edit_objective
+from secretariat.ui.press.release_contact_coverage_forms import (
+    build_coverage_form,
+    build_press_contact_form,
+    open_release_dialog,
+)
+from secretariat.ui.privacy.personal_data_main_dialog import open_privacy
 from secretariat.ui.privacy.request_form import open_data_request_dialog
+from secretariat.ui.settings.advanced_statute_rules import StatuteRuleCard
 from secretariat.ui.settings.dialog import open_settings
-from secretariat.ui.settings.record_cards import RecordEditCard
+from secretariat.ui.settings.editable_card_base import RecordEditCard
 from secretariat.ui.settings.section_base import FormSection
-from secretariat.ui.settings.statutes import StatuteRuleCard
+from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
-from secretariat.ui.widgets.form import FormWidget, set_control_value
-from secretariat.ui.widgets.value_fields import CountEdit, MoneyEdit
+from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 from tests.helpers.ui import project_forms as projects
 from tests.helpers.ui import registration_forms
 from tests.helpers.ui.forms import (
@@ -385,7 +393,9 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         ),
         (
             open_headcount_dialog,
-            lambda window: membership_dialogs.open_headcount_dialog(get_members_page(window), company(window)),
+            lambda window: status_and_headcount_dialogs.open_headcount_dialog(
+                get_members_page(window), company(window)
+            ),
         ),
         (AdmissionDialog, admission),
         (BulkEditDialog._build_form, of_many),
@@ -395,10 +405,10 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (open_note_dialog, a_note),
     ],
     "members, lives": [
-        (secretariat.ui.members.contact_lifecycle_dialogs._show_employer_change_dialog, a_change_of_firm),
+        (secretariat.ui.members.contact_transfer_death_dialogs._show_employer_change_dialog, a_change_of_firm),
         (open_saved_list_dialog, a_list),
     ],
-    "members, death": [(secretariat.ui.members.contact_lifecycle_dialogs._show_death_dialog, a_death)],
+    "members, death": [(secretariat.ui.members.contact_transfer_death_dialogs._show_death_dialog, a_death)],
     "dues": [
         (PaymentPanel._build_form, lambda window: window.current_page().debts.enter_payment()),
     ],
@@ -422,7 +432,10 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "events": [(EventForm, lambda window: window.new_record())],
     "events, half-day": [(open_half_day_form, open_first_half_day)],
     "events, places": [
-        (secretariat.ui.events.registration_forms._RegistrationForm, registration_forms.open_registration_correction),
+        (
+            secretariat.ui.events.registration_and_ticket_forms._RegistrationForm,
+            registration_forms.open_registration_correction,
+        ),
         (open_ticket_payment_form, registration_forms.open_ticket_payment),
         (open_ticket_types_form, registration_forms.open_ticket_options),
     ],
@@ -457,15 +470,15 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "meetings, election": [(CandidatesDialog, an_election)],
     "meetings, minutes": [
         (
-            secretariat.ui.meetings.minutes_signing_dialogs._StepDialog,
+            secretariat.ui.meetings.sign_approve_erratum_dialogs._StepDialog,
             minutes("CA-04", lambda course: course.advance_to(MinutesState.SIGNED)),
         ),
         (
-            secretariat.ui.meetings.minutes_signing_dialogs._StepDialog,
+            secretariat.ui.meetings.sign_approve_erratum_dialogs._StepDialog,
             minutes("CA-04", lambda course: course.advance_to(MinutesState.APPROVED)),
         ),
         (
-            secretariat.ui.meetings.minutes_signing_dialogs._StepDialog,
+            secretariat.ui.meetings.sign_approve_erratum_dialogs._StepDialog,
             minutes("CA-02", lambda course: course.add_erratum()),
         ),
     ],

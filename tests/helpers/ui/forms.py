@@ -14,7 +14,7 @@ from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.members.page import MembersPage
 from secretariat.ui.press.page import PressPage
-from secretariat.ui.widgets.form import FormWidget
+from secretariat.ui.widgets.validated_form_grid import FormWidget
 from tests.helpers.ui.windows import settle
 
 WindowAction = Callable[[MainWindow], Any]

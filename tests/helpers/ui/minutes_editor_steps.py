@@ -8,10 +8,10 @@ from PySide6.QtCore import QCoreApplication, QPoint
 from PySide6.QtGui import QTextCursor
 from shiboken6 import isValid
 
-from secretariat.ui.meetings.minutes_fact_form import FactDialog
-from secretariat.ui.meetings.minutes_paint import find_fact_bounds, get_block_rect
-from secretariat.ui.meetings.minutes_view import MinutesView
-from secretariat.ui.widgets.form import set_control_value
+from secretariat.ui.meetings.minutes_background_painting import find_fact_bounds, get_block_rect
+from secretariat.ui.meetings.minutes_editor_screen import MinutesView
+from secretariat.ui.meetings.minutes_generic_fact_dialog import FactDialog
+from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.ui.signing_steps import dialog
 from tests.helpers.ui.simulated_user import SimulatedUser
 

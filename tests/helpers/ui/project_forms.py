@@ -7,9 +7,9 @@ from collections.abc import Callable
 from secretariat.overview.routes import ObjectivesRoute, ProjectRoute
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.objectives.page import ObjectivesPage
-from secretariat.ui.projects.forms import ProjectForms
 from secretariat.ui.projects.page import ProjectsPage
 from secretariat.ui.projects.workflow_display import ProjectPageAction
+from secretariat.ui.projects.workflow_step_forms import ProjectForms
 from tests.helpers.ui.forms import FormBuilder
 from tests.helpers.ui.windows import settle
 

@@ -12,16 +12,16 @@ from typing import Any
 from secretariat.dues.commands import IssueInvoices, RecordPayment
 from secretariat.dues.rules import PaymentMethod
 from secretariat.dues.rules.invoice_tax import Taxation
-from secretariat.events.commands.tickets import RecordTicketPayment
+from secretariat.events.commands.tickets_and_participant_import import RecordTicketPayment
 from secretariat.grants.commands import RecordGrantDecision, SaveGrantInstalment
 from secretariat.grants.rules import GrantStepKind
 from secretariat.members.commands import AddMember
 from secretariat.members.rules import PartyKind
 from secretariat.overview.routes import AccountingRoute, DuesRoute, PaymentRoute
 from secretariat.projects.models import Project
-from secretariat.projects.queries.conflicts_of_interest import load_conflicted_people
-from secretariat.ui.accounting.forms import open_account_numbers_dialog
-from secretariat.ui.charters.forms import build_bulk_signature_form, build_withdrawal_form
+from secretariat.projects.queries.conflicts_and_committee_meetings import load_conflicted_people
+from secretariat.ui.accounting.unlock_and_accounts_dialogs import open_account_numbers_dialog
+from secretariat.ui.charters.charter_and_signature_forms import build_bulk_signature_form, build_withdrawal_form
 from secretariat.ui.dues.invoice_actions import build_credit_note_form
 from secretariat.ui.dues.side_form import (
     build_assign_payment_form,
@@ -30,16 +30,16 @@ from secretariat.ui.dues.side_form import (
     build_follow_up_form,
     build_refund_form,
 )
-from secretariat.ui.events.registration_forms import open_ticket_payment_form
-from secretariat.ui.grants.answer_forms import open_grant_narrative_form
-from secretariat.ui.grants.forms import open_grant_instalment_form, open_grant_step_form
+from secretariat.ui.events.registration_and_ticket_forms import open_ticket_payment_form
+from secretariat.ui.grants.application_and_step_forms import open_grant_instalment_form, open_grant_step_form
+from secretariat.ui.grants.questionnaire_and_report_forms import open_grant_narrative_form
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.decision_editors import OutcomeEditor
-from secretariat.ui.members.contact_lifecycle_dialogs import open_become_contact_dialog
-from secretariat.ui.members.membership_dialogs import open_readmission_dialog, open_state_change_dialog
-from secretariat.ui.projects.forms import ProjectForms
+from secretariat.ui.members.contact_transfer_death_dialogs import open_become_contact_dialog
+from secretariat.ui.members.status_and_headcount_dialogs import open_readmission_dialog, open_state_change_dialog
 from secretariat.ui.projects.workflow_display import ProjectPageAction
-from secretariat.ui.widgets.form import set_control_value
+from secretariat.ui.projects.workflow_step_forms import ProjectForms
+from secretariat.ui.widgets.validated_form_grid import set_control_value
 from tests.helpers.ui import registration_forms
 from tests.helpers.ui.forms import (
     FormBuilder,

@@ -43,9 +43,9 @@ from secretariat.overview.routes import (
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.live_meeting.page import LiveMeetingPage
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.privacy.dialog import PrivacyDialog
+from secretariat.ui.privacy.personal_data_main_dialog import PrivacyDialog
 from secretariat.ui.settings.dialog import SettingsDialog, open_settings
-from secretariat.ui.statutes.dialog import StatutesDialog
+from secretariat.ui.statutes.questionnaire_dialog import StatutesDialog
 from tests.helpers.services.bank_sample import import_bank_lines
 from tests.helpers.ui.windows import settle
 

@@ -6,7 +6,7 @@ from typing import Any
 
 from secretariat.events.rows import EventDetail
 from secretariat.events.rules import EventKind, EventStatus
-from secretariat.ui.events.half_days_dialog import open_half_day_form
+from secretariat.ui.events.half_day_attendance_dialog import open_half_day_form
 from secretariat.ui.main_window import MainWindow
 from tests.helpers.ui.windows import settle
 

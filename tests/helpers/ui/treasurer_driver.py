@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QMenu, QWid
 from secretariat.core.clock import FixedClock
 from secretariat.ui.dues.campaign_card import CardFigure
 from secretariat.ui.dues.page import DuesPage
-from secretariat.ui.home.page import HomePage
+from secretariat.ui.home.dashboard_page import HomePage
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members.page import MembersPage
 from secretariat.ui.widgets.table_model import RowTableModel

@@ -15,11 +15,11 @@ from pytestqt.qtbot import QtBot
 from secretariat import bootstrap
 from secretariat.application import Application
 from secretariat.core.i18n import get_language, set_language
-from secretariat.core.settings import Settings
+from secretariat.core.workstation_settings import Settings
 from secretariat.members.commands import SaveCollege
 from secretariat.overview.dashboard import DashboardDetail
 from secretariat.ui.app import make_window
-from secretariat.ui.home.page import DashboardLoader
+from secretariat.ui.home.dashboard_page import DashboardLoader
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.page_base import Page
 from secretariat.ui.printing import PrintPreview

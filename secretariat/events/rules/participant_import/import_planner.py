@@ -14,15 +14,6 @@ from secretariat.core.text_normalization import NamesakeGroups
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.rules import EXPECTED, OCCUPYING_STATES, RegistrationState
 from secretariat.events.rules.participant_import.directory_index import may_be_same_firm
-from secretariat.events.rules.participant_import.import_plan import (
-    ADDING_ACTIONS,
-    ParticipantImportAction,
-    ParticipantImportAnswers,
-    ParticipantImportContext,
-    ParticipantImportPlan,
-    ParticipantImportStep,
-    PlannedRegistration,
-)
 from secretariat.events.rules.participant_import.participant_line import (
     ParticipantLine,
     TicketOrderState,
@@ -34,7 +25,16 @@ from secretariat.events.rules.participant_import.person_matching import (
     ParticipantMatch,
     ParticipantMatchReason,
 )
-from secretariat.events.rules.ticket_pricing import ZERO, PricingStatus, RegistrationChannel
+from secretariat.events.rules.participant_import.plan_types import (
+    ADDING_ACTIONS,
+    ParticipantImportAction,
+    ParticipantImportAnswers,
+    ParticipantImportContext,
+    ParticipantImportPlan,
+    ParticipantImportStep,
+    PlannedRegistration,
+)
+from secretariat.events.rules.ticket_prices_and_balances import ZERO, PricingStatus, RegistrationChannel
 
 _CANCELLED = RegistrationState.CANCELLED
 _COMING = EXPECTED | {RegistrationState.WAITING}

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from secretariat.core.formatting import format_money
 from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_money
 from secretariat.events.rules import RegistrationState
-from secretariat.events.rules.participant_import.import_plan import ParticipantImportAction, ParticipantImportStep
 from secretariat.events.rules.participant_import.person_matching import ParticipantMatchReason
+from secretariat.events.rules.participant_import.plan_types import ParticipantImportAction, ParticipantImportStep
 
 _ACTION_LABELS = {
     ParticipantImportAction.CHOOSE: N_("To choose"),

@@ -23,7 +23,7 @@ from secretariat.events.rules.participant_import.participant_line import (
     is_summary_label,
     parse_email_or_note,
 )
-from secretariat.events.rules.ticket_pricing import ZERO, EventPrices, is_affirmative_answer
+from secretariat.events.rules.ticket_prices_and_balances import ZERO, EventPrices, is_affirmative_answer
 from secretariat.formats.statements.cell_parsing import (
     DAY_FIRST,
     detect_date_order,

@@ -6,7 +6,7 @@ from datetime import datetime
 
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.meetings import queries as meeting_reads
+from secretariat.meetings import queries as meeting_queries
 from secretariat.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.meetings.live_meeting.rules import ATTENDANCE_BY_MODE, MovementKind
 from secretariat.meetings.models import Attendance, Meeting
@@ -21,7 +21,7 @@ def save_final_attendance(
 
     Other excused members stay excused. A voter marked present who never checked in becomes absent, as in the minutes.
     """
-    existing = {row.party_id: row for row in meeting_reads.load_attendance_records(unit.session, meeting.id)}
+    existing = {row.party_id: row for row in meeting_queries.load_attendance_records(unit.session, meeting.id)}
     electors = {member.party_id: member for member in detail.electors}
     arrivals = {row.party_id: row for row in reversed(detail.movements) if row.kind is MovementKind.ARRIVED}
     statuses = {party_id: (ATTENDANCE_BY_MODE[row.mode], "") for party_id, row in arrivals.items()}

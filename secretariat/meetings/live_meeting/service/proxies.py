@@ -6,18 +6,18 @@ from collections import Counter
 from collections.abc import Mapping
 from datetime import datetime
 
-from secretariat.core.dataclass_fields import copy_fields
 from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
-from secretariat.meetings.live_meeting.service.base import LiveMeetingServiceBase, lock_meeting
+from secretariat.meetings.live_meeting.service.locking_and_time_checks import LiveMeetingServiceBase, lock_meeting
 from secretariat.meetings.models import Meeting
-from secretariat.meetings.proxies import queries as proxy_reads
+from secretariat.meetings.proxies import queries as proxy_queries
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.proxies.models import Proxy, ProxyAssignment
 from secretariat.meetings.proxies.rows import ProxiesDetail, ProxyRow
 from secretariat.meetings.proxies.rules import ASSIGNABLE_STATUSES, VALID_PROXY_STATUSES, ProxyStatus
-from secretariat.meetings.service.base import check_meeting_editable
+from secretariat.meetings.service.base_and_state_checks import check_meeting_editable
 from secretariat.members.models import Party
 
 _ACCEPTED_STATUSES = frozenset({ProxyStatus.COUNTS, ProxyStatus.EXPECTED, ProxyStatus.IN_POT, ProxyStatus.TO_REASSIGN})
@@ -152,7 +152,7 @@ class ProxiesService(LiveMeetingServiceBase):
                 raise InvalidProxyError(
                     N_("A vote was decided since the proxy of {name} came: withdraw it instead."), name=name
                 )
-            for assignment in proxy_reads.load_assignment_records(unit.session, proxy_id):
+            for assignment in proxy_queries.load_assignment_records(unit.session, proxy_id):
                 unit.delete(assignment)
             unit.delete(proxy)
 
@@ -160,7 +160,7 @@ class ProxiesService(LiveMeetingServiceBase):
         detail = self._load_live_detail(unit, meeting)
         snapshot = detail.snapshot(at)
         electors = {elector.party_id: elector for elector in detail.electors}
-        records = {row.id: row for row in proxy_reads.load_proxy_records(unit.session, meeting.id)}
+        records = {row.id: row for row in proxy_queries.load_proxy_records(unit.session, meeting.id)}
 
         def get_name(party_id: int | None, fallback: str = "") -> str:
             if party_id is None:

@@ -5,14 +5,14 @@ from __future__ import annotations
 from collections.abc import Collection
 from dataclasses import replace
 
-from secretariat.association.actions import BaseService
+from secretariat.association.base_service import BaseService
 from secretariat.committees.models import VolunteerHours
 from secretariat.committees.rows import VolunteerOccasion
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_duration
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_duration
 from secretariat.meetings.live_meeting.queries import load_meeting_durations
-from secretariat.meetings.queries.volunteer_hours import load_unrecorded_occasions
+from secretariat.meetings.queries.volunteer_hours_from_attendance import load_unrecorded_occasions
 
 
 class NoHoursToRecordError(UserError):

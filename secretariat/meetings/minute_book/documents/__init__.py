@@ -7,8 +7,8 @@ from zoneinfo import ZoneInfo
 
 from secretariat.association.documents import build_letterhead
 from secretariat.association.rows import AssociationDetail
-from secretariat.core.formatting import format_date, format_short_date
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_date, format_short_date
 from secretariat.meetings.minute_book.rows import SealRow, SignedDocumentRow
 from secretariat.meetings.minute_book.rules import format_fingerprint
 from secretariat.meetings.minutes.documents import build_minutes_signatories

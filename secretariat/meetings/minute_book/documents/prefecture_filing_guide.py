@@ -6,8 +6,8 @@ from collections.abc import Sequence
 
 from secretariat.association.documents import build_letterhead
 from secretariat.association.rules import Territory
-from secretariat.core.formatting import format_long_date
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_long_date
 from secretariat.meetings.minute_book.rows import PostMeetingTasks
 from secretariat.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.meetings.minutes.rules.opening_closing_text import format_markdown_heading

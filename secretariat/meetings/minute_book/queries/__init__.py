@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import select
 from sqlalchemy.orm import Session, defer
 
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.change_journal import counter
 from secretariat.meetings.minute_book.models import Seal, SignedDocument
 from secretariat.meetings.minute_book.rows import SealRow, SignedDocumentRow

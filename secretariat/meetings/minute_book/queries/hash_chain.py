@@ -11,12 +11,12 @@ from zoneinfo import ZoneInfo
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.association import queries as association_reads
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.association import queries as association_queries
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import journal_change, load_row_changes
 from secretariat.meetings.minute_book.models import Seal, SignedDocument
-from secretariat.meetings.minute_book.queries.meeting_snapshot import build_meeting_snapshot
+from secretariat.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot
 from secretariat.meetings.minute_book.rules import ChainLink, SealKind, compute_chain_fingerprint
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.rules import LOCKED_MINUTES, MinutesState
@@ -24,7 +24,7 @@ from secretariat.meetings.rules import LOCKED_MINUTES, MinutesState
 
 def load_chain_links(session: Session) -> tuple[tuple[ChainLink, ...], tuple[ChainLink, ...]]:
     """Load the hash chains to verify, as ``(seals by number, signed documents in signing order)``."""
-    zone = ZoneInfo(association_reads.load_time_zone(session))
+    zone = ZoneInfo(association_queries.load_time_zone(session))
 
     @cache
     def load_snapshot(meeting_id: int) -> dict[str, Any]:

@@ -7,15 +7,15 @@ from datetime import date
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.core.dataclass_fields import copy_fields
-from secretariat.meetings import queries as meeting_reads
+from secretariat.core.field_copying_and_validation import copy_fields
+from secretariat.meetings import queries as meeting_queries
 from secretariat.meetings.minute_book.queries import load_seal_rows, load_signed_document_rows
 from secretariat.meetings.minute_book.rows import ApprovalRow, ApprovingMeeting
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.planning.rules.default_agendas import AgendaSuggestionKind
 from secretariat.meetings.queries.applicable_statutes import requires_minutes_approval
 from secretariat.meetings.rules import MeetingState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.meetings.voting.models import Resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
 
@@ -62,7 +62,7 @@ def find_approving_meeting(session: Session, meeting: Meeting) -> Meeting | None
 
 def load_approval_row(session: Session, meeting: Meeting, today: date) -> ApprovalRow:
     """Load the signature, approval and sealing status of the minutes of a meeting."""
-    minutes = meeting_reads.load_minutes_record(session, meeting.id)
+    minutes = meeting_queries.load_minutes_record(session, meeting.id)
     approved_on = minutes.approved_on if minutes else None
     positions = {item.meeting_id: item.position for item in load_approving_items(session, meeting)}
     if minutes is not None and approved_on is not None:

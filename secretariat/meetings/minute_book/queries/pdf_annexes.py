@@ -12,7 +12,7 @@ from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.db.attachments import load_attachment_content
 from secretariat.meetings.minutes.queries import load_annexes
-from secretariat.pdf.metadata import ANNEX_RELATION, EmbeddedFile
+from secretariat.pdf.xmp_and_embedded_files import ANNEX_RELATION, EmbeddedFile
 
 MAX_ANNEX_BYTES = 8 * 1024 * 1024
 """Maximum total size of the annexes in one PDF, which must fit in an e-mail."""

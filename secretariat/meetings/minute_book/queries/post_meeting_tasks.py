@@ -7,13 +7,13 @@ from datetime import date, datetime, timedelta
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.association import queries as association_reads
+from secretariat.association import queries as association_queries
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.committees.models import Declaration
-from secretariat.committees.queries.officers import load_officers_change
-from secretariat.committees.rules.mandate_terms import compute_declaration_deadline
+from secretariat.committees.queries.officers_and_declarations import load_officers_change
+from secretariat.committees.rules.mandate_terms_and_deadlines import compute_declaration_deadline
 from secretariat.mailing.queries import load_previous_messages
-from secretariat.meetings import queries as meeting_reads
+from secretariat.meetings import queries as meeting_queries
 from secretariat.meetings.decisions.queries import load_decision_rows
 from secretariat.meetings.minute_book.rows import PostMeetingTasks
 from secretariat.meetings.minute_book.rules.amended_articles import parse_article_numbers
@@ -23,7 +23,7 @@ from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.queries import electoral_roll
 from secretariat.meetings.queries.convocation_recipients import load_convocation_recipients
 from secretariat.meetings.rows import RecipientRow
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
 from secretariat.meetings.text.letter_templates import MINUTES
 from secretariat.meetings.voting.models import Candidate, Election, Resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
@@ -55,7 +55,7 @@ def load_adopted_resolutions(session: Session, meeting: Meeting, *subjects: Agen
 def load_minutes_recipients(session: Session, meeting: Meeting, today: date) -> tuple[RecipientRow, ...]:
     """Load the recipients of the minutes: the parties to convene who are still members."""
     roll = electoral_roll.load_roll_detail(
-        session, meeting, meeting_reads.load_meeting_statutes(session, meeting), today
+        session, meeting, meeting_queries.load_meeting_statutes(session, meeting), today
     )
     return load_convocation_recipients(session, meeting, roll, today=today, with_candidates=False)
 
@@ -76,7 +76,7 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime
         has_other_officers=not change.is_empty,
         amending=tuple(resolution.number for resolution in amending),
         articles=_find_outdated_articles(session, amending, day),
-        deadline=compute_declaration_deadline(day, association_reads.load_association_detail(session).territory)
+        deadline=compute_declaration_deadline(day, association_queries.load_association_detail(session).territory)
         if must_declare
         else None,
         declared_on=session.scalar(declared_on),
@@ -90,7 +90,7 @@ def load_post_meeting_tasks(session: Session, meeting: Meeting, *, now: datetime
 
 def _find_outdated_articles(session: Session, amending: list[Resolution], day: date) -> tuple[str, ...]:
     """Return the amended articles whose recorded rules all predate the meeting."""
-    rules = association_reads.load_statute_rows(session)
+    rules = association_queries.load_statute_rows(session)
     amended = [
         article
         for resolution in amending

@@ -10,8 +10,8 @@ from dataclasses import dataclass
 from datetime import date
 
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_short_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.meetings.minute_book.rules import SealKind, format_fingerprint
 
 MIN_FINGERPRINT_DIGITS = 16

@@ -7,33 +7,36 @@ from datetime import date
 from typing import Any, NoReturn
 from zoneinfo import ZoneInfo
 
-from secretariat.association import queries as association_reads
-from secretariat.association.actions import query_method
+from secretariat.association import queries as association_queries
+from secretariat.association.base_service import query_method
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_date, format_list
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.db.attachments import load_attachment_content
 from secretariat.db.undo import UndoLog
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.meetings import queries as meeting_reads
+from secretariat.meetings import queries as meeting_queries
 from secretariat.meetings.minute_book import queries
 from secretariat.meetings.minute_book.documents import build_minute_book_listing
 from secretariat.meetings.minute_book.models import Seal
 from secretariat.meetings.minute_book.queries.minutes_approval import find_approving_meeting, load_approval_row
 from secretariat.meetings.minute_book.rows import ApprovalRow, SealRow, SignedDocumentRow
-from secretariat.meetings.minute_book.service.minutes_outputs import MinutesOutputActions, check_minutes_signed
+from secretariat.meetings.minute_book.service.printing_and_prefecture_filing import (
+    MinutesOutputActions,
+    check_minutes_signed,
+)
 from secretariat.meetings.minute_book.service.sign_and_seal import KEEP_SEAL, archive_signed_document, seal_document
 from secretariat.meetings.minute_book.service.undo_guard import SealUndoError, check_replay_allowed
 from secretariat.meetings.minute_book.service.verification import MinuteBookVerificationActions
-from secretariat.meetings.minutes import queries as writing_reads
-from secretariat.meetings.minutes.queries.current_draft import load_checks_for_facts
-from secretariat.meetings.minutes.rules.entry_generation import render_minutes
-from secretariat.meetings.minutes.service.text_editing import get_or_create_minutes
+from secretariat.meetings.minutes import queries as minutes_queries
+from secretariat.meetings.minutes.queries.draft_and_completeness_checks import load_checks_for_facts
+from secretariat.meetings.minutes.rules.chronological_entries import render_minutes
+from secretariat.meetings.minutes.service.save_text_and_annexes import get_or_create_minutes
 from secretariat.meetings.models import Meeting, MeetingMinutes
 from secretariat.meetings.rules import HELD_MEETING_STATES, LOCKED_MINUTES, MeetingState, MinutesState, awaits_closing
 from secretariat.meetings.service import mark_meeting_ended
 from secretariat.meetings.service.minutes_lock import check_minutes_not_sealed
-from secretariat.pdf.output_file import Target
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.printed_list import write_listing
 
 
@@ -85,7 +88,7 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
                     N_("Minutes are signed after their meeting: choose {date} or a later day."),
                     date=format_date(meeting.held_on),
                 )
-            facts = writing_reads.load_meeting_facts(session, meeting, now=unit.now, today=today)
+            facts = minutes_queries.load_meeting_facts(session, meeting, now=unit.now, today=today)
             checks = load_checks_for_facts(session, meeting, facts, today)
             if lacking := [check.text for check in checks if check.is_required and not check.is_met]:
                 raise MinutesIncompleteError(
@@ -183,10 +186,10 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
     def print_minute_book(self, target: Target) -> int:
         """Write the index of the minute book, with fingerprints, as PDF; return the page count."""
         with self._store.read() as unit:
-            session, association = unit.session, association_reads.load_association_detail(unit.session)
+            session, association = unit.session, association_queries.load_association_detail(unit.session)
             listing = build_minute_book_listing(
                 association,
-                association_reads.load_logo(session),
+                association_queries.load_logo(session),
                 queries.load_seal_rows(session),
                 ZoneInfo(association.time_zone),
                 queries.load_latest_citation(session),
@@ -195,7 +198,7 @@ class MinuteBookService(MinutesOutputActions, MinuteBookVerificationActions):
 
 
 def _load_minutes(unit: WriteUnit, meeting: Meeting) -> MeetingMinutes:
-    minutes = meeting_reads.load_minutes_record(unit.session, meeting.id)
+    minutes = meeting_queries.load_minutes_record(unit.session, meeting.id)
     assert minutes is not None
     return minutes
 

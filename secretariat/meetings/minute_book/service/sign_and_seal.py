@@ -7,15 +7,15 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from secretariat.association import queries as association_reads
+from secretariat.association import queries as association_queries
 from secretariat.core.i18n import _
 from secretariat.db.attachments import store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.meetings.minute_book import queries
 from secretariat.meetings.minute_book.documents import build_erratum_document
 from secretariat.meetings.minute_book.models import Seal, SignedDocument
-from secretariat.meetings.minute_book.queries.meeting_snapshot import APPROVAL_COLUMNS, build_meeting_snapshot
 from secretariat.meetings.minute_book.queries.pdf_annexes import load_embedded_annexes
+from secretariat.meetings.minute_book.queries.snapshot_for_sealing import APPROVAL_COLUMNS, build_meeting_snapshot
 from secretariat.meetings.minute_book.rules import (
     CONTENT_FORMAT,
     SealKind,
@@ -23,9 +23,9 @@ from secretariat.meetings.minute_book.rules import (
     to_canonical_json,
 )
 from secretariat.meetings.minute_book.rules.printed_fingerprints import format_fingerprint_footer, format_signed_name
-from secretariat.meetings.minutes import queries as writing_reads
+from secretariat.meetings.minutes import queries as minutes_queries
 from secretariat.meetings.minutes.documents import build_full_minutes
-from secretariat.meetings.minutes.queries.current_draft import load_annexes
+from secretariat.meetings.minutes.queries.draft_and_completeness_checks import load_annexes
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.pdf.minutes import write_minutes
@@ -50,7 +50,7 @@ def archive_signed_document(
         "quotes": _build_quotes(seal),
     }
     draft = load_minutes_draft(session, meeting, today)
-    facts = writing_reads.load_meeting_facts(session, meeting, now=unit.now, today=today)
+    facts = minutes_queries.load_meeting_facts(session, meeting, now=unit.now, today=today)
     if erratum:
         content["text"] = erratum
         document = build_erratum_document(draft, facts, erratum, queries.load_signed_document_rows(session, meeting)[0])
@@ -130,7 +130,7 @@ def _build_base_content(
         "kind": kind.value,
         "meeting_id": meeting.id,
         "reference": meeting.reference,
-        "association": association_reads.load_association_detail(unit.session).name,
+        "association": association_queries.load_association_detail(unit.session).name,
         "previous_pdf": last.pdf_digest if last else "",
     }
 

@@ -15,7 +15,7 @@ from secretariat.db.model_base import Base
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.meetings.minute_book.models import SignedDocument
 from secretariat.meetings.minute_book.queries import find_last_seal, find_last_signed_document
-from secretariat.meetings.minute_book.queries.meeting_snapshot import MEETING_TABLES
+from secretariat.meetings.minute_book.queries.snapshot_for_sealing import MEETING_TABLES
 from secretariat.meetings.models import Meeting, MeetingDocument, MeetingMinutes
 from secretariat.meetings.service.minutes_lock import (
     MeetingSealedError,

@@ -7,13 +7,13 @@ from pathlib import Path
 
 from sqlalchemy.orm import Session
 
-from secretariat.association.actions import BaseService
+from secretariat.association.base_service import BaseService
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
 from secretariat.db.attachments import load_attachment_content
 from secretariat.formats.text_extraction import extract_text_and_stamps
 from secretariat.meetings.minute_book import queries
-from secretariat.meetings.minute_book.queries import local_fingerprints
+from secretariat.meetings.minute_book.queries import workstation_fingerprint_log
 from secretariat.meetings.minute_book.queries.hash_chain import (
     find_missing_sealed_meeting,
     load_chain_links,
@@ -65,11 +65,11 @@ class MinuteBookVerificationActions(BaseService):
 
     def record_fingerprint(self) -> None:
         """Add the latest fingerprint of the file to this workstation's log."""
-        local_fingerprints.record_latest_fingerprint(self._store)
+        workstation_fingerprint_log.record_latest_fingerprint(self._store)
 
     def reset_fingerprint_log(self) -> None:
         """Restart this workstation's log from the current file, e.g. after restoring a backup on purpose."""
-        local_fingerprints.record_latest_fingerprint(self._store, reset=True)
+        workstation_fingerprint_log.record_latest_fingerprint(self._store, reset=True)
 
 
 def _find_broken_link(session: Session, seals: Sequence[ChainLink], signed: Sequence[ChainLink]) -> BrokenLink | None:
@@ -138,7 +138,7 @@ def _compare_local_log(session: Session, chain_links: Sequence[ChainLink]) -> It
     """Yield the first logged document that is missing, or else a confirmation and the undone ones."""
     digest_by_fingerprint, logged = (
         {link.fingerprint: link.pdf_digest for link in chain_links},
-        local_fingerprints.load_recorded_fingerprints(session),
+        workstation_fingerprint_log.load_recorded_fingerprints(session),
     )
     gone = [entry for entry in logged if digest_by_fingerprint.get(entry.fingerprint) != entry.pdf_digest]
     undone = load_undone_fingerprints(session) - digest_by_fingerprint.keys() if gone else set()

@@ -8,12 +8,12 @@ from datetime import date
 
 from secretariat.association.documents import build_letterhead
 from secretariat.association.rules import ASSEMBLIES
-from secretariat.core.formatting import format_date, format_long_date
 from secretariat.core.i18n import _, pgettext
-from secretariat.meetings.documents.minutes import build_minutes_document
+from secretariat.core.locale_formatting import format_date, format_long_date
+from secretariat.meetings.documents.minutes_and_attendance_sheet import build_minutes_document
 from secretariat.meetings.minutes.documents.votes_csv import build_votes_csv
+from secretariat.meetings.minutes.rules.chronological_entries import render_minutes
 from secretariat.meetings.minutes.rules.election_text import build_election_blocks
-from secretariat.meetings.minutes.rules.entry_generation import render_minutes
 from secretariat.meetings.minutes.rules.fact_escaping import escape_fact
 from secretariat.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.meetings.minutes.rules.meeting_facts import ElectionFact, MeetingFacts, ResolutionFact
@@ -26,7 +26,7 @@ from secretariat.meetings.text import OF_MEETING, capitalise_first
 from secretariat.members.rules import Gender
 from secretariat.pdf.minutes import Attendee, AttendeeGroup, MinutesContent
 from secretariat.pdf.printed_list import PdfColumn, PrintedList
-from secretariat.pdf.signatures import DocumentSignatory
+from secretariat.pdf.signature_blocks import DocumentSignatory
 
 
 def build_full_minutes(draft: MinutesDraft, facts: MeetingFacts) -> MinutesContent:

@@ -7,19 +7,19 @@ from dataclasses import replace
 from datetime import datetime
 
 from secretariat.association.rules import ASSEMBLIES
-from secretariat.core.formatting import NO_BREAK, NOTHING, format_list, format_time, format_time_range
 from secretariat.core.i18n import N_, _, ngettext, pgettext
-from secretariat.meetings.documents.minutes import build_attendance_document
+from secretariat.core.locale_formatting import NO_BREAK, NOTHING, format_list, format_time, format_time_range
+from secretariat.meetings.documents.minutes_and_attendance_sheet import build_attendance_document
 from secretariat.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.meetings.live_meeting.rules import Elector, ParticipationMode, PresenceSnapshot
 from secretariat.meetings.minutes.documents import build_minutes_signatories
-from secretariat.meetings.minutes.queries.attendance_periods import (
+from secretariat.meetings.minutes.queries.arrivals_and_departures import AttendanceTimeline
+from secretariat.meetings.minutes.queries.presence_and_proxy_periods import (
     MeetingTimeSpan,
     ProxyPeriod,
     compute_presence_spans,
     compute_proxy_periods,
 )
-from secretariat.meetings.minutes.queries.attendance_timeline import AttendanceTimeline
 from secretariat.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.meetings.minutes.rules.name_formatting import prefix_with_of
 from secretariat.meetings.proxies.rules import VALID_PROXY_STATUSES, ProxyStatus

@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from secretariat.core.formatting import format_date
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_date
 from secretariat.meetings.minutes.rules.meeting_facts import ResolutionFact
 from secretariat.meetings.minutes.rules.name_formatting import join_formatted_names
 from secretariat.meetings.minutes.rules.number_spelling import format_resolution_ordinal
@@ -14,7 +14,7 @@ from secretariat.meetings.rows import MinutesDraft
 from secretariat.meetings.text import capitalise_first, format_vote_count
 from secretariat.meetings.voting.rules.ballot_questions import VoteStage
 from secretariat.meetings.voting.rules.enums import ElectionKind, VotingMethod
-from secretariat.meetings.voting.text.proposal_results import format_proposal_name
+from secretariat.meetings.voting.text.multi_option_vote_results import format_proposal_name
 from secretariat.pdf.printed_ballots import PrintedBallot
 
 

@@ -12,7 +12,7 @@ from secretariat.meetings.minutes.rules.meeting_facts import ElectionFact, Resol
 from secretariat.meetings.voting.rules.ballot_questions import VoteStage
 from secretariat.meetings.voting.rules.enums import BallotChoice, VotingMethod
 from secretariat.meetings.voting.rules.majority import VoteTally
-from secretariat.pdf.metadata import EmbeddedFile
+from secretariat.pdf.xmp_and_embedded_files import EmbeddedFile
 
 
 class _Count(NamedTuple):

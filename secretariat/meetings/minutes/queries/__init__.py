@@ -8,25 +8,25 @@ from datetime import date, datetime, timedelta
 
 from sqlalchemy.orm import Session
 
-from secretariat.association import queries as association_reads
+from secretariat.association import queries as association_queries
 from secretariat.association.documents import format_registered_address
 from secretariat.association.rules import ASSEMBLIES, Statutes
-from secretariat.association.rules.statutes import resolve_statutes, select_rules_in_force
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.association.rules.statutes_in_force import resolve_statutes, select_rules_in_force
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.statement_cache import load_records_by
 from secretariat.mailing.models import Mailing, Message
-from secretariat.meetings import queries as meeting_reads
-from secretariat.meetings.decisions import queries as decision_reads
-from secretariat.meetings.live_meeting import queries as sitting_reads
+from secretariat.meetings import queries as meeting_queries
+from secretariat.meetings.decisions import queries as decision_queries
+from secretariat.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.meetings.live_meeting.rules import ParticipationMode, PresenceSnapshot
-from secretariat.meetings.minutes.queries.attendance_timeline import AttendanceTimeline
+from secretariat.meetings.minutes.queries.arrivals_and_departures import AttendanceTimeline
 from secretariat.meetings.minutes.queries.participant_names import (
     ParticipantNames,
     build_surname_sort_key,
     format_presenter,
 )
-from secretariat.meetings.minutes.queries.votes import VoteFactsLoader
+from secretariat.meetings.minutes.queries.resolutions_and_elections import VoteFactsLoader
 from secretariat.meetings.minutes.rules.meeting_facts import (
     AnnexFact,
     AttendanceFact,
@@ -40,7 +40,7 @@ from secretariat.meetings.minutes.rules.meeting_facts import (
 )
 from secretariat.meetings.minutes.rules.name_formatting import FormattedName, prefix_with_to
 from secretariat.meetings.models import Annex, Attendance, Meeting
-from secretariat.meetings.queries.convocations import select_current_convocations
+from secretariat.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.meetings.rules import AttendanceStatus, MeetingState, QuorumFigures
 from secretariat.meetings.voting.queries import add_advance_voters, load_advance_voter_ids, load_imported_voters
 from secretariat.meetings.voting.queries.vote_imports import describe_vote_imports, load_voters_imported_after
@@ -49,16 +49,16 @@ from secretariat.members.rules import Channel
 
 def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, today: date) -> MeetingFacts:
     """Load all the data for a meeting's minutes. Proclaimed votes use their stored figures."""
-    association = association_reads.load_association_detail(session)
-    detail = sitting_reads.load_live_meeting_detail(session, meeting, now=now, today=today, reads_codes=False)
+    association = association_queries.load_association_detail(session)
+    detail = live_meeting_queries.load_live_meeting_detail(session, meeting, now=now, today=today, reads_codes=False)
     detail = add_advance_voters(session, detail)
     names = ParticipantNames(session, detail)
     timeline = AttendanceTimeline(detail, names)
-    minutes = meeting_reads.load_minutes_row(session, meeting.id)
+    minutes = meeting_queries.load_minutes_row(session, meeting.id)
     late_voter_ids = load_voters_imported_after(session, meeting.id, detail.opened_at)
     opening_detail = replace(detail, advance=detail.advance - late_voter_ids)
     opening = opening_detail.snapshot(detail.opened_at) if detail.opened_at is not None and detail.movements else None
-    attended = list(meeting_reads.load_attendance_records(session, meeting.id))
+    attended = list(meeting_queries.load_attendance_records(session, meeting.id))
     quorum = count_quorum(detail.figures, detail.statutes, opening, attended)
     votes = VoteFactsLoader(session, meeting, detail, names, timeline, quorum)
     since, until = detail.opened_at or now, detail.closed_at or now
@@ -87,7 +87,7 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         )
         for row, part in zip(
             detail.meeting.agenda,
-            [item.part for item in meeting_reads.load_agenda_records(session, meeting.id)],
+            [item.part for item in meeting_queries.load_agenda_records(session, meeting.id)],
             strict=True,
         )
     )
@@ -110,7 +110,7 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         body=detail.meeting.body,
         place=detail.meeting.place,
         is_remote_possible=bool(meeting.video_link),
-        failed_on=meeting_reads.find_failed_quorum_date(session, meeting),
+        failed_on=meeting_queries.find_failed_quorum_date(session, meeting),
         convened_on=days,
         last_sending_on=None if detail.meeting.sending.is_advised else detail.meeting.sending.last_on,
         channels=channels,
@@ -144,7 +144,8 @@ def load_meeting_facts(session: Session, meeting: Meeting, *, now: datetime, tod
         decisions=tuple(
             copy_fields(DecisionFact, row)
             for row in sorted(
-                decision_reads.load_decision_rows(session, today, meeting_id=meeting.id), key=lambda row: row.reference
+                decision_queries.load_decision_rows(session, today, meeting_id=meeting.id),
+                key=lambda row: row.reference,
             )
         ),
         last_chair=names.format_chair(last) if has_successor else None,
@@ -172,7 +173,7 @@ def _is_no_quorum_confirmed(session: Session, meeting: Meeting) -> bool:
 
     The previous date is checked too: a quorum in force from the meeting's date was adopted at that meeting.
     """
-    recorded = association_reads.load_statute_rows(session)
+    recorded = association_queries.load_statute_rows(session)
     return any(
         "quorum" in select_rules_in_force(recorded, meeting.kind, day)
         and resolve_statutes(recorded, meeting.kind, day).quorum is None

@@ -9,7 +9,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.meetings.decisions.models import MeetingDecision
 from secretariat.meetings.live_meeting.models import LiveMeetingNote
-from secretariat.meetings.minutes.rules.fact_references import strip_fact_references
+from secretariat.meetings.minutes.rules.fact_placeholders import strip_fact_references
 from secretariat.meetings.models import MeetingAgendaItem, MeetingMinutes
 from secretariat.meetings.voting.models import Resolution
 

@@ -8,11 +8,11 @@ from dataclasses import replace
 from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import name_key
-from secretariat.meetings import queries as meeting_reads
+from secretariat.meetings import queries as meeting_queries
 from secretariat.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.meetings.live_meeting.rules import ParticipationMode
-from secretariat.meetings.minutes.queries.attendance_periods import compute_presence_spans
 from secretariat.meetings.minutes.queries.participant_names import ParticipantNames, build_surname_sort_key
+from secretariat.meetings.minutes.queries.presence_and_proxy_periods import compute_presence_spans
 from secretariat.meetings.minutes.rules.speaker_completion import Speaker, SpeakerPresence
 from secretariat.meetings.rules import AttendanceStatus
 
@@ -28,7 +28,7 @@ def load_speakers(session: Session, detail: LiveMeetingDetail, names: Participan
                 SpeakerPresence(mode=mode, start=span.start, end=span.end) for span in times
             )
     people: list[tuple[str, str, list[SpeakerPresence]]] = []
-    for row in meeting_reads.load_attendance_records(session, detail.meeting.id):
+    for row in meeting_queries.load_attendance_records(session, detail.meeting.id):
         if row.presence in _MODES and row.party_id is None:
             people.append((row.name, row.organisation or row.title, [SpeakerPresence(mode=_MODES[row.presence])]))
         elif row.presence in _MODES and row.party_id is not None:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from secretariat.core.formatting import format_list, format_time
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_list, format_time
 from secretariat.meetings.minutes.rules.meeting_facts import MovementFact, MovementFactKind
 from secretariat.meetings.minutes.rules.name_formatting import FormattedName, prefix_with_of
 from secretariat.meetings.text import capitalise_first, join_clauses

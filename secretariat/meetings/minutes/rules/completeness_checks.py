@@ -9,11 +9,11 @@ from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 
 from secretariat.association.rules import ASSEMBLIES
-from secretariat.core.formatting import format_date, format_time
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_date, format_time
 from secretariat.core.text_normalization import normalize
-from secretariat.meetings.minutes.rules.entry_generation import is_linked_to_facts, render_minutes
-from secretariat.meetings.minutes.rules.fact_references import MinutesEntry, MinutesEntryKind, build_entry_key
+from secretariat.meetings.minutes.rules.chronological_entries import is_linked_to_facts, render_minutes
+from secretariat.meetings.minutes.rules.fact_placeholders import MinutesEntry, MinutesEntryKind, build_entry_key
 from secretariat.meetings.minutes.rules.meeting_facts import ElectionFact, ItemFact, MeetingFacts, ResolutionFact
 from secretariat.meetings.minutes.rules.number_spelling import format_resolution_ordinal
 from secretariat.meetings.minutes.rules.opening_closing_text import (

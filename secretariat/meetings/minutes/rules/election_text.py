@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from secretariat.core.formatting import format_date, format_list
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.meetings.minutes.rules.arrival_departure_text import format_movement_sentences
 from secretariat.meetings.minutes.rules.meeting_facts import CandidateFact, ElectionFact, RoundFact
 from secretariat.meetings.minutes.rules.name_formatting import FormattedName, is_all_women, join_formatted_names

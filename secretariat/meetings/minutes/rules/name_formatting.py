@@ -6,8 +6,8 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from secretariat.association.rules import ASSEMBLIES, MeetingKind
-from secretariat.core.formatting import NO_BREAK, format_list
 from secretariat.core.i18n import _, get_language
+from secretariat.core.locale_formatting import NO_BREAK, format_list
 from secretariat.core.text_normalization import prefix_with_elision
 from secretariat.members.rules import Gender, infer_gender
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import date, time
 from fractions import Fraction
 
-from secretariat.core.formatting import NO_BREAK, format_date, format_fraction, format_time
 from secretariat.core.i18n import _, get_language, pgettext
+from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fraction, format_time
 
 _UNITS = (
     "zéro",

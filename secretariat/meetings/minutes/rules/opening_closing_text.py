@@ -7,9 +7,9 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 
 from secretariat.association.rules import ASSEMBLIES, MeetingKind
-from secretariat.core.dates import compute_end_datetime
-from secretariat.core.formatting import format_date, format_list, format_time
+from secretariat.core.date_parsing_and_holidays import compute_end_datetime
 from secretariat.core.i18n import N_, _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_date, format_list, format_time
 from secretariat.core.text_normalization import drop_repeated_association
 from secretariat.meetings.minutes.rules.meeting_facts import AttendanceFact, MeetingFacts, PauseFact, QuorumFact
 from secretariat.meetings.minutes.rules.name_formatting import (

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from secretariat.core.formatting import NO_BREAK
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import NO_BREAK
 from secretariat.meetings.minutes.rules.meeting_facts import QuorumFact
 from secretariat.meetings.minutes.rules.name_formatting import prefix_with_to
 from secretariat.meetings.minutes.rules.number_spelling import spell_fraction_with_article

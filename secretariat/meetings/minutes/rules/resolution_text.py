@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from secretariat.association.rules import MajorityBase
-from secretariat.core.formatting import NO_BREAK, format_fraction, format_list
 from secretariat.core.i18n import N_, _, ngettext, pgettext
-from secretariat.meetings.minutes.rules import proposal_vote_text
+from secretariat.core.locale_formatting import NO_BREAK, format_fraction, format_list
+from secretariat.meetings.minutes.rules import multi_option_vote_text
 from secretariat.meetings.minutes.rules.arrival_departure_text import format_movement_sentences
 from secretariat.meetings.minutes.rules.election_text import (
     format_candidates_sentence,
@@ -26,7 +26,7 @@ from secretariat.meetings.minutes.rules.quorum_text import (
 from secretariat.meetings.text import capitalise_first, format_vote_count, join_clauses
 from secretariat.meetings.voting.rules.enums import ResolutionState, VoteProcedure, VotingMethod
 from secretariat.meetings.voting.rules.majority import Verdict, VoteTally
-from secretariat.meetings.voting.text.proposal_results import format_short_outcome
+from secretariat.meetings.voting.text.multi_option_vote_results import format_short_outcome
 from secretariat.members.rules import Gender
 
 _METHODS: Mapping[VoteProcedure, str] = {
@@ -53,7 +53,7 @@ def build_resolution_blocks(fact: ResolutionFact, chair: FormattedName | None = 
     title = _("{resolution}: {title}", resolution=name, title=fact.title) if fact.title else name
     blocks = [f"{level} {title}"]
     blocks += build_resolution_text_blocks(fact)
-    blocks += proposal_vote_text.build_proposal_blocks(fact.stage.question)
+    blocks += multi_option_vote_text.build_proposal_blocks(fact.stage.question)
     if fact.election is not None and fact.election.candidates:
         blocks.append(format_candidates_sentence(fact.election))
     if fact.is_late:
@@ -71,14 +71,14 @@ def build_resolution_blocks(fact: ResolutionFact, chair: FormattedName | None = 
         blocks += [format_voting_rule_sentence(fact), *earlier]
     if fact.state in (ResolutionState.ADOPTED, ResolutionState.REJECTED):
         opening = (
-            f"**{proposal_vote_text.format_stage_title(fact.stage)}**."
+            f"**{multi_option_vote_text.format_stage_title(fact.stage)}**."
             if earlier
             else format_voting_rule_sentence(fact)
         )
         blocks.append(" ".join((opening, *_describe_voters(fact))))
         blocks += _describe_non_voters(fact)
         if fact.stage.tally_keys:
-            blocks += proposal_vote_text.build_proposal_count_blocks(*fact.rounds[-1])
+            blocks += multi_option_vote_text.build_proposal_count_blocks(*fact.rounds[-1])
         else:
             blocks += [f"- {_format_college_result(college)}" for college in fact.colleges]
     blocks.append(format_resolution_result(fact, chair))
@@ -108,13 +108,13 @@ def _build_earlier_round_blocks(fact: ResolutionFact, chair: FormattedName | Non
     for stage, figures in fact.rounds[: fact.stage.number - 1]:
         votes = ngettext("One vote can be cast.", "{count} votes can be cast.", figures.votes_present)
         blocks += [
-            f"**{proposal_vote_text.format_stage_title(stage)}**. {votes}",
-            *proposal_vote_text.build_proposal_count_blocks(stage, figures),
+            f"**{multi_option_vote_text.format_stage_title(stage)}**. {votes}",
+            *multi_option_vote_text.build_proposal_count_blocks(stage, figures),
         ]
         blocks.append(
             _append_explanation(
                 figures.explanation,
-                proposal_vote_text.format_proposal_result(stage, figures, format_chair_possessive(chair)),
+                multi_option_vote_text.format_proposal_result(stage, figures, format_chair_possessive(chair)),
             )
         )
     return blocks
@@ -127,7 +127,7 @@ def format_voting_rule_sentence(fact: ResolutionFact) -> str:
     is_remote_vote = fact.is_remote and fact.method is VoteProcedure.SHOW_OF_HANDS
     method = _("Vote expressed remotely") if is_remote_vote else _(_METHODS[fact.method])
     if fact.stage.voting_method is VotingMethod.MENTIONS:
-        return join_clauses((method, proposal_vote_text.format_majority_judgment_rule(fact.stage.question)))
+        return join_clauses((method, multi_option_vote_text.format_majority_judgment_rule(fact.stage.question)))
     return join_clauses((method, _("majority required: {rule}{article}.", rule=rule, article=article)))
 
 
@@ -254,7 +254,7 @@ def format_resolution_result(fact: ResolutionFact, chair: FormattedName | None =
     if formatter is not None and fact.stage.tally_keys:
         return _append_explanation(
             fact.explanation,
-            proposal_vote_text.format_proposal_result(*fact.rounds[-1], format_chair_possessive(chair)),
+            multi_option_vote_text.format_proposal_result(*fact.rounds[-1], format_chair_possessive(chair)),
         )
     if fact.election is not None and fact.state is ResolutionState.ADOPTED:
         if fact.tally is None or fact.colleges or fact.verdict is not Verdict.REACHED or len(fact.election.elected) < 2:

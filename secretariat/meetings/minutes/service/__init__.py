@@ -9,22 +9,22 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import build_full_text_key
 from secretariat.db.unit_of_work import ReadUnit
-from secretariat.meetings.live_meeting import queries as sitting_reads
+from secretariat.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.meetings.minutes import queries
 from secretariat.meetings.minutes.documents import build_decisions_listing
 from secretariat.meetings.minutes.documents.attendance_sheet import build_attendance_sheet
 from secretariat.meetings.minutes.documents.ballots import build_election_ballots, build_resolution_ballots
-from secretariat.meetings.minutes.queries import current_draft
-from secretariat.meetings.minutes.queries.attendance_timeline import AttendanceTimeline
+from secretariat.meetings.minutes.queries import draft_and_completeness_checks
+from secretariat.meetings.minutes.queries.arrivals_and_departures import AttendanceTimeline
 from secretariat.meetings.minutes.queries.participant_names import ParticipantNames
+from secretariat.meetings.minutes.queries.resolutions_and_elections import load_ballot_choices
 from secretariat.meetings.minutes.queries.searchable_text import iter_meeting_texts
-from secretariat.meetings.minutes.queries.votes import load_ballot_choices
 from secretariat.meetings.minutes.rows import MinutesPage
 from secretariat.meetings.minutes.rules.completeness_checks import MinutesCheck, find_missing_content
 from secretariat.meetings.minutes.rules.meeting_facts import MeetingFacts, ResolutionFact
+from secretariat.meetings.minutes.service.attendance_and_timeline_corrections import ProceedingsCorrectionActions
 from secretariat.meetings.minutes.service.count_corrections import RecountActions
-from secretariat.meetings.minutes.service.proceedings_corrections import ProceedingsCorrectionActions
-from secretariat.meetings.minutes.service.vote_corrections import VoteCorrectionActions
+from secretariat.meetings.minutes.service.resolution_and_mandate_corrections import VoteCorrectionActions
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.meetings.rows import MinutesDraft
@@ -32,8 +32,8 @@ from secretariat.meetings.rules import MeetingState, Reason
 from secretariat.meetings.voting.models import Election
 from secretariat.meetings.voting.queries import find_slate_resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
+from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent, write_attendance_sheet
-from secretariat.pdf.output_file import Target
 from secretariat.pdf.printed_ballots import write_ballots_pdf
 from secretariat.pdf.printed_list import write_listing
 
@@ -59,7 +59,7 @@ class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, Recoun
         """Load all the data of the minutes editor except the typed text."""
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
-            return current_draft.load_minutes_page(
+            return draft_and_completeness_checks.load_minutes_page(
                 unit.session, meeting, now=self._store.clock.now(), today=self._today(unit)
             )
 
@@ -67,7 +67,7 @@ class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, Recoun
         """Load a meeting's minutes as they would be signed now, with the facts written out."""
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
-            return current_draft.load_rendered_minutes(
+            return draft_and_completeness_checks.load_rendered_minutes(
                 unit.session, meeting, now=self._store.clock.now(), today=self._today(unit)
             )
 
@@ -75,7 +75,7 @@ class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, Recoun
         """Check the saved minutes for required content and return all checks (AG-34, AG-38)."""
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
-            return current_draft.load_minutes_checks(
+            return draft_and_completeness_checks.load_minutes_checks(
                 unit.session, meeting, now=self._store.clock.now(), today=self._today(unit)
             )
 
@@ -95,7 +95,7 @@ class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, Recoun
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
             today = self._today(unit)
-            detail = sitting_reads.load_live_meeting_detail(
+            detail = live_meeting_queries.load_live_meeting_detail(
                 unit.session, meeting, now=self._store.clock.now(), today=today
             )
             draft = load_minutes_draft(unit.session, meeting, today)
@@ -146,7 +146,9 @@ class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, Recoun
             meeting = unit.get(Meeting, meeting_id)
             if meeting.state is MeetingState.OPEN:
                 now, today = self._store.clock.now(), self._today(unit)
-                moment = sitting_reads.load_live_meeting_detail(unit.session, meeting, now=now, today=today).snapshot()
+                moment = live_meeting_queries.load_live_meeting_detail(
+                    unit.session, meeting, now=now, today=today
+                ).snapshot()
                 if voters := moment.voters():
                     return sorted(moment.electors[party_id].votes for party_id in voters)
             roll = self._load_roll(unit, meeting)

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.meetings.minutes.commands import CorrectEarlierRound, CorrectRollCall
 from secretariat.meetings.minutes.service import vote_recalculation
-from secretariat.meetings.minutes.service.text_editing import MinutesTextActions, lock_unsigned_meeting
+from secretariat.meetings.minutes.service.save_text_and_annexes import MinutesTextActions, lock_unsigned_meeting
 from secretariat.meetings.minutes.service.vote_recalculation import (
     ROUNDS_DIFFER_MESSAGE,
     WINNERS_DIFFER_MESSAGE,
@@ -18,9 +18,9 @@ from secretariat.meetings.rules import AssemblyPart
 from secretariat.meetings.voting import queries
 from secretariat.meetings.voting.commands import RecordRound
 from secretariat.meetings.voting.models import Election, ElectionRound, Resolution
-from secretariat.meetings.voting.queries import elections as election_reads
+from secretariat.meetings.voting.queries import elections as election_queries
 from secretariat.meetings.voting.rules.election_round_snapshot import RoundFigures
-from secretariat.meetings.voting.rules.elections import (
+from secretariat.meetings.voting.rules.election_winners import (
     Contender,
     RoundCount,
     check_round_count,
@@ -31,9 +31,9 @@ from secretariat.meetings.voting.rules.enums import VoteChannel
 from secretariat.meetings.voting.rules.majority import MajorityBaseTotals, VoteTally, serialize_fraction
 from secretariat.meetings.voting.rules.resolution_outcome import decide_stage
 from secretariat.meetings.voting.rules.result_snapshots import VoteFigures
-from secretariat.meetings.voting.service.base import VoteStateError, build_not_a_voter_error
+from secretariat.meetings.voting.service.base_and_state_checks import VoteStateError, build_not_a_voter_error
 from secretariat.meetings.voting.service.election_rounds import check_only_candidates_counted, save_round_count
-from secretariat.meetings.voting.service.vote_counting import recount_named_votes
+from secretariat.meetings.voting.service.vote_count_entry import recount_named_votes
 
 _VOTE_NOT_OVER_MESSAGE = N_("This vote is not over: count it in the sitting.")
 
@@ -64,7 +64,7 @@ class RecountActions(MinutesTextActions):
             check_round_count(count, election.kind, stored.seats, votes_present=votes)
             candidates = (
                 candidate
-                for candidate in election_reads.load_candidates(unit.session, election.id)
+                for candidate in election_queries.load_candidates(unit.session, election.id)
                 if candidate.id in ids
             )
             undrawn = {"drawn_rank": None} if stored.level else {}  # Any lot was drawn in a later round.

@@ -5,13 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 from datetime import datetime
 
-from secretariat.core.dataclass_fields import copy_fields
 from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.meetings import queries as meeting_reads
-from secretariat.meetings.live_meeting import queries as sitting_reads
+from secretariat.meetings import queries as meeting_queries
+from secretariat.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.meetings.minutes.queries import count_quorum
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.queries.applicable_statutes import load_statutes_for_part
@@ -19,8 +19,8 @@ from secretariat.meetings.queries.electoral_roll import load_roll_detail
 from secretariat.meetings.rules import AssemblyPart, AttendanceStatus
 from secretariat.meetings.voting import queries
 from secretariat.meetings.voting.models import Election, Resolution
-from secretariat.meetings.voting.queries import elections as election_reads
-from secretariat.meetings.voting.queries.vote_detail import build_tie_reason
+from secretariat.meetings.voting.queries import elections as election_queries
+from secretariat.meetings.voting.queries.live_vote_detail import build_tie_reason
 from secretariat.meetings.voting.rules.ballot_questions import VoteStage
 from secretariat.meetings.voting.rules.electorate import Electorate
 from secretariat.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel
@@ -33,7 +33,7 @@ from secretariat.meetings.voting.rules.result_snapshots import (
     VoteFigures,
     compute_turnout_by_channel,
 )
-from secretariat.meetings.voting.service.resolution_voting import (
+from secretariat.meetings.voting.service.open_recuse_and_proclaim import (
     TooManyVotesError,
     UnsettledTieError,
     VoteCountMismatchError,
@@ -83,7 +83,7 @@ def recompute_votes_since(unit: WriteUnit, meeting: Meeting, since: datetime) ->
         if figures != stored:
             resolution.figures = figures.to_json()
     for election in load_records_by(session, Election.meeting_id, meeting.id):
-        for round_ in election_reads.load_rounds(session, election.id):
+        for round_ in election_queries.load_rounds(session, election.id):
             if round_.closed_at is not None and round_.closed_at >= since:
                 moment = queries.load_attendance_at(
                     session, meeting, AssemblyPart.ORDINARY, round_.closed_at, meeting.held_on
@@ -183,7 +183,7 @@ def _load_voters_and_quorum(
     moment = queries.load_attendance_at(
         session, meeting, resolution.part, at, meeting.held_on, resolution.agenda_item_id
     )
-    sitting = sitting_reads.load_live_meeting_record(session, meeting.id)
+    sitting = live_meeting_queries.load_live_meeting_record(session, meeting.id)
     if sitting is not None and sitting.closed_at is not None and at > sitting.closed_at:
         # Voted online after the closing, without the room.
         moment = replace(moment, present={}, represented={})
@@ -193,13 +193,13 @@ def _load_voters_and_quorum(
         return voters, quorum
     channels = {
         row.party_id: _CHANNEL_BY_PRESENCE[row.presence]
-        for row in meeting_reads.load_attendance_records(session, meeting.id)
+        for row in meeting_queries.load_attendance_records(session, meeting.id)
         if row.party_id is not None and row.party_id in voters.electors and row.presence in _CHANNEL_BY_PRESENCE
     }
     # The vote may have another base than the opening, so the list is counted by the vote's own rules.
     statutes = load_statutes_for_part(session, meeting, resolution.part, resolution.agenda_item_id)
     figures = load_roll_detail(session, meeting, statutes, meeting.held_on).quorum
-    listed_quorum = count_quorum(figures, statutes, None, meeting_reads.load_attendance_records(session, meeting.id))
+    listed_quorum = count_quorum(figures, statutes, None, meeting_queries.load_attendance_records(session, meeting.id))
     return replace(voters, channels={**channels, **voters.channels}), replace(
         quorum, counted=listed_quorum.counted if listed_quorum else 0
     )

@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Sequence
 from pathlib import Path
 
-from secretariat.association import queries as association_reads
-from secretariat.association.actions import BaseService
+from secretariat.association import queries as association_queries
+from secretariat.association.base_service import BaseService
 from secretariat.association.rules import MeetingKind
-from secretariat.core.dataclass_fields import copy_fields
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_long_date
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_long_date
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.formats.icalendar_writer import write_calendar
-from secretariat.meetings import queries as meeting_reads
+from secretariat.meetings import queries as meeting_queries
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.planning import queries
 from secretariat.meetings.planning.commands import AcceptAgendaSuggestions, CallSecondMeeting
@@ -22,11 +22,14 @@ from secretariat.meetings.planning.exporting import build_calendar_entries
 from secretariat.meetings.planning.rows import AgendaSuggestion, MeetingPlan, SecondMeetingWindow
 from secretariat.meetings.planning.rules.default_agendas import DEFAULT_AGENDAS, PREVIOUS_MINUTES, AgendaSuggestionKind
 from secretariat.meetings.planning.service.agenda_suggestions import load_agenda_suggestions
-from secretariat.meetings.planning.service.second_meeting import create_second_meeting
+from secretariat.meetings.planning.service.reconvene_after_failed_quorum import create_second_meeting
 from secretariat.meetings.rules import SERIES, AssemblyPart, Ballot, MeetingState, format_meeting_reference
-from secretariat.meetings.rules.agenda_subjects import get_default_ballot, get_standard_resolution_text
-from secretariat.meetings.service.agenda import check_agenda_not_fixed, renumber_agenda_items
-from secretariat.meetings.service.base import check_meeting_editable
+from secretariat.meetings.rules.subjects_and_standard_resolutions import (
+    get_default_ballot,
+    get_standard_resolution_text,
+)
+from secretariat.meetings.service.agenda_and_documents import check_agenda_not_fixed, renumber_agenda_items
+from secretariat.meetings.service.base_and_state_checks import check_meeting_editable
 from secretariat.meetings.text import format_article
 
 _MAX_UPCOMING_MEETINGS = 12
@@ -71,14 +74,14 @@ class MeetingPlanningService(BaseService):
                 if meeting_ids is None
                 else [unit.get(Meeting, meeting_id) for meeting_id in meeting_ids]
             )
-            association = association_reads.load_association_detail(unit.session)
+            association = association_queries.load_association_detail(unit.session)
             entries = [
                 entry
                 for meeting in meetings
                 for entry in build_calendar_entries(
                     meeting,
                     queries.load_meeting_plan(unit.session, meeting, today),
-                    tuple(item.title for item in meeting_reads.load_agenda_records(unit.session, meeting.id)),
+                    tuple(item.title for item in meeting_queries.load_agenda_records(unit.session, meeting.id)),
                     association_key=association.card_key,
                     changed_at=self._store.clock.now(),
                 )
@@ -167,7 +170,7 @@ def create_default_agenda(unit: WriteUnit, meeting: Meeting) -> None:
         and not queries.has_earlier_meeting(unit.session, meeting)
     ):
         default_items.insert(0, PREVIOUS_MINUTES)
-    is_secret = meeting_reads.load_meeting_statutes(unit.session, meeting).elections_are_secret
+    is_secret = meeting_queries.load_meeting_statutes(unit.session, meeting).elections_are_secret
     for position, item in enumerate(default_items, start=1):
         unit.add(
             MeetingAgendaItem(
@@ -187,7 +190,7 @@ def create_default_agenda(unit: WriteUnit, meeting: Meeting) -> None:
 def _filter_not_on_agenda(
     unit: ReadUnit, meeting: Meeting, suggestions: Sequence[AgendaSuggestion]
 ) -> list[AgendaSuggestion]:
-    items = meeting_reads.load_agenda_records(unit.session, meeting.id)
+    items = meeting_queries.load_agenda_records(unit.session, meeting.id)
     existing_keys = {item.about or item.title for item in items}  # Typed and older items are matched by title.
     carried = {item.carried_from_id for item in items}
     return [
@@ -212,7 +215,7 @@ def _insert_suggestions(
         if entry.kind is not AgendaSuggestionKind.RATIFICATION
         for name in (entry.about, entry.title)
     }
-    items = meeting_reads.load_agenda_records(unit.session, meeting.id)
+    items = meeting_queries.load_agenda_records(unit.session, meeting.id)
     for suggestion in sorted(chosen, key=lambda entry: order[entry.kind]):
         same = next(
             (existing for existing in items if existing.title == suggestion.title and existing.carried_from_id is None),

@@ -11,11 +11,11 @@ from secretariat.association.rules import MeetingKind
 from secretariat.committees.models import Mandate
 from secretariat.committees.queries import load_mandate_rows
 from secretariat.committees.rules import CommitteeKind, MandateOrigin
-from secretariat.core.dataclass_fields import copy_fields
-from secretariat.core.formatting import format_date
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _, ngettext
+from secretariat.core.locale_formatting import format_date
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.meetings import queries as meeting_reads
+from secretariat.meetings import queries as meeting_queries
 from secretariat.meetings.decisions.queries import load_earlier_open_decisions
 from secretariat.meetings.decisions.service import format_decision_line
 from secretariat.meetings.models import Meeting, MeetingAgendaItem, MeetingMinutes
@@ -23,7 +23,7 @@ from secretariat.meetings.planning.rows import AgendaSuggestion
 from secretariat.meetings.planning.rules.default_agendas import PREVIOUS_MINUTES, AgendaSuggestionKind
 from secretariat.meetings.queries.applicable_statutes import requires_minutes_approval
 from secretariat.meetings.rules import AssemblyPart, Ballot, MeetingState, MinutesState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject, get_standard_resolution_text
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, get_standard_resolution_text
 from secretariat.meetings.text import OF_MEETING
 from secretariat.meetings.voting.models import Election, Resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
@@ -145,7 +145,7 @@ def _suggest_unvoted_items(session: Session, meeting: Meeting) -> list[AgendaSug
         session.scalars(select(MeetingAgendaItem.carried_from_id).where(MeetingAgendaItem.carried_from_id.is_not(None)))
     )
     suggestions = []
-    for item in meeting_reads.load_agenda_records(session, last.id):
+    for item in meeting_queries.load_agenda_records(session, last.id):
         voted = states.get(item.id)
         is_left = (
             all(state in _UNDECIDED for state in voted)

@@ -7,7 +7,7 @@ from datetime import date
 from typing import Any
 
 from secretariat.association.rules import PARAMETERS_BY_NAME, MeetingKind
-from secretariat.association.rules.statutes import DatedParameter, format_article, select_rules_in_force
+from secretariat.association.rules.statutes_in_force import DatedParameter, format_article, select_rules_in_force
 from secretariat.meetings.statutes.rules import (
     UNSPECIFIED,
     BlankValue,

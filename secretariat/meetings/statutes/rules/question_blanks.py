@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterable, Mapping
 from fractions import Fraction
 from typing import Any
 
-from secretariat.core.formatting import format_fraction
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_fraction
 from secretariat.meetings.minutes.rules.name_formatting import prefix_with_of
 from secretariat.meetings.minutes.rules.number_spelling import spell_fraction_with_article
 from secretariat.meetings.statutes.rules import UNSPECIFIED, BlankValue, SentenceBlank

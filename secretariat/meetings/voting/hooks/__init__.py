@@ -148,7 +148,7 @@ def _erase_newly_secret_choices(unit: WriteUnit) -> None:
     for kind, column, secret in changed if unit.kind == "do" else ():
         for id_, (before, after) in unit.find_changed_rows(kind, column).items():
             if before and after[column] == secret:
-                from secretariat.meetings.voting.hooks.secret_ballot_purge import (
+                from secretariat.meetings.voting.hooks.secret_ballot_journal_purge import (
                     purge_removed_vote_imports,  # every action comes here
                 )
 

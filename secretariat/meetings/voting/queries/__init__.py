@@ -11,10 +11,10 @@ from sqlalchemy import select
 from sqlalchemy.orm import Session
 
 from secretariat.association.rules import ASSEMBLIES, PARAMETERS, MeetingKind, RuleGroup, Statutes
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.statement_cache import load_records_by
-from secretariat.meetings import queries as meeting_reads
-from secretariat.meetings.live_meeting import queries as sitting_reads
+from secretariat.meetings import queries as meeting_queries
+from secretariat.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.meetings.live_meeting.rules import PresenceSnapshot, QuorumCount
 from secretariat.meetings.models import Meeting
@@ -93,7 +93,7 @@ def load_attendance_at(
     session: Session, meeting: Meeting, part: AssemblyPart, at: datetime, today: date, item_id: int | None = None
 ) -> PresenceSnapshot:
     """Load attendance at an instant, with the quorum required for a meeting part or agenda item (AG-22)."""
-    detail = sitting_reads.load_live_meeting_detail(session, meeting, now=at, today=today, reads_codes=False)
+    detail = live_meeting_queries.load_live_meeting_detail(session, meeting, now=at, today=today, reads_codes=False)
     part_statutes = load_statutes_for_part(session, meeting, part, item_id)
     if part_statutes != detail.statutes:
         rules = replace(detail.statutes, **{name: getattr(part_statutes, name) for name in _QUORUM_RULE_NAMES})
@@ -157,7 +157,9 @@ def load_advance_voter_ids(session: Session, meeting_id: int) -> frozenset[int]:
     giver_ids = {party_id for party_id, by in cast if party_id != by}
     if (
         giver_ids
-        and meeting_reads.load_meeting_statutes(session, session.get_one(Meeting, meeting_id)).quorum_counts_represented
+        and meeting_queries.load_meeting_statutes(
+            session, session.get_one(Meeting, meeting_id)
+        ).quorum_counts_represented
     ):
         return frozenset(voter_ids | giver_ids | {by for _party_id, by in cast})
     return frozenset(voter_ids - giver_ids | {by for _party_id, by in cast})
@@ -197,9 +199,9 @@ def find_late_resolution_ids(session: Session, resolutions: Sequence[Resolution]
     meeting = session.get(Meeting, late[0].meeting_id) if late else None
     if meeting is None or (meeting.convened_on is None and meeting.kind not in ASSEMBLIES):
         return frozenset()
-    if not meeting_reads.load_meeting_statutes(session, meeting).agenda_binds:
+    if not meeting_queries.load_meeting_statutes(session, meeting).agenda_binds:
         return frozenset()
-    announced = meeting_reads.load_announced_item_ids(session, meeting)
+    announced = meeting_queries.load_announced_item_ids(session, meeting)
     return frozenset(resolution.id for resolution in late if resolution.agenda_item_id not in announced)
 
 
@@ -283,13 +285,13 @@ def load_electorate(
         named = load_named_votes(session, resolution_id)
         cast |= {party_id: vote.counted_as for party_id, vote in named.items()}
         recused = frozenset(row.party_id for row in load_recusal_rows(session, resolution_id))
-    prevails = meeting_reads.load_meeting_statutes(session, meeting).advance_vote_prevails
+    prevails = meeting_queries.load_meeting_statutes(session, meeting).advance_vote_prevails
     return build_electorate(moment, recused, cast, prevails)
 
 
 def load_meeting_college_weights(session: Session, meeting: Meeting) -> dict[str, Fraction]:
     """Load each college's exact weight from the meeting's frozen roll, else from the settings (AG-28)."""
-    roll = meeting_reads.load_roll_record(session, meeting.id)
+    roll = meeting_queries.load_roll_record(session, meeting.id)
     weights: Mapping[str, str] = rolls.load_college_weights(session) if roll is None else roll.college_weights
     return {college: Fraction(weight) for college, weight in weights.items()}
 
@@ -304,7 +306,7 @@ def sum_by_channel(counted: Iterable[GroupTally]) -> dict[VoteChannel, VoteTally
 
 def load_counting_rules(session: Session, meeting: Meeting, rule: MajorityRule, voters: Electorate) -> CountingRules:
     """Combine a majority rule with the vote totals and college weights needed to decide a vote."""
-    statutes = meeting_reads.load_meeting_statutes(session, meeting)
+    statutes = meeting_queries.load_meeting_statutes(session, meeting)
     weights = load_meeting_college_weights(session, meeting) if statutes.votes_by_college else None
     return CountingRules(rule=rule, bases=voters.bases, weights=weights, empty=statutes.empty_college)
 
@@ -326,7 +328,7 @@ def compute_resolution_decision(
 def load_rule_at(session: Session, resolution: Resolution, voters: Electorate, at: datetime) -> MajorityRule:
     """Load a resolution's majority rule at an instant: a non-voting chair has no casting vote (CA-8)."""
     rule = get_resolution_rule(resolution)
-    chair_id = sitting_reads.find_chair_at(session, resolution.meeting_id, at)
+    chair_id = live_meeting_queries.find_chair_at(session, resolution.meeting_id, at)
     if chair_id is None or voters.channels.get(chair_id, VoteChannel.PROXY) is not VoteChannel.PROXY:
         return rule
     return replace(rule, has_casting_vote=False)
@@ -334,6 +336,6 @@ def load_rule_at(session: Session, resolution: Resolution, voters: Electorate, a
 
 def find_chair_choice(session: Session, meeting_id: int, resolution_id: int, at: datetime) -> BallotChoice | None:
     """Find the named vote of the person chairing at an instant, or None if there is none."""
-    chair_id = sitting_reads.find_chair_at(session, meeting_id, at)
+    chair_id = live_meeting_queries.find_chair_at(session, meeting_id, at)
     vote = load_named_votes(session, resolution_id).get(chair_id) if chair_id is not None else None
     return None if vote is None else vote.choice

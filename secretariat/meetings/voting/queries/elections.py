@@ -10,19 +10,18 @@ from datetime import date, timedelta
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
-from secretariat.association import queries as association_reads
+from secretariat.association import queries as association_queries
 from secretariat.association.rules import ASSEMBLIES, MeetingKind, ReferenceDay, Statutes
 from secretariat.committees.models import Committee, Mandate
-from secretariat.committees.queries import load_committee_mandates
-from secretariat.committees.queries import load_mandates_in_office as seats_of
+from secretariat.committees.queries import load_committee_mandates, load_mandates_in_office
 from secretariat.committees.rules import do_periods_overlap, get_mandate_end
-from secretariat.core.dataclass_fields import copy_fields
-from secretariat.core.dates import add_months
-from secretariat.core.formatting import format_short_date
+from secretariat.core.date_parsing_and_holidays import add_months
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
+from secretariat.core.locale_formatting import format_short_date
 from secretariat.db.statement_cache import load_records_by
 from secretariat.dues.queries import load_dues_statuses
-from secretariat.meetings import queries as meeting_reads
+from secretariat.meetings import queries as meeting_queries
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.rows import AnnouncedElection
 from secretariat.meetings.rules import Reason, compute_roll_reference_date
@@ -36,7 +35,7 @@ from secretariat.meetings.voting.models import (
 )
 from secretariat.meetings.voting.rows import CandidateRow, ElectionRow, RoundRow
 from secretariat.meetings.voting.rules.election_round_snapshot import RoundFigures
-from secretariat.meetings.voting.rules.elections import (
+from secretariat.meetings.voting.rules.election_winners import (
     Contender,
     RoundCount,
     count_vacant_seats,
@@ -44,7 +43,7 @@ from secretariat.meetings.voting.rules.elections import (
     keeps_seat,
 )
 from secretariat.meetings.voting.rules.enums import ElectionKind, RoundState
-from secretariat.meetings.voting.rules.evoting.result_totals import build_round_count
+from secretariat.meetings.voting.rules.evoting.anonymous_totals_parsing import build_round_count
 from secretariat.members.models import Membership, Party
 from secretariat.members.rules import Gender, State, infer_gender
 
@@ -199,8 +198,8 @@ def compute_candidate_warnings(
 
     The warnings are only shown; the chair decides.
     """
-    statutes = meeting_reads.load_meeting_statutes(session, meeting)
-    board_statutes = association_reads.load_statutes_on(session, MeetingKind.BOARD, meeting.held_on)
+    statutes = meeting_queries.load_meeting_statutes(session, meeting)
+    board_statutes = association_queries.load_statutes_on(session, MeetingKind.BOARD, meeting.held_on)
     running = [candidate for candidate in candidates if candidate.withdrawn_at is None]
     members = {candidate.id: candidate.organisation_id or candidate.person_id for candidate in running}
     party_ids = [party_id for party_id in members.values() if party_id is not None]
@@ -379,7 +378,7 @@ def load_seated_organisation_ids(session: Session, body_id: int, held_on: date) 
     """Load the organisation id, or None, of each committee seat that stays occupied after a meeting."""
     return [
         seat.organisation_id
-        for seat in seats_of(session, body_id, held_on)
+        for seat in load_mandates_in_office(session, body_id, held_on)
         if (end := get_mandate_end(seat.planned_end_on, seat.ended_on)) is None or end > held_on
     ]
 

@@ -11,20 +11,20 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import InstrumentedAttribute, Session
 
 from secretariat.association.rules.signed_qr_codes import compute_code_signature
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.statement_cache import load_records_by
-from secretariat.meetings import queries as meeting_reads
-from secretariat.meetings.live_meeting import queries as sitting_reads
+from secretariat.meetings import queries as meeting_queries
+from secretariat.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.queries.convocation_recipients import load_convocation_recipients
 from secretariat.meetings.queries.electoral_roll import load_roll_detail
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.meetings.voting import queries
 from secretariat.meetings.voting.models import Election, ElectionRound, OnlineBox, OnlineVote, Resolution
-from secretariat.meetings.voting.queries import elections as election_reads
-from secretariat.meetings.voting.rules.elections import count_vacant_seats
+from secretariat.meetings.voting.queries import elections as election_queries
+from secretariat.meetings.voting.rules.election_winners import count_vacant_seats
 from secretariat.meetings.voting.rules.electorate import build_electorate
 from secretariat.meetings.voting.rules.enums import (
     ElectionKind,
@@ -142,7 +142,7 @@ def map_givers_to_holders(boxes: Iterable[OnlineBox]) -> dict[int, int]:
 def load_vote_import_context(session: Session, meeting: Meeting, *, now: datetime, today: date) -> VoteImportContext:
     """Load the polls, voter identifiers and earlier imports needed to import a meeting's e-voting file."""
     sitting = queries.add_advance_voters(
-        session, sitting_reads.load_live_meeting_detail(session, meeting, now=now, today=today)
+        session, live_meeting_queries.load_live_meeting_detail(session, meeting, now=now, today=today)
     )
     roll = load_roll_detail(session, meeting, sitting.statutes, today)
     ids = {elector.party_id for elector in sitting.electors}
@@ -204,7 +204,7 @@ def _derive_voter_token(sitting: LiveMeetingDetail, party_id: int) -> str:
 
 def _iter_resolution_polls(session: Session, meeting: Meeting, sitting: LiveMeetingDetail) -> Iterator[Poll]:
     moment = sitting.snapshot()
-    agenda = meeting_reads.load_agenda_records(session, meeting.id)
+    agenda = meeting_queries.load_agenda_records(session, meeting.id)
     to_elect = {item.id for item in agenda if item.subject is AgendaSubject.ELECTION}
     for row in queries.load_resolution_rows(session, meeting.id):
         is_barred = sitting.statutes.advance_for_elections_only and row.election_id is None
@@ -240,19 +240,19 @@ def _iter_resolution_polls(session: Session, meeting: Meeting, sitting: LiveMeet
 
 
 def _iter_election_polls(session: Session, meeting: Meeting, sitting: LiveMeetingDetail) -> Iterator[Poll]:
-    statutes = meeting_reads.load_meeting_statutes(session, meeting)
+    statutes = meeting_queries.load_meeting_statutes(session, meeting)
     for election in load_records_by(session, Election.meeting_id, meeting.id, Election.id):
         if election.kind is ElectionKind.TOGETHER:
             continue
-        candidates = election_reads.load_candidates(session, election.id)
-        rounds = election_reads.load_round_rows(session, election.id)
+        candidates = election_queries.load_candidates(session, election.id)
+        rounds = election_queries.load_round_rows(session, election.id)
         is_running = bool(rounds) and rounds[-1].state is RoundState.OPEN
         number = len(rounds) + (not is_running)
-        contenders = election_reads.list_contenders(candidates)
+        contenders = election_queries.list_contenders(candidates)
         is_due = (
             bool(contenders)
             and not election.is_closed
-            and election_reads.needs_another_round(election, candidates, rounds)
+            and election_queries.needs_another_round(election, candidates, rounds)
         )
         boxes = load_round_ballot_boxes(session, election.id, number)
         cast = {voter[0]: channel for box, channel in boxes for voter in box.voters}

@@ -8,7 +8,7 @@ from datetime import datetime
 from fractions import Fraction
 from typing import Any
 
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.meetings.voting.rules.college_weighting import CollegesOutcome
 from secretariat.meetings.voting.rules.electorate import Electorate
 from secretariat.meetings.voting.rules.enums import BallotChoice, VoteChannel

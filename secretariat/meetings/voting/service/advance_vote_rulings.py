@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from secretariat.association.actions import query_method
-from secretariat.core.dataclass_fields import copy_fields
+from secretariat.association.base_service import query_method
 from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.meetings.live_meeting.models import LiveMeetingNote
@@ -12,11 +12,11 @@ from secretariat.meetings.models import Meeting
 from secretariat.meetings.rules import AssemblyPart
 from secretariat.meetings.voting import queries
 from secretariat.meetings.voting.models import Election, OnlineBox, OnlineVote, Resolution
-from secretariat.meetings.voting.queries import advance_vote_issues as doubt_reads
+from secretariat.meetings.voting.queries import advance_votes_needing_ruling as advance_vote_queries
 from secretariat.meetings.voting.rows import AdvanceVoteIssue
 from secretariat.meetings.voting.rules.majority import VoteTally
-from secretariat.meetings.voting.service.base import VoteStateError, VotingServiceBase
-from secretariat.meetings.voting.service.imported_ballots import delete_imported_boxes
+from secretariat.meetings.voting.service.base_and_state_checks import VoteStateError, VotingServiceBase
+from secretariat.meetings.voting.service.imported_election_ballots import delete_imported_boxes
 from secretariat.meetings.voting.service.vote_reset import clear_resolution_votes
 from secretariat.meetings.voting.text import format_chair_ruling
 
@@ -28,8 +28,8 @@ class ChairRulingRequiredError(UserError):
 class AdvanceVoteActions(VotingServiceBase):
     """Read and rule on the advance votes of polls that are not open yet."""
 
-    advance_vote_issues = query_method(doubt_reads.find_advance_vote_issues)
-    advance_polls_by_party = query_method(doubt_reads.load_advance_polls_by_party)
+    advance_vote_issues = query_method(advance_vote_queries.find_advance_vote_issues)
+    advance_polls_by_party = query_method(advance_vote_queries.load_advance_polls_by_party)
 
     def record_chair_ruling(self, meeting_id: int, issue: AdvanceVoteIssue, *, are_counted: bool) -> None:
         """Keep or discard questioned advance votes, and add a note for the minutes.
@@ -39,17 +39,17 @@ class AdvanceVoteActions(VotingServiceBase):
         message = N_("Votes cast in advance kept") if are_counted else N_("Votes cast in advance set aside")
         with self._store.write(message) as unit:
             self._lock_meeting(unit, meeting_id)
-            if issue not in doubt_reads.find_advance_vote_issues(unit.session, meeting_id):
+            if issue not in advance_vote_queries.find_advance_vote_issues(unit.session, meeting_id):
                 raise VoteStateError(N_("These votes were decided on, or have changed meanwhile."))
-            boxes = doubt_reads.load_pending_ballot_boxes(unit.session, meeting_id)[issue.poll]
+            boxes = advance_vote_queries.load_pending_ballot_boxes(unit.session, meeting_id)[issue.poll]
             id_ = boxes[0].resolution_id
             subject = unit.get(Election, boxes[0].election_id or 0) if id_ is None else unit.get(Resolution, id_)
             text = subject.text if isinstance(subject, Resolution) else ""
             if are_counted:
-                key = doubt_reads.build_ruling_key(issue.poll, issue.giver_id)
+                key = advance_vote_queries.build_ruling_key(issue.poll, issue.giver_id)
                 for box in boxes:
                     file = unit.get(OnlineVote, box.online_vote_id)
-                    file.meanings = {**file.meanings, key: doubt_reads.compute_text_digest(text)}
+                    file.meanings = {**file.meanings, key: advance_vote_queries.compute_text_digest(text)}
             elif issue.giver_id is not None and id_ is not None and issue.set_aside < _sum_votes(boxes):
                 _remove_giver_vote(unit, id_, issue.giver_id, boxes)
             else:
@@ -65,7 +65,7 @@ class AdvanceVoteActions(VotingServiceBase):
 
 def check_no_pending_ruling(unit: WriteUnit, meeting_id: int, poll: str) -> None:
     """Raise ``ChairRulingRequiredError`` if a poll's advance votes await the chair's ruling."""
-    if any(issue.poll == poll for issue in doubt_reads.find_advance_vote_issues(unit.session, meeting_id)):
+    if any(issue.poll == poll for issue in advance_vote_queries.find_advance_vote_issues(unit.session, meeting_id)):
         raise ChairRulingRequiredError(N_("The chair first decides whether the votes cast in advance count."))
 
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from sqlalchemy import select
 
-from secretariat.association import queries as association_reads
+from secretariat.association import queries as association_queries
 from secretariat.association.rules import MeetingKind
-from secretariat.committees import queries as bodies_reads
+from secretariat.committees import queries as committee_queries
 from secretariat.committees.models import Committee, Mandate
 from secretariat.committees.rules import MandateOrigin
 from secretariat.core.errors import UserError
@@ -15,8 +15,8 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.text import format_reasons
 from secretariat.meetings.voting.models import Candidate, Election
-from secretariat.meetings.voting.queries import elections as election_reads
-from secretariat.meetings.voting.rules.elections import keeps_seat
+from secretariat.meetings.voting.queries import elections as election_queries
+from secretariat.meetings.voting.rules.election_winners import keeps_seat
 
 
 class CandidatePersonRequiredError(UserError):
@@ -31,16 +31,16 @@ def end_started_elections(unit: WriteUnit, meeting: Meeting) -> None:
     """Close each election of a meeting that had a round, since no round follows the meeting's closing."""
     running = select(Election).where(Election.meeting_id == meeting.id, Election.is_closed.is_(False))
     for election in unit.session.scalars(running.order_by(Election.id)).all():
-        if election_reads.load_rounds(unit.session, election.id):
+        if election_queries.load_rounds(unit.session, election.id):
             end_election(unit, meeting, election)
 
 
 def end_election(unit: WriteUnit, meeting: Meeting, election: Election) -> tuple[int, ...]:
     """Close an election, create the winners' mandates from the meeting's date and return their ids."""
     body = unit.get(Committee, election.body_id)
-    end = election_reads.compute_mandate_end(election, meeting, body)
+    end = election_queries.compute_mandate_end(election, meeting, body)
     mandate_ids = []
-    for candidate in filter(keeps_seat, election_reads.load_candidates(unit.session, election.id)):
+    for candidate in filter(keeps_seat, election_queries.load_candidates(unit.session, election.id)):
         _end_outgoing_mandates(unit, meeting, candidate, body)
         _check_seat_allowed(unit, meeting, election, candidate, body)
         mandate = Mandate(
@@ -59,8 +59,8 @@ def end_election(unit: WriteUnit, meeting: Meeting, election: Election) -> tuple
 
 
 def _end_outgoing_mandates(unit: WriteUnit, meeting: Meeting, candidate: Candidate, body: Committee) -> None:
-    for mandate in bodies_reads.load_committee_mandates(unit.session, body.id):
-        if mandate.person_id == candidate.person_id and election_reads.is_outgoing(mandate, meeting.held_on):
+    for mandate in committee_queries.load_committee_mandates(unit.session, body.id):
+        if mandate.person_id == candidate.person_id and election_queries.is_outgoing(mandate, meeting.held_on):
             mandate.ended_on = meeting.held_on
 
 
@@ -73,17 +73,19 @@ def _check_seat_allowed(
             N_("{name} is elected and a seat is held by a person: give the candidacy a person, or withdraw it."),
             name=candidate.name,
         )
-    if reason := election_reads.find_conflicting_mandates(unit.session, meeting, election).get(candidate.person_id):
+    if reason := election_queries.find_conflicting_mandates(unit.session, meeting, election).get(candidate.person_id):
         raise SeatNotAllowedError(
             N_("In “{body}”, {person} {reason}."),
             body=body.name,
             person=candidate.name,
             reason=format_reasons((reason,)),
         )
-    limit = association_reads.load_statutes_on(unit.session, MeetingKind.BOARD, meeting.held_on).seats_per_organisation
+    limit = association_queries.load_statutes_on(
+        unit.session, MeetingKind.BOARD, meeting.held_on
+    ).seats_per_organisation
     if candidate.organisation_id is None or limit is None:
         return
-    organisation_ids = election_reads.load_seated_organisation_ids(unit.session, election.body_id, meeting.held_on)
+    organisation_ids = election_queries.load_seated_organisation_ids(unit.session, election.body_id, meeting.held_on)
     if organisation_ids.count(candidate.organisation_id) >= limit:
         raise SeatNotAllowedError(
             N_("{organisation} has all the seats it may have ({limit}): withdraw the candidacy of {person}."),

@@ -8,24 +8,24 @@ from datetime import date, datetime
 from random import SystemRandom
 
 from secretariat.association.rules import TieBreak
-from secretariat.core.dataclass_fields import copy_fields
 from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
-from secretariat.meetings import queries as meeting_reads
+from secretariat.meetings import queries as meeting_queries
 from secretariat.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.rules import AssemblyPart, MeetingState
 from secretariat.meetings.voting import queries
 from secretariat.meetings.voting.commands import RecordRound
 from secretariat.meetings.voting.models import Candidate, CandidateVotes, Election, ElectionRound
-from secretariat.meetings.voting.queries import elections as election_reads
-from secretariat.meetings.voting.queries.vote_detail import build_voter_rows
+from secretariat.meetings.voting.queries import elections as election_queries
+from secretariat.meetings.voting.queries.live_vote_detail import build_voter_rows
 from secretariat.meetings.voting.queries.vote_end_time import compute_round_end_time
 from secretariat.meetings.voting.rows import VoterRow
 from secretariat.meetings.voting.rules.concurrent_count_merge import merge_edited_numbers
 from secretariat.meetings.voting.rules.election_round_snapshot import RoundFigures
-from secretariat.meetings.voting.rules.elections import (
+from secretariat.meetings.voting.rules.election_winners import (
     InconsistentCountsError,
     RoundCount,
     RoundOutcome,
@@ -38,10 +38,17 @@ from secretariat.meetings.voting.rules.enums import ElectionKind, ResolutionStat
 from secretariat.meetings.voting.rules.evoting.import_context import build_poll_key
 from secretariat.meetings.voting.rules.result_snapshots import compute_turnout_by_channel
 from secretariat.meetings.voting.service.advance_vote_rulings import check_no_pending_ruling
-from secretariat.meetings.voting.service.base import InvalidVoteTimeError, VoteStateError, VotingServiceBase
+from secretariat.meetings.voting.service.base_and_state_checks import (
+    InvalidVoteTimeError,
+    VoteStateError,
+    VotingServiceBase,
+)
 from secretariat.meetings.voting.service.election_closing import end_election
-from secretariat.meetings.voting.service.imported_ballots import add_advance_ballots, check_count_includes_online_votes
-from secretariat.meetings.voting.service.resolution_voting import AnotherVoteOpenError, build_quorum_snapshot
+from secretariat.meetings.voting.service.imported_election_ballots import (
+    add_advance_ballots,
+    check_count_includes_online_votes,
+)
+from secretariat.meetings.voting.service.open_recuse_and_proclaim import AnotherVoteOpenError, build_quorum_snapshot
 
 
 class NoCandidatesError(UserError):
@@ -59,22 +66,22 @@ class RoundActions(VotingServiceBase):
         """Open an election's next round and return its id. The meeting must be in session with a quorum."""
         with self._store.write("") as unit:
             meeting, election = self._lock_running_election(unit, election_id)
-            rounds = election_reads.load_round_rows(unit.session, election_id)
-            candidates = election_reads.load_candidates(unit.session, election_id)
+            rounds = election_queries.load_round_rows(unit.session, election_id)
+            candidates = election_queries.load_candidates(unit.session, election_id)
             unit.label(N_("Round {number} of “{title}” opened"), number=len(rounds) + 1, title=election.title)
             when = at or unit.now
             self._load_quorate_attendance(unit, meeting, AssemblyPart.ORDINARY, when)
             others = queries.load_resolutions(unit.session, meeting.id)
-            is_busy = election_reads.find_open_round(unit.session, meeting.id) is not None
+            is_busy = election_queries.find_open_round(unit.session, meeting.id) is not None
             if is_busy or any(resolution.state is ResolutionState.OPEN for resolution in others):
                 raise AnotherVoteOpenError(N_("Another vote is open: close it first."))
             if election.kind is ElectionKind.TOGETHER:
                 raise VoteStateError(
                     N_("“{title}” is one vote on the whole list: open that vote."), title=election.title
                 )
-            if not election_reads.needs_another_round(election, candidates, rounds):
+            if not election_queries.needs_another_round(election, candidates, rounds):
                 raise VoteStateError(N_("“{title}” needs no further round: close the election."), title=election.title)
-            if not election_reads.list_contenders(candidates):
+            if not election_queries.list_contenders(candidates):
                 raise NoCandidatesError(
                     N_("Nobody stands in “{title}”: record the candidates first."), title=election.title
                 )
@@ -217,12 +224,12 @@ class RoundActions(VotingServiceBase):
         with self._store.write("") as unit:
             meeting, election = self._lock_running_election(unit, election_id, until_signed=True)
             unit.label(N_("Election “{title}” closed"), title=election.title)
-            rounds = election_reads.load_round_rows(unit.session, election_id)
+            rounds = election_queries.load_round_rows(unit.session, election_id)
             if not rounds or rounds[-1].state is RoundState.OPEN:
                 raise VoteStateError(N_("“{title}” is not decided yet: hold its rounds first."), title=election.title)
-            candidates = election_reads.load_candidates(unit.session, election_id)
+            candidates = election_queries.load_candidates(unit.session, election_id)
             is_over = leaves_vacant or meeting.state is MeetingState.CLOSED
-            if not is_over and election_reads.needs_another_round(election, candidates, rounds):
+            if not is_over and election_queries.needs_another_round(election, candidates, rounds):
                 raise VoteStateError(
                     N_("Seats of “{title}” are left for a further round: hold it, or end the election all the same."),
                     title=election.title,
@@ -243,10 +250,10 @@ class RoundActions(VotingServiceBase):
     def _compute_round_outcome(
         self, unit: ReadUnit, meeting: Meeting, election: Election, round_: ElectionRound
     ) -> RoundOutcome:
-        candidates = election_reads.load_candidates(unit.session, election.id)
-        statutes = meeting_reads.load_meeting_statutes(unit.session, meeting)
+        candidates = election_queries.load_candidates(unit.session, election.id)
+        statutes = meeting_queries.load_meeting_statutes(unit.session, meeting)
         outcome = compute_round_outcome(
-            election_reads.list_contenders(candidates),
+            election_queries.list_contenders(candidates),
             _load_round_count(unit, round_),
             kind=election.kind,
             seats=count_vacant_seats(election.seats, candidates),
@@ -270,8 +277,8 @@ class RoundActions(VotingServiceBase):
         at: datetime,
     ) -> None:
         """Reject impossible counts: too many or too few votes, or votes for a non-candidate."""
-        candidates = election_reads.load_candidates(unit.session, election.id)
-        contenders = election_reads.list_contenders(candidates)
+        candidates = election_queries.load_candidates(unit.session, election.id)
+        contenders = election_queries.list_contenders(candidates)
         runners = find_list_heads(contenders) if election.kind is ElectionKind.LIST else contenders
         check_only_candidates_counted(count, {contender.id for contender in runners})
         check_count_includes_online_votes(unit, round_, count)
@@ -290,7 +297,7 @@ def check_only_candidates_counted(count: RoundCount, candidate_ids: set[int]) ->
 
 def save_round_count(unit: WriteUnit, round_: ElectionRound, count: RoundCount) -> None:
     """Replace the stored counts of an election round."""
-    former = {row.candidate_id: row for row in election_reads.load_candidate_votes(unit.session, round_.id)}
+    former = {row.candidate_id: row for row in election_queries.load_candidate_votes(unit.session, round_.id)}
     round_.ballot_count, round_.blank_count, round_.null_count = count.ballot_count, count.blank_count, count.null_count
     for candidate_id in {**count.votes, **count.against}:
         row = former.pop(candidate_id, None) or CandidateVotes(round_id=round_.id, candidate_id=candidate_id)
@@ -302,7 +309,7 @@ def save_round_count(unit: WriteUnit, round_: ElectionRound, count: RoundCount) 
 
 
 def _load_round_count(unit: ReadUnit, round_: ElectionRound) -> RoundCount:
-    counted = election_reads.load_candidate_votes(unit.session, round_.id)
+    counted = election_queries.load_candidate_votes(unit.session, round_.id)
     return RoundCount(
         ballot_count=round_.ballot_count,
         blank_count=round_.blank_count,

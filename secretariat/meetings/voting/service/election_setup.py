@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from sqlalchemy import select
 
-from secretariat.committees import queries as bodies_reads
+from secretariat.committees import queries as committee_queries
 from secretariat.committees.models import Committee
 from secretariat.committees.rules import CommitteeKind
 from secretariat.core.errors import UserError
@@ -14,19 +14,19 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import collapse_spaces, is_same_name
 from secretariat.db.statement_cache import load_records_by
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.meetings import queries as meeting_reads
+from secretariat.meetings import queries as meeting_queries
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.rules import Ballot
 from secretariat.meetings.text import format_reasons
 from secretariat.meetings.voting import queries
 from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.meetings.voting.models import Candidate, Election, OnlineBox, Resolution
-from secretariat.meetings.voting.queries import elections as election_reads
+from secretariat.meetings.voting.queries import elections as election_queries
 from secretariat.meetings.voting.queries.vote_imports import has_imported_ballots, load_round_ballot_boxes
 from secretariat.meetings.voting.rows import ElectionRow
 from secretariat.meetings.voting.rules.enums import ElectionKind, ResolutionState
-from secretariat.meetings.voting.service.base import VoteStateError, VotingServiceBase
-from secretariat.meetings.voting.service.resolutions import delete_placeholder_resolutions
+from secretariat.meetings.voting.service.base_and_state_checks import VoteStateError, VotingServiceBase
+from secretariat.meetings.voting.service.resolution_setup import delete_placeholder_resolutions
 from secretariat.meetings.voting.service.slate_vote import delete_slate_resolution, sync_slate_resolution
 from secretariat.meetings.voting.service.vote_reset import (
     ALREADY_COUNTED_MESSAGE,
@@ -55,12 +55,12 @@ class ElectionActions(VotingServiceBase):
     def elections(self, meeting_id: int) -> tuple[ElectionRow, ...]:
         """Load a meeting's elections with their candidates, warnings and rounds."""
         with self._store.read() as unit:
-            return election_reads.load_election_rows(unit.session, meeting_id, self._today(unit))
+            return election_queries.load_election_rows(unit.session, meeting_id, self._today(unit))
 
     def election(self, election_id: int) -> ElectionRow:
         """Load one election with its candidates, warnings and rounds."""
         with self._store.read() as unit:
-            return election_reads.load_election_row(unit.session, unit.get(Election, election_id), self._today(unit))
+            return election_queries.load_election_row(unit.session, unit.get(Election, election_id), self._today(unit))
 
     def save_election(self, command: SaveElection) -> int:
         """Add an election, or update one before its first round, and return its id."""
@@ -79,7 +79,7 @@ class ElectionActions(VotingServiceBase):
                 has_public_ballots = not existing.is_secret and has_imported_ballots(
                     unit.session, OnlineBox.election_id, existing.id
                 )
-            statutes = meeting_reads.load_meeting_statutes(unit.session, meeting)
+            statutes = meeting_queries.load_meeting_statutes(unit.session, meeting)
             is_secret = statutes.elections_are_secret
             if command.agenda_item_id is not None:
                 is_secret |= unit.get(MeetingAgendaItem, command.agenda_item_id).ballot is Ballot.SECRET
@@ -109,7 +109,7 @@ class ElectionActions(VotingServiceBase):
                     delete_slate_resolution(unit, resolution)
                 else:
                     resolution.election_id = None
-            for candidate in election_reads.load_candidates(unit.session, election_id):
+            for candidate in election_queries.load_candidates(unit.session, election_id):
                 unit.delete(candidate)
             unit.delete(election)
 
@@ -137,7 +137,7 @@ class ElectionActions(VotingServiceBase):
             if election.kind is ElectionKind.LIST and not command.list_name.strip():
                 raise CandidateListRequiredError(N_("Candidates stand on lists here: give the name of the list."))
             member_id = command.organisation_id or command.person_id
-            joined = election_reads.load_join_dates(unit.session, () if member_id is None else (member_id,))
+            joined = election_queries.load_join_dates(unit.session, () if member_id is None else (member_id,))
             candidate = unit.save(
                 Candidate,
                 command.candidate_id,
@@ -149,7 +149,9 @@ class ElectionActions(VotingServiceBase):
             )
             self._check_eligibility(unit, meeting, election, candidate)
             if adds_seat:
-                contenders = election_reads.list_contenders(election_reads.load_candidates(unit.session, election.id))
+                contenders = election_queries.list_contenders(
+                    election_queries.load_candidates(unit.session, election.id)
+                )
                 election.seats = max(election.seats, len(contenders))
             return candidate.id
 
@@ -165,7 +167,7 @@ class ElectionActions(VotingServiceBase):
             meeting = self._lock_meeting(unit, election.meeting_id, until_signed=True)
             if election.is_closed:
                 raise VoteStateError(N_("The election “{title}” is closed."), title=election.title)
-            round_ = election_reads.find_open_round(unit.session, meeting.id)
+            round_ = election_queries.find_open_round(unit.session, meeting.id)
             if round_ is not None and round_.election_id == election.id:
                 raise VoteStateError(N_("A round is open: close it first."))
             if candidate.withdrawn_at is not None:
@@ -174,12 +176,12 @@ class ElectionActions(VotingServiceBase):
 
     def _check_eligibility(self, unit: WriteUnit, meeting: Meeting, election: Election, candidate: Candidate) -> None:
         """Raise ``IneligibleCandidateError`` if the statutes enforce conditions that the candidate fails."""
-        if not meeting_reads.load_meeting_statutes(unit.session, meeting).barred_candidates_refused:
+        if not meeting_queries.load_meeting_statutes(unit.session, meeting).barred_candidates_refused:
             return
-        warnings = election_reads.compute_candidate_warnings(
+        warnings = election_queries.compute_candidate_warnings(
             unit.session, meeting, election, [candidate], self._today(unit)
         )
-        reasons = election_reads.filter_disqualifying_warnings(warnings.get(candidate.id, ()))
+        reasons = election_queries.filter_disqualifying_warnings(warnings.get(candidate.id, ()))
         if reasons:
             raise IneligibleCandidateError(
                 N_("{name} may not stand: {reasons}."), name=candidate.name, reasons=format_reasons(reasons)
@@ -193,7 +195,7 @@ class ElectionActions(VotingServiceBase):
         meeting = self._lock_meeting(unit, election.meeting_id)
         vote = queries.find_slate_resolution(unit.session, election_id)
         is_voted = vote is not None and (vote.state is ResolutionState.OPEN or has_cast_votes(unit, vote.id))
-        if is_voted or election.is_closed or election_reads.load_rounds(unit.session, election_id):
+        if is_voted or election.is_closed or election_queries.load_rounds(unit.session, election_id):
             raise VoteStateError(
                 N_("A round of “{title}” was opened: the election and its candidates no longer change."),
                 title=election.title,
@@ -209,7 +211,7 @@ def _get_or_create_committee(unit: WriteUnit, command: SaveElection) -> Committe
             body.term_months = command.term_months or None
         return body
     name = _(command.body_id.label)
-    existing = bodies_reads.find_committee_by_name(unit.session, name)
+    existing = committee_queries.find_committee_by_name(unit.session, name)
     return existing or unit.add(Committee(name=name, kind=command.body_id, term_months=command.term_months or None))
 
 

@@ -7,12 +7,12 @@ from pathlib import Path
 from random import SystemRandom
 from zoneinfo import ZoneInfo
 
-from secretariat.core.dataclass_fields import copy_fields
 from secretariat.core.errors import UserError
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_
 from secretariat.db import attachments
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.meetings import queries as meeting_reads
+from secretariat.meetings import queries as meeting_queries
 from secretariat.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.rules import AssemblyPart
@@ -31,12 +31,12 @@ from secretariat.meetings.voting.models import (
     Resolution,
     VoteCount,
 )
-from secretariat.meetings.voting.queries import elections as election_reads
-from secretariat.meetings.voting.queries import vote_imports as online_reads
-from secretariat.meetings.voting.queries.advance_vote_issues import build_ruling_key, compute_text_digest
+from secretariat.meetings.voting.queries import elections as election_queries
+from secretariat.meetings.voting.queries import vote_imports as vote_import_queries
+from secretariat.meetings.voting.queries.advance_votes_needing_ruling import build_ruling_key, compute_text_digest
 from secretariat.meetings.voting.rules.electorate import ADVANCE_CHANNELS
 from secretariat.meetings.voting.rules.enums import VoteChannel, VoteProcedure
-from secretariat.meetings.voting.rules.evoting.ballot_boxes import BallotBox
+from secretariat.meetings.voting.rules.evoting.ballot_tallies_per_poll import BallotBox
 from secretariat.meetings.voting.rules.evoting.import_context import CHOICES_BY_COUNT_KEY, Poll, VoteImportContext
 from secretariat.meetings.voting.rules.evoting.import_preview import (
     VoteImportBlocker,
@@ -47,16 +47,19 @@ from secretariat.meetings.voting.rules.evoting.import_preview import (
 from secretariat.meetings.voting.rules.evoting.summary_text import format_late_count_note
 from secretariat.meetings.voting.rules.evoting.voter_list_export import VotingTool, build_invited_voters
 from secretariat.meetings.voting.rules.majority import VoteTally
-from secretariat.meetings.voting.service.base import VotingNotAllowedError, check_quorum_reached
+from secretariat.meetings.voting.service.base_and_state_checks import VotingNotAllowedError, check_quorum_reached
 from secretariat.meetings.voting.service.election_closing import end_election
 from secretariat.meetings.voting.service.election_rounds import RoundActions
-from secretariat.meetings.voting.service.imported_ballots import (
+from secretariat.meetings.voting.service.imported_election_ballots import (
     add_advance_ballots,
     add_box_to_round,
     delete_imported_boxes,
     remove_box_from_round,
 )
-from secretariat.meetings.voting.service.resolution_voting import ResolutionVotingActions, check_resolution_votable
+from secretariat.meetings.voting.service.open_recuse_and_proclaim import (
+    ResolutionVotingActions,
+    check_resolution_votable,
+)
 
 
 class VoteFileRejectedError(UserError):
@@ -70,7 +73,7 @@ class EvotingActions(ResolutionVotingActions, RoundActions):
         """Load the polls and voters needed to preview a meeting's vote import or export its voter list."""
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)
-            return online_reads.load_vote_import_context(
+            return vote_import_queries.load_vote_import_context(
                 unit.session, meeting, now=self._store.clock.now(), today=self._today(unit)
             )
 
@@ -91,7 +94,7 @@ class EvotingActions(ResolutionVotingActions, RoundActions):
         channel = command.answers.counted_as
         with self._store.write("") as unit:
             meeting = self._lock_meeting(unit, command.meeting_id, until_signed=True)
-            context = online_reads.load_vote_import_context(
+            context = vote_import_queries.load_vote_import_context(
                 unit.session, meeting, now=unit.now, today=self._today(unit)
             )
             preview = preview_vote_import(context, command.files, command.answers)
@@ -107,7 +110,7 @@ class EvotingActions(ResolutionVotingActions, RoundActions):
                 unit.label(N_("Totals of the vote recorded"))
             else:
                 unit.label(N_("List of those who voted recorded: {count}"), count=preview.voter_count)
-            if meeting_reads.load_roll_record(unit.session, meeting.id) is None:
+            if meeting_queries.load_roll_record(unit.session, meeting.id) is None:
                 save_frozen_roll(unit, meeting, self._load_roll(unit, meeting))
             for box in preview.replacing_boxes:
                 _remove_earlier_import(unit, preview, box, channel)
@@ -179,7 +182,7 @@ def _save_ballot_box(unit: WriteUnit, file: OnlineVote, box: BallotBox, context:
     stored_box = unit.add(OnlineBox(online_vote_id=file.id, number=poll.round, counts=counts, voters=voters, **owner))
     if poll.seats is not None:
         if poll.is_running:
-            add_box_to_round(unit, election_reads.load_rounds(unit.session, poll.id)[-1], stored_box, channel)
+            add_box_to_round(unit, election_queries.load_rounds(unit.session, poll.id)[-1], stored_box, channel)
         else:
             unit.touch(unit.get(Election, poll.id))
         return
@@ -215,8 +218,8 @@ def _remove_earlier_import(unit: WriteUnit, preview: VoteImportPreview, box: Bal
     boxes = [
         stored_box
         for summary in preview.earlier
-        for stored_box in online_reads.load_imported_boxes(unit.session, summary.id)
-        if (online_reads.get_box_poll_key(stored_box), stored_box.number) == (poll.key, poll.round)
+        for stored_box in vote_import_queries.load_imported_boxes(unit.session, summary.id)
+        if (vote_import_queries.get_box_poll_key(stored_box), stored_box.number) == (poll.key, poll.round)
     ]
     if box not in preview.boxes_to_record and any(stored_box.counts for stored_box in boxes):
         return
@@ -230,5 +233,5 @@ def _remove_earlier_import(unit: WriteUnit, preview: VoteImportPreview, box: Bal
             if row.counted_as is channel:
                 unit.delete(row)
     for stored_box in boxes if poll.seats is not None and poll.is_running else ():
-        remove_box_from_round(unit, election_reads.load_rounds(unit.session, poll.id)[-1], stored_box)
+        remove_box_from_round(unit, election_queries.load_rounds(unit.session, poll.id)[-1], stored_box)
     delete_imported_boxes(unit, boxes)

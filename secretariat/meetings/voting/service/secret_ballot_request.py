@@ -7,8 +7,8 @@ from secretariat.core.i18n import N_, ngettext
 from secretariat.meetings.live_meeting.models import LiveMeetingNote
 from secretariat.meetings.voting import queries
 from secretariat.meetings.voting.rules.enums import ResolutionState, VoteProcedure
-from secretariat.meetings.voting.service.base import VotingNotAllowedError, VotingServiceBase
-from secretariat.meetings.voting.service.resolutions import change_vote_procedure
+from secretariat.meetings.voting.service.base_and_state_checks import VotingNotAllowedError, VotingServiceBase
+from secretariat.meetings.voting.service.resolution_setup import change_vote_procedure
 
 
 class TooFewRequestersError(UserError):

@@ -9,10 +9,10 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.voting import queries
 from secretariat.meetings.voting.models import Candidate, Election, Resolution
-from secretariat.meetings.voting.queries import elections as election_reads
+from secretariat.meetings.voting.queries import elections as election_queries
 from secretariat.meetings.voting.rules.enums import ElectionKind, ResolutionState, VoteProcedure
 from secretariat.meetings.voting.service.election_closing import end_election
-from secretariat.meetings.voting.service.resolutions import add_resolution, delete_resolution
+from secretariat.meetings.voting.service.resolution_setup import add_resolution, delete_resolution
 from secretariat.meetings.voting.service.vote_reset import (
     ALREADY_COUNTED_MESSAGE,
     VotesAlreadyCountedError,
@@ -31,7 +31,7 @@ def sync_slate_resolution(unit: WriteUnit, meeting: Meeting, election: Election)
     """
     resolution = queries.find_slate_resolution(unit.session, election.id)
     if election.kind is ElectionKind.LIST:
-        for candidate in election_reads.list_contenders(election_reads.load_candidates(unit.session, election.id)):
+        for candidate in election_queries.list_contenders(election_queries.load_candidates(unit.session, election.id)):
             if not candidate.list_name:
                 raise InvalidSlateError(N_("{name} stands on no list: say on which."), name=candidate.name)
     if election.kind is not ElectionKind.TOGETHER:
@@ -62,7 +62,7 @@ def check_slate(unit: WriteUnit, resolution: Resolution) -> None:
     election = unit.get(Election, resolution.election_id)
     candidates = [
         candidate
-        for candidate in election_reads.load_candidates(unit.session, election.id)
+        for candidate in election_queries.load_candidates(unit.session, election.id)
         if not candidate.withdrawn_at
     ]
     count = len(candidates)
@@ -91,6 +91,6 @@ def apply_slate_result(unit: WriteUnit, meeting: Meeting, resolution: Resolution
         election.kind = ElectionKind.APPROVAL
         return
     check_slate(unit, resolution)
-    for candidate in election_reads.list_contenders(election_reads.load_candidates(unit.session, election.id)):
+    for candidate in election_queries.list_contenders(election_queries.load_candidates(unit.session, election.id)):
         unit.get(Candidate, candidate.id).elected_in = 1
     end_election(unit, meeting, election)

@@ -12,8 +12,8 @@ from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
 from secretariat.meetings.voting.rules.electorate import ADVANCE_CHANNELS
 from secretariat.meetings.voting.rules.enums import VoteProcedure, VotingMethod
 from secretariat.meetings.voting.rules.result_snapshots import VoteFigures
-from secretariat.meetings.voting.service.base import VoteStateError
-from secretariat.meetings.voting.service.imported_ballots import delete_poll_boxes
+from secretariat.meetings.voting.service.base_and_state_checks import VoteStateError
+from secretariat.meetings.voting.service.imported_election_ballots import delete_poll_boxes
 
 ALREADY_COUNTED_MESSAGE = N_("Votes are counted already: the vote would have to start again.")
 IMPORTED_OPENLY_MESSAGE = N_("A file of votes was taken in while this vote was not secret: it can no longer become so.")

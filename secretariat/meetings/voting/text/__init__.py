@@ -6,12 +6,12 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 
 from secretariat.association.rules import TieBreak
-from secretariat.core.dataclass_fields import copy_fields
-from secretariat.core.formatting import format_list
+from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_list
 from secretariat.meetings.text import format_vote_count
 from secretariat.meetings.voting.rows import AdvanceVoteIssue, ElectionRow, RoundRow
-from secretariat.meetings.voting.rules.elections import find_tie_break_used
+from secretariat.meetings.voting.rules.election_winners import find_tie_break_used
 from secretariat.meetings.voting.rules.enums import ElectionKind
 
 TIE_BREAK_LABELS: Mapping[TieBreak, str] = {

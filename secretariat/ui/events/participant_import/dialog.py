@@ -14,15 +14,15 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, pgettext
-from secretariat.events.commands.tickets import ImportParticipants, ParticipantFile
+from secretariat.events.commands.tickets_and_participant_import import ImportParticipants, ParticipantFile
 from secretariat.events.rows.participant_import import ParticipantImportDetail, ParticipantImportResult
 from secretariat.events.rules.participant_import.column_detection import IDENTIFYING_COLUMNS
-from secretariat.events.rules.participant_import.import_plan import (
+from secretariat.events.rules.participant_import.import_planner import plan_participant_import
+from secretariat.events.rules.participant_import.plan_types import (
     ParticipantImportAction,
     ParticipantImportAnswers,
     ParticipantImportStep,
 )
-from secretariat.events.rules.participant_import.import_planner import plan_participant_import
 from secretariat.events.text import REGISTRATION, format_wrong_event_warning
 from secretariat.overview.routes import WriteToParticipantsRoute
 from secretariat.ui.actions import act

@@ -6,12 +6,12 @@ from PySide6.QtCore import QSize, Qt
 from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QCheckBox, QProgressBar, QWidget
 
-from secretariat.core import formatting
+from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext
-from secretariat.events.commands.tickets import ParticipantFile
+from secretariat.events.commands.tickets_and_participant_import import ParticipantFile
 from secretariat.events.rows.participant_import import ParticipantImportDetail
 from secretariat.events.rules import EventState
-from secretariat.events.rules.participant_import.import_plan import (
+from secretariat.events.rules.participant_import.plan_types import (
     ADDING_ACTIONS,
     ParticipantImportAction,
     ParticipantImportPlan,
@@ -19,7 +19,7 @@ from secretariat.events.rules.participant_import.import_plan import (
 )
 from secretariat.ui import theme
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.events.participant_import.candidates_pane import ParticipantCandidatesPane
+from secretariat.ui.events.participant_import.match_candidates_pane import ParticipantCandidatesPane
 from secretariat.ui.events.participant_import.pasted_text_pane import PastedPane
 from secretariat.ui.events.participant_import.preview_table import EventCapacityCard, ParticipantStepsTable
 from secretariat.ui.widgets.basic_controls import (
@@ -35,8 +35,8 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.message_bars import ResultStrip
-from secretariat.ui.widgets.panels import EmptyState, Panel, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
 
 ALL, NEW = "all", "new"
 FILTERS = {
@@ -125,7 +125,10 @@ class ParticipantImportFrame(ModalDialog):
         event, prices = detail.event, detail.context.prices
         title = _("Who was at “{title}”") if detail.context.is_over else _("Register for “{title}”")
         self.title.setText(title.format(title=event.title))
-        parts = [f"{formatting.format_long_date(event.starts_on)}, {formatting.format_time(event.starts_at.time())}"]
+        parts = [
+            f"{locale_formatting.format_long_date(event.starts_on)}, "
+            f"{locale_formatting.format_time(event.starts_at.time())}"
+        ]
         if file is not None:
             count = len(file.table.rows)
             parts += [
@@ -148,7 +151,7 @@ class ParticipantImportFrame(ModalDialog):
             nobody = _("Nobody in this file") if self.is_of_file else _("Nobody in this text")
             self.empty.set_texts(nobody, _("One name a line is enough"))
         elif since is not None and self.chips.current() == NEW:
-            self.empty.set_texts(_("Nothing new since {day}", day=formatting.format_day_month(since)))
+            self.empty.set_texts(_("Nothing new since {day}", day=locale_formatting.format_day_month(since)))
         else:
             self.empty.set_texts(_("No line here"))
         self._lines.setCurrentIndex(0 if self.table.rows_model().shown_count() else 1)

@@ -9,8 +9,8 @@ from pathlib import Path
 from PySide6.QtCore import QSize
 from PySide6.QtWidgets import QWidget
 
-from secretariat.core.formatting import format_long_date
 from secretariat.core.i18n import _
+from secretariat.core.locale_formatting import format_long_date
 from secretariat.events.rows import EventRow
 from secretariat.overview.routes import EventRoute, NewEventRoute
 from secretariat.ui.actions import act
@@ -18,7 +18,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.events import event_text
 from secretariat.ui.events.participant_import.dialog import ParticipantImportDialog
-from secretariat.ui.widgets.panels import wrap_in_card
+from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

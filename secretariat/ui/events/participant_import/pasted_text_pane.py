@@ -8,10 +8,10 @@ from PySide6.QtGui import QTextCursor
 from PySide6.QtWidgets import QPlainTextEdit, QTextEdit
 
 from secretariat.core.i18n import _, ngettext
-from secretariat.events.rules.participant_import.import_plan import ParticipantImportAction, ParticipantImportStep
+from secretariat.events.rules.participant_import.plan_types import ParticipantImportAction, ParticipantImportStep
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import label, row, with_accessible_name
-from secretariat.ui.widgets.panels import Panel
+from secretariat.ui.widgets.layout_containers import Panel
 
 _MAX_HIGHLIGHTS = 500
 

@@ -7,20 +7,20 @@ from collections.abc import Sequence
 from PySide6.QtCore import Signal
 from PySide6.QtGui import QKeyEvent
 
-from secretariat.core.formatting import format_money
 from secretariat.core.i18n import _, ngettext, pgettext
+from secretariat.core.locale_formatting import format_money
 from secretariat.events.rules.participant_import import step_labels
-from secretariat.events.rules.participant_import.import_plan import (
+from secretariat.events.rules.participant_import.plan_types import (
     ADDING_ACTIONS,
     ParticipantImportAction,
     ParticipantImportPlan,
     ParticipantImportStep,
 )
-from secretariat.ui.draw import BarPart
-from secretariat.ui.live_meeting.digit_input import get_key_digit
+from secretariat.ui.badge_and_gauge_painting import BarPart
+from secretariat.ui.live_meeting.azerty_digit_input import get_key_digit
 from secretariat.ui.widgets.basic_controls import label, row
 from secretariat.ui.widgets.charts import Legend, StackBar
-from secretariat.ui.widgets.panels import CardPanel
+from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel

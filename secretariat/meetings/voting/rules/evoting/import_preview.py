@@ -10,18 +10,24 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, time
 
 from secretariat.core.errors import UserError
-from secretariat.core.formatting import format_list, format_long_date
 from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_list, format_long_date
 from secretariat.formats.table_reader import compute_header_signature
 from secretariat.formats.table_types import VoteFile
 from secretariat.meetings.live_meeting.rules import QuorumCount
 from secretariat.meetings.rules import Reason
-from secretariat.meetings.voting.rules.elections import RoundOutcome
+from secretariat.meetings.voting.rules.election_winners import RoundOutcome
 from secretariat.meetings.voting.rules.electorate import ADVANCE_CHANNELS, get_allowed_advance_channels
 from secretariat.meetings.voting.rules.enums import VoteChannel
+from secretariat.meetings.voting.rules.evoting.anonymous_totals_parsing import (
+    AnswerTotal,
+    find_totals_mismatch,
+    map_totals_to_polls,
+    parse_result_totals,
+    parse_table_totals,
+)
 from secretariat.meetings.voting.rules.evoting.answer_parsing import MappingPrompt, VoteAnswerParser
-from secretariat.meetings.voting.rules.evoting.ballot_boxes import BallotBox, add_voter_to_box, build_ballot_box
-from secretariat.meetings.voting.rules.evoting.ballot_lines import (
+from secretariat.meetings.voting.rules.evoting.ballot_parsing_and_validity import (
     UNRESOLVED_BALLOT_STATUSES,
     BallotLine,
     BallotStatus,
@@ -29,6 +35,11 @@ from secretariat.meetings.voting.rules.evoting.ballot_lines import (
     assign_line_statuses,
     group_givers_by_holder,
     parse_ballot_lines,
+)
+from secretariat.meetings.voting.rules.evoting.ballot_tallies_per_poll import (
+    BallotBox,
+    add_voter_to_box,
+    build_ballot_box,
 )
 from secretariat.meetings.voting.rules.evoting.column_detection import (
     IDENTITY_ROLES,
@@ -43,13 +54,6 @@ from secretariat.meetings.voting.rules.evoting.import_context import (
     Poll,
     VoteImportContext,
     VoteImportSummary,
-)
-from secretariat.meetings.voting.rules.evoting.result_totals import (
-    AnswerTotal,
-    find_totals_mismatch,
-    map_totals_to_polls,
-    parse_result_totals,
-    parse_table_totals,
 )
 
 _MAX_DAYS_FROM_MEETING = 92  # votes are cast within some weeks of their meeting

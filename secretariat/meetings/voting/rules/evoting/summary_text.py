@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date, datetime, time, tzinfo
 
-from secretariat.core.formatting import format_day_month, format_list, format_time
 from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.locale_formatting import format_day_month, format_list, format_time
 from secretariat.meetings.text import format_reasons, format_vote_count
 from secretariat.meetings.voting.rules.enums import VoteChannel
-from secretariat.meetings.voting.rules.evoting.ballot_lines import BallotLine, BallotStatus
+from secretariat.meetings.voting.rules.evoting.ballot_parsing_and_validity import BallotLine, BallotStatus
 from secretariat.meetings.voting.rules.evoting.import_context import VoteImportSummary
 
 _HEADINGS = {

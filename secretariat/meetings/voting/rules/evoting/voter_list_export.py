@@ -10,7 +10,7 @@ from dataclasses import dataclass
 
 from secretariat.core.i18n import N_, TextChoices, _, ngettext
 from secretariat.formats.table_writer import escape_csv_cell
-from secretariat.meetings.voting.rules.elections import get_max_names_per_ballot
+from secretariat.meetings.voting.rules.election_winners import get_max_names_per_ballot
 from secretariat.meetings.voting.rules.evoting.import_context import ABSTENTION, Poll, VoteImportContext, VoterContact
 
 

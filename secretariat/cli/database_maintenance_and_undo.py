@@ -1,0 +1,222 @@
+"""Define the database commands: demo, new, check, backup, restore, repair, history, undo, redo."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+
+from secretariat.cli.command_context import CommandContext, add_command, check_output_path, parse_positive_int
+from secretariat.cli.console import ConsoleProgress, echo, echo_error, echo_json, echo_json_rows, echo_table
+from secretariat.core.clock import SystemClock
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import N_, _
+from secretariat.core.locale_formatting import format_number, format_short_date, format_time
+
+
+class FileAlteredError(UserError):
+    """Raised when the database file is damaged or was changed by another program."""
+
+
+_ALTERED_MESSAGE = N_(
+    "The file is not as Secrétariat left it: it is damaged, or another program changed it. Run “secretariat"
+    " repair FILE”, or open it in the window; the earlier copies stay."
+)
+
+
+class MinuteBookBrokenError(UserError):
+    """Raised when a sealed document of the minute book was altered."""
+
+
+def add_commands(commands: Any) -> None:
+    """Register the commands that create, check, back up and restore a database, and those of its history."""
+    demo = add_command(commands, "demo", create_demo, _("make a demonstration association and open it"))
+    demo.add_argument("file", nargs="?", default="demonstration.secretariat", metavar="FILE")
+    demo.add_argument("--members", type=parse_positive_int, metavar="N", help=_("as many members as asked"))
+    demo.add_argument("--profile", choices=("metropole", "caledonie"), default="metropole")
+    demo.add_argument("--no-window", action="store_true", help=_("only write the file"))
+    demo.add_argument("--keep", action="store_true", help=_("go on with the one that is there, if any"))
+
+    new = add_command(commands, "new", create_association, _("create an association"))
+    new.add_argument("file", metavar="FILE")
+    new.add_argument("--name", required=True)
+    new.add_argument("--currency", choices=("EUR", "XPF"), default="EUR")
+
+    add_command(commands, "check", check_database, _("integrity, schema version, counts"), has_json=True)
+
+    backup = add_command(commands, "backup", write_backup, _("write a verified copy"))
+    backup.add_argument("copy", metavar="TARGET")
+
+    restore = add_command(commands, "restore", restore_database, _("put a backup in the place of a file"))
+    restore.add_argument("source", metavar="SOURCE")
+    restore.add_argument("place", metavar="TARGET")
+
+    repair = add_command(commands, "repair", repair_database, _("save what a damaged file still holds"))
+    repair.add_argument("file", metavar="FILE")
+
+    history = add_command(commands, "history", show_history, _("the latest actions"), has_json=True)
+    history.add_argument("--limit", type=parse_positive_int, default=20)
+    undo = add_command(commands, "undo", undo_last, _("take the last action back"))
+    undo.add_argument("entry", nargs="?", type=parse_positive_int, metavar="ID")
+    add_command(commands, "redo", redo_last, _("make the undone action again"))
+
+
+def create_demo(context: CommandContext, arguments: Any) -> None:
+    """Create a demonstration association and have the window open it.
+
+    Without a screen, write sample membership cards and convocations beside the file instead.
+    """
+    from secretariat.demo.build import check_demo_member_count, is_demo_reusable, remove_old_demo
+
+    check_demo_member_count(arguments.profile, arguments.members)
+    file = check_output_path(arguments.file)
+    is_reused = arguments.keep and is_demo_reusable(file, SystemClock().today("Europe/Paris"))
+    if is_reused:
+        echo(_("The demonstration association is there already: {file}", file=file))
+    else:
+        remove_old_demo(file)
+        app = context.create(str(file))
+        app.build_demonstration(profile=arguments.profile, members=arguments.members, progress=ConsoleProgress())
+        echo(_("Demonstration association written: {file}", file=file))
+    if arguments.no_window:
+        return
+    if context.has_screen():
+        context.open_target = str(file)
+        return
+    cards, letters = file.with_name("cartes.pdf"), file.with_name("convocations.pdf")
+    if not (is_reused and cards.exists() and letters.exists()):
+        context.target = str(file)
+        app = context.app
+        app.print_cards(cards, progress=ConsoleProgress())
+        app.print_convocations(app.next_assembly_reference(), letters, progress=ConsoleProgress())
+    echo(
+        _(
+            "There is no screen here: the membership cards ({cards}) and the convocations ({letters}) were written "
+            "beside it.",
+            cards=cards.name,
+            letters=letters.name,
+        )
+    )
+
+
+def create_association(context: CommandContext, arguments: Any) -> None:
+    """Create the database of a new association with the default setup."""
+    from secretariat.application.initial_setup import InitialSetup
+    from secretariat.association.commands import CreateAssociation
+    from secretariat.association.rules import Territory
+
+    regional_settings: dict[str, Any] = {}
+    if arguments.currency == "XPF":
+        regional_settings = {"territory": Territory.CALEDONIE, "time_zone": "Pacific/Noumea"}
+    command = CreateAssociation(name=arguments.name, currency=arguments.currency, **regional_settings)
+    file = check_output_path(arguments.file) if "://" not in arguments.file else arguments.file
+    InitialSetup.with_defaults(command).perform(context.create(str(file)))
+    echo(_("Association “{name}” created: {file}", name=arguments.name, file=file))
+
+
+def check_database(context: CommandContext, arguments: Any) -> None:
+    """Print the database's integrity status, schema version and counts.
+
+    Raises ``UserError`` if the file or the minute book was altered.
+    """
+    report = context.app.check()
+    if arguments.json:
+        echo_json(report)
+    else:
+        echo_table(
+            (_("Check"), ""),
+            [
+                (_(_CHECK_LABELS[name]), format_number(value) if isinstance(value, int) else value)
+                for name, value in report.items()
+            ],
+        )
+    is_altered = report["integrity"] != "ok"
+    if report["register"] != "ok":
+        if is_altered:
+            echo_error(_(_ALTERED_MESSAGE))
+        raise MinuteBookBrokenError(N_("The register of minutes is broken. {reason}"), reason=report["register"])
+    if is_altered:
+        raise FileAlteredError(_ALTERED_MESSAGE)
+
+
+_CHECK_LABELS = {
+    "integrity": N_("Integrity"),
+    "schema": N_("Schema"),
+    "association": N_("Association"),
+    "members": N_("Active members"),
+    "up_to_date": N_("Members with nothing overdue"),
+    "late": N_("Members late"),
+    "jobs_represented": N_("Jobs represented"),
+    "departments": N_("Departments"),
+    "events": N_("Events of the year"),
+    "events_held": N_("Events held"),
+    "meetings": N_("Meetings"),
+    "register_sealed": N_("Sealed minutes"),
+    "register": N_("Register of minutes"),
+}
+
+
+def write_backup(context: CommandContext, arguments: Any) -> None:
+    """Write a verified backup of the database to the target file."""
+    from secretariat.db.engines_and_file_checks import SUFFIX
+
+    target = check_output_path(arguments.copy, ending=SUFFIX)
+    context.app.copy_to(target)
+    echo(_("Verified copy written: {file}", file=target))
+
+
+def restore_database(_context: CommandContext, arguments: Any) -> None:
+    """Replace a database file with a backup, keeping the replaced file."""
+    from secretariat.db.backup_restore import restore_backup
+
+    target = check_output_path(arguments.place)
+    replaced = restore_backup(Path(arguments.source), target, now=datetime.now())
+    echo(_("Restored: {file}", file=target))
+    if replaced is not None:
+        echo(_("The replaced file was kept: {file}", file=replaced.name))
+
+
+def repair_database(_context: CommandContext, arguments: Any) -> None:
+    """Recover the rows of a damaged database file and report the losses."""
+    from secretariat.application.repair_data_loss_summary import format_repair_losses
+    from secretariat.db.repair import repair_file
+
+    repaired = repair_file(Path(arguments.file).absolute(), now=datetime.now())
+    echo(_("Lines read: {count}", count=format_number(repaired.read)))
+    echo(_("Lines taken from the last backup: {count}", count=format_number(repaired.copied)))
+    echo(format_repair_losses(repaired) or _("No line was lost."))
+    unsure = format_number(repaired.unsure)
+    echo(_("Lines read that no backup confirms (a letter or a figure may have changed): {count}", count=unsure))
+    if repaired.kept is not None:
+        echo(_("The replaced file was kept: {file}", file=repaired.kept.name))
+
+
+def show_history(context: CommandContext, arguments: Any) -> None:
+    """Print the latest actions of the journal."""
+    zone = context.app.zone
+    rows = context.app.history(limit=arguments.limit)
+    if arguments.json:
+        echo_json_rows(rows, "id at actor kind label undone=is_undone")
+        return
+    echo_table(
+        ("n°", _("Date"), _("Who"), _("Action")),
+        [
+            (
+                row.id,
+                f"{format_short_date(row.at.astimezone(zone).date())} {format_time(row.at.astimezone(zone).time())}",
+                row.actor,
+                row.sentence + (" (" + _("undone") + ")" if row.is_undone else ""),
+            )
+            for row in rows
+        ],
+    )
+
+
+def undo_last(context: CommandContext, arguments: Any) -> None:
+    """Undo the last action, or the journal entry whose id is given."""
+    echo(_("Undone: {label}", label=context.app.undo(arguments.entry)))
+
+
+def redo_last(context: CommandContext, _arguments: Any) -> None:
+    """Redo the last undone action."""
+    echo(_("Done again: {label}", label=context.app.redo()))

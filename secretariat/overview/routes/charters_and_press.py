@@ -1,0 +1,39 @@
+"""Define the routes for charters and manifestos, their letters, and sending press releases."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from secretariat.overview.routes.base import Route
+from secretariat.overview.routes.mail_composer import ComposerRoute
+
+
+@dataclass(frozen=True)
+class ChartersRoute(Route):
+    """Show a charter (by default the last one displayed) and its signatories, optionally at one party."""
+
+    pledge_id: int | None = None
+    party_id: int | None = None
+
+
+class NewSignatureRoute(ChartersRoute):
+    """Show a charter with the cursor in the field for recording a signature."""
+
+
+@dataclass(frozen=True)
+class RequestSignaturesRoute(ComposerRoute):
+    """Compose a request to sign a charter, by default to everyone still to be asked."""
+
+    pledge_id: int
+    line_ids: tuple[int, ...] = ()
+
+
+class SendSignatureCertificatesRoute(RequestSignaturesRoute):
+    """Compose the certificates for a charter's signatories."""
+
+
+@dataclass(frozen=True)
+class SendPressReleaseRoute(ComposerRoute):
+    """Compose the mailing of a press release to journalists and partners."""
+
+    release_id: int

@@ -1,0 +1,55 @@
+"""Hold the content of convocations: the shared texts and those of each recipient."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from secretariat.pdf.convocation_reply_options import ReplyPageContent
+from secretariat.pdf.letter_content import LetterListItem
+from secretariat.pdf.letterhead import Letterhead
+from secretariat.pdf.signature_blocks import DocumentSignatory
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Convocation:
+    """Hold the content common to all convocations of a meeting.
+
+    Examples: ``title`` « Convocation à l’assemblée générale ordinaire », ``subtitle`` « Sur première convocation »,
+    ``case_line`` « Dossier suivi par … ». ``notices`` are the rendered paragraphs of the box on quorum and proxies,
+    where ``<b>…</b>`` is bold.
+    """
+
+    letterhead: Letterhead
+    title: str
+    place_and_date: str
+    agenda: tuple[LetterListItem, ...]
+    signatories: tuple[DocumentSignatory, ...]
+    participation: ReplyPageContent
+    subtitle: str = ""
+    case_line: str = ""
+    notices: tuple[str, ...] = ()
+    mark: str = ""  # a line at the foot of each page, such as a fingerprint
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ConvocationRecipient:
+    """Hold one member's part of a convocation. In the rendered texts, ``<b>…</b>`` is bold.
+
+    Attributes:
+        giver: Opening of the proxy form (« Je soussignée … donne pouvoir à : »).
+        number_text: For example « N° 0003 ».
+        votes_text: For example « 1 voix ».
+        proxy_token: Text of the QR code; empty for none.
+        access_code: Replaces ``{access_code}`` in the participation options.
+    """
+
+    address_lines: tuple[str, ...]
+    salutation: str
+    opening: tuple[str, ...]
+    closing: tuple[str, ...] = ()
+    reference_lines: tuple[str, ...] = ()
+    giver: str = ""
+    number_text: str = ""
+    votes_text: str = ""
+    proxy_token: str = ""
+    access_code: str = ""

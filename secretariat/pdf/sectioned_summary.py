@@ -1,0 +1,92 @@
+"""Write a summary PDF made of titled sections, each with a small table or a few sentences."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+
+from secretariat.core.progress import Progress
+from secretariat.pdf.accessibility_tags import CHAPTER
+from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.block_layout import Block, gap, paragraph
+from secretariat.pdf.fonts import Face
+from secretariat.pdf.letterhead import Letterhead
+from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
+from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
+from secretariat.pdf.styles import INK_SOFT, MARGIN, PANEL, TEXT_WIDTH
+from secretariat.pdf.table_layout import PdfColumn, PdfTableLayout, add_background
+from secretariat.pdf.writer import PdfWriter, create_pdf
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SummarySection:
+    """Hold one titled section of a summary.
+
+    Each row has one formatted text per column. ``leads`` and ``prose`` (in larger type) are printed above the table,
+    ``texts`` below.
+    """
+
+    title: str
+    leads: tuple[str, ...] = ()
+    columns: tuple[PdfColumn, ...] = ()
+    rows: Sequence[Sequence[str]] = ()
+    texts: tuple[str, ...] = ()
+    prose: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Summary:
+    """Hold the content of a summary: ``notes`` go under the title, ``closing`` above the signatures."""
+
+    letterhead: Letterhead
+    title: str
+    notes: tuple[str, ...]
+    parts: tuple[SummarySection, ...]
+    closing: tuple[str, ...] = ()
+    signatories: tuple[DocumentSignatory, ...] = ()
+
+
+def write_summary(target: Target, summary: Summary) -> int:
+    """Write a summary as a PDF, skipping empty sections, and return the page count.
+
+    Raises ``PdfWriteError`` if the file cannot be written.
+    """
+    return write_summaries(target, (summary,))
+
+
+def write_summaries(target: Target, summaries: Sequence[Summary], progress: Progress | None = None) -> int:
+    """Write several summaries into one PDF, each starting a new page, and return the page count.
+
+    Raises ``PdfWriteError`` if the file cannot be written. Can be cancelled through ``progress``.
+    """
+    with create_pdf(target, title=summaries[0].title, author=summaries[0].letterhead.name) as document:
+        for done, summary in enumerate(summaries, start=1):
+            write_block_pages(document, summary.letterhead, summary.title, _build_blocks(document, summary))
+            document.end_section()
+            if progress is not None:
+                progress.update(done, len(summaries))
+        return document.page_count
+
+
+def _build_blocks(document: PdfWriter, summary: Summary) -> list[Block]:
+    blocks = [Block(tuple(build_heading_strips(summary.title, summary.notes, wide=TEXT_WIDTH)))]
+    for part in (part for part in summary.parts if part.rows or part.texts or part.leads or part.prose):
+        title = paragraph(part.title, size=10.5, face=Face.SEMIBOLD, keeps_with_next=True, mark=CHAPTER)
+        blocks.append(Block((gap(3.0), *title, gap(1.0))))
+        for text in part.leads:
+            lead = paragraph(text, size=8.5, pitch=4.0, fill=INK_SOFT, keeps_with_next=bool(part.rows))
+            blocks.append(Block((*lead, gap(1.0))))
+        blocks += (Block((*paragraph(text), gap(2.0))) for text in part.prose)
+        if part.rows:
+            shape = PdfTableLayout(part.columns)
+            header = add_background(shape.build_header(part.columns), left=MARGIN, wide=TEXT_WIDTH, fill=PANEL)
+            blocks.append(Block(tuple(strip for cells in part.rows for strip in shape.build_row(cells)), header=header))
+            blocks += [Block((gap(1.5),))] * bool(part.texts)
+        blocks += (Block((*paragraph(text, size=8.5, pitch=4.0, fill=INK_SOFT), gap(1.0))) for text in part.texts)
+    ending = [
+        strip
+        for text in summary.closing
+        for strip in (gap(4.0, keeps_with_next=True), *paragraph(text, keeps_with_next=True))
+    ]
+    ending += build_signature_strips(document, summary.signatories, signing_height=22.0)
+    return [*blocks, Block(tuple(ending))] if ending else blocks

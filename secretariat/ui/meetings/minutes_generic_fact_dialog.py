@@ -1,0 +1,96 @@
+"""Provide the generic form dialog that adds or corrects one fact of the minutes."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from PySide6.QtCore import QSize
+from PySide6.QtWidgets import QWidget
+
+from secretariat.core.errors import StaleRecordError, UserError
+from secretariat.core.i18n import _
+from secretariat.ui.actions import act, submit_form_command
+from secretariat.ui.context import UiContext
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.widgets.basic_controls import button, column
+from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.record_editor import format_edit_conflict_message
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+
+class FactDialog(ModalDialog):
+    """Edit one fact of the minutes. Add fields to ``form``, then call :meth:`open_with`."""
+
+    def __init__(
+        self, context: UiContext, parent: QWidget, title: str, subtitle: str = "", *, height: int = 300
+    ) -> None:
+        super().__init__(parent, title, subtitle, size=QSize(600, context.theme.px(height)))
+        self._context = context
+        self._build_command: Callable[[dict[str, Any]], Any] = dict
+        self._call: Callable[[Any], object] = id
+        self.form, self.error_strip = FormWidget(), ResultStrip("bad", "")
+        fields = Panel("surface", margins=(0,))
+        fields.add(self.form, None)
+        self.body.addLayout(column((ScrollColumn(fields), 1), self.error_strip))
+        self.body.setContentsMargins(26, 4, 26, 8)
+        self.add_button(_("Cancel"), on=self.reject)
+        self.submit_button = self.add_button(_("Save"), "primary", icon="check", on=self.submit, is_default=True)
+        self.form.submitted.connect(self.submit)
+
+    def add_secondary_action(self, text: str, call: Callable[[], object], icon: str = "trash") -> None:
+        """Add a button at the left of the footer that runs ``call`` in the background and closes the dialog."""
+
+        def run() -> None:
+            act(self._context, lambda _p: call(), on_done=self._on_done, on_refused=self._on_error, owner=self)
+
+        self.secondary_button = button(text, "quiet", icon=icon, on=run)
+        self.footer.insertWidget(0, self.secondary_button)
+
+    def open_with(
+        self,
+        draft_name: str,
+        values: dict[str, Any],
+        build_command: Callable[[dict[str, Any]], Any],
+        call: Callable[[Any], object],
+        focus_key: str = "",
+    ) -> FactDialog:
+        """Open the dialog with initial values and return it.
+
+        Args:
+            draft_name: Name under which unsaved input is stored.
+            build_command: Builds the command from the form values.
+            call: Service method that runs the command.
+            focus_key: Field to focus; by default the first empty one.
+        """
+        self._build_command, self._call = build_command, call
+        self.form.set_values(values)
+        self.enable_draft(self._context.drafts, draft_name, self.form)
+        self.open()
+        if focus_key:
+            self.form.focus(focus_key)
+        else:
+            self.form.focus_first_empty()
+        return self
+
+    def submit(self) -> None:
+        """Validate the form and run its command, or show the error."""
+        command = build_command_from_form(self.form, self._build_command, on_refused=self._on_error)
+        if command is not None:
+            form, call = self.form, self._call
+            submit_form_command(
+                self._context, form, command, call, on_done=self._on_done, on_refused=self._on_error, owner=self
+            )
+
+    def _on_done(self, _answer: object) -> None:
+        self.accept()
+
+    def _on_error(self, error: UserError) -> None:
+        if show_field_errors(self.form, error):
+            self.form.focus(self.form.invalid_keys()[0])
+        else:
+            self.error_strip.set_result(
+                "bad", format_edit_conflict_message() if isinstance(error, StaleRecordError) else str(error)
+            )

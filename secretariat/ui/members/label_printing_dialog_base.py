@@ -1,0 +1,321 @@
+"""Provide the base dialog for printing on label or card sheets: format, first cell, offset, preview."""
+
+from __future__ import annotations
+
+import io
+from abc import abstractmethod
+from collections.abc import Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, BinaryIO, Self
+
+from PySide6.QtCore import QSize
+from PySide6.QtWidgets import QCheckBox, QHBoxLayout, QLineEdit, QWidget
+
+from secretariat.core.errors import UserError
+from secretariat.core.file_names import safe_file_name
+from secretariat.core.i18n import N_, _, ngettext
+from secretariat.core.progress import Progress
+from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS
+from secretariat.ui.actions import act
+from secretariat.ui.context import UiContext
+from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.printing import send_to_printer
+from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved
+from secretariat.ui.widgets.basic_controls import fill_layout, label
+from secretariat.ui.widgets.count_and_money_fields import CountEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.pdf_preview import PdfPreview
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+_DEBOUNCE_MS = 200
+# This many cells render in a third of a second; the preview omits the rest.
+MAX_PREVIEW_CELLS = 400
+_FORM_WIDTH = 330
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class LabelPlacement:
+    """Hold the sheet format and the first cell to print. ``offset_mm`` is the printer correction (right, down)."""
+
+    sheet: str
+    start_cell: int
+    offset_mm: tuple[float, float]
+    outlines: bool
+
+
+class MillimetreEdit(QLineEdit):
+    """Edit a length in millimetres, with a decimal comma or point."""
+
+    def value(self) -> float:
+        try:
+            return self.checked_value()
+        except UserError:
+            return 0.0
+
+    def checked_value(self) -> float:
+        """Return the length in millimetres. Raises ``UserError`` unless it is a number from -5 to 5."""
+        text = self.text().strip().replace(",", ".").replace("−", "-")
+        try:
+            length = float(text or 0)
+        except ValueError:
+            length = 99.0
+        if abs(length) > 5:
+            raise UserError(N_("Type millimetres from −5 to 5, for example 1,5."))
+        return length
+
+    def set_value(self, length: float) -> None:
+        self.setText(f"{length:g}".replace(".", ","))
+
+
+class LabelSheetDialog(ModalDialog):
+    """Base class of dialogs that preview, save and print sheets of labels or cards.
+
+    Subclasses implement ``load`` and ``write_sheets``. The sheet format, its next free cell and the printer offset are
+    remembered for the next time.
+    """
+
+    file_name = "{date}"
+    settings_key = ""  # set to remember the format separately from cards and labels
+
+    def __init__(
+        self,
+        window: QWidget | None,
+        context: UiContext,
+        *,
+        title: str,
+        default_format: str,
+        is_cards: bool,
+        subtitle: str = "",
+    ) -> None:
+        super().__init__(window, title, subtitle, size=QSize(940, 640))
+        self.context = context
+        self._target = Path()
+        self._today = ""
+        self._count = 0
+        self._kind = self.settings_key or ("cards" if is_cards else "labels")
+        self.form = FormWidget()
+        format_options = [
+            (ref, _("{ref} – {count} per sheet", ref=ref, count=sheet.cell_count))
+            for ref, sheet in LABEL_SHEETS.items()
+            if sheet.is_cards == is_cards
+        ]
+        choice = ComboField(format_options)
+        choice.activated.connect(self._on_format_changed)
+        self.form.add("sheet", _("Sheet"), choice, 12)
+        self.form.add(
+            "start_cell",
+            _("First cell to use"),
+            CountEdit(minimum=0, max_digits=8),
+            12,
+            check=self._check_start,
+            help=_("Counted row by row from the top left."),
+        )
+        self.form.add("right", _("Move right (mm)"), MillimetreEdit(), 6)
+        self.form.add("down", _("Move down (mm)"), MillimetreEdit(), 6)
+        self.form.add(
+            "outlines",
+            _("Outlines"),
+            QCheckBox(_("Print the outlines")),
+            12,
+            help=_("To try on plain paper, held against the sheet."),
+        )
+        self.add_options(self.form)
+        self.form.finish()
+        saved = self._saved_settings()
+        sheet = saved.get(self._kind, default_format)
+        self.form.set_values(
+            {
+                "sheet": sheet if sheet in LABEL_SHEETS else default_format,
+                "start_cell": self._next_free_cell(str(sheet)),
+                "right": float(saved.get("right", 0)),
+                "down": float(saved.get("down", 0)),
+            }
+        )
+        self.page_count_label = label("", "strong", wrap=True)
+        self.left_out = label("", "small", tone="warn", wrap=True)
+        self.summary_label = label("", "small", wrap=True)
+        self.preview = PdfPreview(context.runner)
+        holder = Panel("surface", margins=(0, 0, 12, 0))
+        holder.add(self.form, self.summary_label, self.page_count_label, self.left_out, None)
+        scroller = ScrollColumn(holder)
+        scroller.setFixedWidth(_FORM_WIDTH)
+        both = QHBoxLayout()
+        fill_layout(both, scroller, (self.preview, 1))
+        self.body.addLayout(both, 1)
+        self.add_button(_("Close"), on=self.reject)
+        self.save = self.add_button(_("Save as PDF…"), "primary", icon="download", is_default=True)
+        self.print_button = self.add_button(_("Print…"), icon="printer")
+        self.footer.insertWidget(self.footer.indexOf(self.save), self.print_button)
+        for action_button, call in ((self.save, self.save_pdf), (self.print_button, self.print_sheets)):
+            action_button.setEnabled(False)
+            action_button.clicked.connect(call)
+        self._preview_timer = make_debounce_timer(self, _DEBOUNCE_MS, self.show_preview)
+        self.form.changed.connect(self.on_option_changed)
+
+    # Hooks for subclasses
+
+    def add_options(self, form: FormWidget) -> None:
+        """Add the subclass's own fields to the options form."""
+
+    @abstractmethod
+    def load(self) -> None:
+        """Load the items to print, then call ``set_ready``."""
+
+    @abstractmethod
+    def write_sheets(
+        self, target: Path | BinaryIO, placement: LabelPlacement, progress: Progress | None, *, is_preview: bool
+    ) -> int:
+        """Write the sheets as a PDF and return the number of pages. Runs outside the GUI thread."""
+
+    def on_option_changed(self, _key: str) -> None:
+        """Schedule a refresh of the preview."""
+        self._preview_timer.start()
+
+    # Preview, saving and printing
+
+    def begin(self) -> Self:
+        """Open the dialog and load the items to print."""
+        self.open()
+        self.form.focus("start_cell")
+        self.load()
+        return self
+
+    def set_ready(
+        self, count: int, *, today: str, missing: Sequence[str] = (), summary: str = "", left_out: str = ""
+    ) -> None:
+        """Enable printing and show the preview, once ``count`` items are loaded.
+
+        Args:
+            today: Date text for the proposed file name.
+            missing: Names of the omitted members.
+            left_out: Warning shown if ``missing`` is not empty.
+        """
+        self._today, self._count = today, count
+        self.summary_label.setText(summary)
+        self.left_out.setText(left_out)
+        self.left_out.setVisible(bool(missing))
+        self.save.setEnabled(bool(count))
+        self.print_button.setEnabled(bool(count))
+        if count:
+            self.show_preview()
+
+    def build_placement(self) -> LabelPlacement | None:
+        """Return the sheet format, first cell and offset from the form, or None if a field is invalid."""
+        if not self.form.validate_all():
+            return None
+        values = self.form.values()
+        return LabelPlacement(
+            sheet=str(values["sheet"]),
+            start_cell=int(values["start_cell"] or 1),
+            offset_mm=(values["right"], values["down"]),
+            outlines=bool(values["outlines"]),
+        )
+
+    def show_preview(self) -> None:
+        """Render the first sheets in the preview and show how many sheets are needed."""
+        self._preview_timer.stop()
+        placement = self.build_placement()
+        if placement is None or not self.save.isEnabled():
+            return
+
+        cells = LABEL_SHEETS[placement.sheet].cell_count
+        pages = -(-(placement.start_cell - 1 + self._count) // cells)
+        count_text = ngettext("{count} sheet to put in the printer", "{count} sheets to put in the printer", pages)
+        self.page_count_label.setText(count_text)
+
+        def work(_progress: Progress) -> bytes:
+            buffer = io.BytesIO()
+            self.write_sheets(buffer, placement, None, is_preview=True)
+            return buffer.getvalue()
+
+        act(
+            self.context,
+            work,
+            lane="files",
+            on_done=lambda pdf: self.preview.show_pdf(pdf, total_pages=pages),
+            owner=self,
+        )
+
+    def save_pdf(self) -> None:
+        """Ask for a file name and save all sheets as a PDF."""
+        placement = self.build_placement()
+        if placement is None:
+            return
+        name = safe_file_name(_(self.file_name, date=self._today) + ".pdf")
+        target = self.context.ask_save(self, _("Save as PDF…").rstrip("…"), name, get_pdf_file_types())
+        if target is None:
+            return
+        self._target = target
+        act(
+            self.context,
+            lambda progress: self.write_sheets(target, placement, progress, is_preview=False),
+            lane="files",
+            title=_("Writing the sheets"),
+            on_done=self._on_saved,
+            owner=self,
+        )
+
+    def _on_saved(self, _pages: int) -> None:
+        target = self._target
+        self._save_settings()
+        notify_file_saved(self.context, self, _("Written: {file}", file=target.name), target)
+        self.accept()
+
+    def print_sheets(self) -> None:
+        """Render all sheets, then open the print dialog."""
+        placement = self.build_placement()
+        if placement is None:
+            return
+
+        def work(progress: Progress) -> tuple[bytes, int]:
+            buffer = io.BytesIO()
+            pages = self.write_sheets(buffer, placement, progress, is_preview=False)
+            return buffer.getvalue(), pages
+
+        act(self.context, work, lane="files", title=_("Writing the sheets"), on_done=self._send_to_printer, owner=self)
+
+    def _send_to_printer(self, rendered: tuple[bytes, int]) -> None:
+        send_to_printer(self.context, self, *rendered, on_done=self._on_printed)
+
+    def _on_printed(self) -> None:
+        self._save_settings()
+        self.accept()
+
+    # Remembered settings
+
+    def _saved_settings(self) -> dict[str, Any]:
+        settings = self.context.settings
+        saved = settings.ui.setdefault("sheets", {}) if settings is not None else {}
+        return saved if isinstance(saved, dict) else {}
+
+    def _next_free_cell(self, sheet: str) -> int:
+        """Return the first unused cell of the last partly used sheet of this format, counting from 1."""
+        cell = self._saved_settings().get(f"next_{sheet}", 1)
+        return (
+            cell
+            if isinstance(cell, int) and sheet in LABEL_SHEETS and 1 <= cell <= LABEL_SHEETS[sheet].cell_count
+            else 1
+        )
+
+    def _on_format_changed(self) -> None:
+        self.form.set_values({"start_cell": self._next_free_cell(str(self.form.value("sheet")))})
+
+    def _save_settings(self) -> None:
+        """Remember the format, the offset and the next free cell. A test print with outlines uses no cell."""
+        placement = self.build_placement()
+        if placement is None:
+            return
+        right, down = placement.offset_mm
+        self._saved_settings().update({self._kind: placement.sheet, "right": right, "down": down})
+        if not placement.outlines:
+            used = placement.start_cell - 1 + self._count
+            self._saved_settings()[f"next_{placement.sheet}"] = used % LABEL_SHEETS[placement.sheet].cell_count + 1
+
+    def _check_start(self, cell: int) -> tuple[str, str] | None:
+        count = LABEL_SHEETS[str(self.form.value("sheet"))].cell_count
+        if not 1 <= cell <= count:
+            return "error", _("The sheet has {count} cells: choose one of them.", count=count)
+        return None

@@ -1,0 +1,79 @@
+"""Show the « Données personnelles » dialog, divided into sections like the settings."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QKeyEvent
+
+from secretariat.core.i18n import N_, _
+from secretariat.overview.routes import DataRequestsRoute, PeopleToEraseRoute, PersonalDataRoute, Route
+from secretariat.ui.context import UiContext
+from secretariat.ui.settings.dialog import SectionsDialog, SectionSpec
+
+SECTIONS = (
+    SectionSpec(
+        key="people", label=N_("One person"), icon="user", section="privacy.person_search_export_erase:PeopleSection"
+    ),
+    SectionSpec(
+        key="requests",
+        label=N_("Requests received"),
+        icon="mail",
+        section="privacy.gdpr_request_register:RequestsSection",
+    ),
+    SectionSpec(
+        key="lapsed", label=N_("List of the year"), icon="list", section="privacy.expired_records:LapsedSection"
+    ),
+    SectionSpec(key="years", label=N_("How long"), icon="clock", section="privacy.retention_periods:YearsSection"),
+)
+
+
+class PrivacyDialog(SectionsDialog):
+    """Host the personal data sections and navigate between them or out to the mail composer."""
+
+    def __init__(self, window: Any, context: UiContext, section: str) -> None:
+        super().__init__(window, context, _("Personal data"), SECTIONS, section)
+        self._group.buttonClicked.connect(self._focus_section)
+
+    def _focus_section(self, _button: object) -> None:
+        """Give the keyboard focus to the clicked section."""
+        current: Any = self.stack.currentWidget()
+        current.take_focus()
+
+    def show_person(self, person_id: int) -> None:
+        """Switch to the people section and show all data held on a person."""
+        self.choose("people")
+        people: Any = self.section("people")
+        people.open_person(person_id)
+
+    def close_and_navigate(self, route: Route) -> None:
+        """Close the dialog and open a route in the main window."""
+        self.accept()
+        self._context.go_to(route)
+
+    def keyPressEvent(self, event: QKeyEvent) -> None:
+        # Escape first steps back within the section, and only then closes the dialog.
+        current: Any = self.stack.currentWidget()
+        if not (event.key() == Qt.Key.Key_Escape and current.on_escape()):
+            super().keyPressEvent(event)
+
+
+def open_privacy(window: Any, context: UiContext, route: Route) -> PrivacyDialog:
+    """Open the personal data dialog at the section that the route designates."""
+    key = (
+        "requests"
+        if isinstance(route, DataRequestsRoute)
+        else "lapsed"
+        if isinstance(route, PeopleToEraseRoute)
+        else "people"
+    )
+    dialog = PrivacyDialog(window, context, key)
+    dialog.open()
+    section: Any = dialog.section(key)
+    if isinstance(route, PersonalDataRoute) and route.person_id is not None:
+        dialog.show_person(route.person_id)
+    elif isinstance(route, DataRequestsRoute):
+        section.wanted = route.request_id
+    section.take_focus()
+    return dialog

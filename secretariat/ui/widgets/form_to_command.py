@@ -1,0 +1,48 @@
+"""Validate a form, build a command from its values, and show errors on its fields."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from PySide6.QtCore import Qt
+from PySide6.QtGui import QKeyEvent
+
+from secretariat.core.errors import UserError, ValidationError
+from secretariat.ui.widgets.validated_form_grid import FormWidget
+
+
+def build_command_from_form(
+    form: FormWidget,
+    make: Callable[[dict[str, Any]], Any],
+    *,
+    on_refused: Callable[[UserError], object],
+    on_invalid: Callable[[], object] = lambda: None,
+) -> Any:
+    """Validate a form and return ``make(values)``, or None on failure.
+
+    An invalid field calls ``on_invalid`` and gets the focus. A ``UserError`` from ``make`` goes to ``on_refused``.
+    """
+    form.validate_all()
+    form.flag_draft_conflicts()
+    if invalid := form.invalid_keys():
+        on_invalid()
+        form.focus(invalid[0])
+        return None
+    try:
+        return make(form.values())
+    except UserError as error:
+        on_refused(error)
+        return None
+
+
+def show_field_errors(form: FormWidget, user_error: UserError) -> bool:
+    """Show a ``ValidationError`` next to the fields that it names; return False if the form has none."""
+    errors: Mapping[str, Any] = user_error.errors if isinstance(user_error, ValidationError) else {}
+    return bool([key for key, error in errors.items() if form.set_error(key, str(error))])
+
+
+def is_submit_key(event: QKeyEvent) -> bool:
+    """Return whether a key press is Ctrl+Enter, which submits a form from anywhere."""
+    control = event.modifiers() & Qt.KeyboardModifier.ControlModifier
+    return event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and bool(control) and not event.isAutoRepeat()

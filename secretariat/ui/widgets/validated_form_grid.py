@@ -1,0 +1,384 @@
+"""Provide a grid of fields with value access, validation, drafts and Enter key navigation."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any
+
+from PySide6.QtCore import QEvent, QObject, Qt, Signal
+from PySide6.QtGui import QFocusEvent, QKeyEvent, QKeySequence
+from PySide6.QtWidgets import (
+    QCheckBox,
+    QComboBox,
+    QGridLayout,
+    QLineEdit,
+    QPlainTextEdit,
+    QSpinBox,
+    QTextEdit,
+    QWidget,
+)
+
+from secretariat.core.errors import UserError
+from secretariat.core.i18n import _
+from secretariat.core.postcode_lookup import find_communes
+from secretariat.ui.ensure_visible import scroll_into_view
+from secretariat.ui.widgets.basic_controls import divider_line, label, set_layout_spacing
+from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.double_submit_guard import FormSubmission
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
+from secretariat.ui.widgets.tag_and_town_fields import CommuneCompleter
+
+FieldValidator = Callable[[Any], tuple[str, str] | None]
+COLUMNS = 12
+ORIGINAL_VALUES_KEY = "before"
+_NOTE_HEIGHT = 104
+
+
+def get_control_value(control: QWidget) -> Any:
+    """Return a control's value: its ``value()``, its stripped text, or its checked state."""
+    value = getattr(control, "value", None)
+    if callable(value):
+        return value()
+    if isinstance(control, QLineEdit):
+        return control.text().strip()
+    if isinstance(control, (QPlainTextEdit, QTextEdit)):
+        return control.toPlainText().strip()
+    if isinstance(control, QCheckBox):
+        return control.isChecked()
+    raise TypeError(f"a form cannot read a {type(control).__name__}")
+
+
+def set_control_value(control: QWidget, value: Any) -> None:
+    """Set the value shown by an input control."""
+    setter = getattr(control, "set_value", None)
+    if callable(setter):
+        setter(value)
+    elif isinstance(control, QLineEdit):
+        control.setText("" if value is None else str(value))
+    elif isinstance(control, (QPlainTextEdit, QTextEdit)):
+        control.setPlainText("" if value is None else str(value))
+    elif isinstance(control, QCheckBox):
+        control.setChecked(bool(value))
+    elif isinstance(control, QSpinBox):
+        control.setValue(int(value or 0))
+    else:
+        raise TypeError(f"a form cannot write a {type(control).__name__}")
+
+
+def build_draft_diff(initial: Mapping[str, Any], typed: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the changed fields for a draft, with their initial values under ``ORIGINAL_VALUES_KEY``.
+
+    Unchanged fields are left out, so that they keep following the record. Empty if nothing changed.
+    """
+    changed = {key: value for key, value in typed.items() if value != initial.get(key)}
+    return changed | {ORIGINAL_VALUES_KEY: {key: initial.get(key) for key in changed}} if changed else {}
+
+
+def make_field_validator(
+    parse: Callable[[str], Any], describe: Callable[[Any], str] | None = None
+) -> Callable[[Any], Any]:
+    """Build a field validator from a parser that raises ``UserError``.
+
+    ``describe`` formats the parsed value as a confirmation message.
+    """
+
+    def validate(value: Any) -> tuple[str, str] | None:
+        try:
+            parsed = parse(str(value))
+        except UserError as error:
+            return "error", str(error)
+        message = describe(parsed) if describe is not None and parsed else ""
+        return ("ok", message) if message else None
+
+    return validate
+
+
+class FormWidget(QWidget):
+    """Lay out fields on a twelve-column grid.
+
+    Emits ``changed`` on each user edit, and ``submitted`` on Ctrl+Enter, Ctrl+S, or Enter in the last field. A field's
+    ``check`` receives the value and returns ``(state, text)`` or None.
+    """
+
+    changed = Signal(str)
+    submitted = Signal()
+
+    def __init__(self, parent: QWidget | None = None) -> None:
+        super().__init__(parent)
+        self.fields: dict[str, FieldRow] = {}
+        self._checks: dict[str, FieldValidator] = {}
+        self._required: dict[str, str] = {}
+        self._keys: dict[QObject, str] = {}
+        self._initial: dict[str, Any] = {}
+        self._conflict_messages: dict[str, str] = {}
+        self._unconfirmed_conflicts: dict[str, Any] = {}  # values of those fields when the draft was made
+        self._towns: dict[str, CommuneCompleter] = {}
+        self._grid = QGridLayout(self)
+        set_layout_spacing(self._grid, spacing=12)
+        self._grid.setHorizontalSpacing(16)
+        for index in range(COLUMNS):
+            self._grid.setColumnStretch(index, 1)
+            self._grid.setColumnMinimumWidth(index, 0)
+        self._grid_row, self._grid_column = 0, 0
+        self.sending = FormSubmission(self)
+
+    def add_section(self, title: str, *, rule: bool = True) -> None:
+        """Start a titled group of fields, with a separator above all but the first."""
+        self._next_line()
+        if self._grid_row and rule:
+            self._grid.addWidget(divider_line(), self._grid_row, 0, 1, COLUMNS)
+            self._grid_row += 1
+        self._grid.addWidget(label(title, "sub"), self._grid_row, 0, 1, COLUMNS)
+        self._grid_row += 1
+
+    def add(
+        self,
+        key: str,
+        text: str,
+        control: QWidget,
+        span: int = COLUMNS,
+        *,
+        required: bool = False,
+        check: FieldValidator | None = None,
+        help: str = "",
+        missing: str = "",
+    ) -> FieldRow:
+        """Add a labelled field that spans ``span`` of the twelve columns.
+
+        ``key`` is the name of the command's field. ``missing`` is the error shown if a required field is empty.
+        """
+        field = FieldRow(text, control, required=required, help=help)
+        if isinstance(control, (QPlainTextEdit, QTextEdit)):
+            control.setTabChangesFocus(True)
+            if control.maximumHeight() > _NOTE_HEIGHT * 4:
+                control.setFixedHeight(_NOTE_HEIGHT)
+        if self._grid_column + span > COLUMNS:
+            self._next_line()
+        self._grid.addWidget(field, self._grid_row, self._grid_column, 1, span, Qt.AlignmentFlag.AlignTop)
+        self._grid_column += span
+        self.fields[key] = field
+        if check is not None:
+            self._checks[key] = check
+        if required or missing:
+            self._required[key] = missing or _("This field is required: fill it in.")
+        for watched in {control, control.focusProxy() or control}:
+            self._keys[watched] = key
+            watched.installEventFilter(self)
+        self._connect_change_signals(control)
+        if key.endswith("city"):
+            self._link_town_to_postcode(key)
+        return field
+
+    def _link_town_to_postcode(self, key: str) -> None:
+        """Complete a town field from the matching postcode field, for French addresses."""
+        prefix = key.removesuffix("city")
+
+        def towns_of(postcode: str) -> Sequence[str]:
+            is_abroad = f"{prefix}country" in self.fields and self.value(f"{prefix}country") not in ("", "FR", "NC")
+            return () if is_abroad else find_communes(postcode)
+
+        if f"{prefix}postcode" in self.fields:
+            postcode, town = (self.fields[name].control for name in (f"{prefix}postcode", key))
+            assert isinstance(postcode, QLineEdit)
+            assert isinstance(town, QLineEdit)
+            self._towns[key] = CommuneCompleter(postcode, town, towns_of)
+            self._towns[key].towns_updated.connect(lambda: self.validate(key))
+
+    def set_check(self, key: str, check: FieldValidator) -> None:
+        """Set or replace the validator of a field."""
+        self._checks[key] = check
+
+    def add_widget(self, widget: QWidget, span: int = COLUMNS) -> None:
+        """Add a widget that is not a field to the grid."""
+        if self._grid_column + span > COLUMNS:
+            self._next_line()
+        self._grid.addWidget(widget, self._grid_row, self._grid_column, 1, span)
+        self._grid_column += span
+
+    def finish(self) -> None:
+        """Add a final stretch that keeps the fields at the top."""
+        self._next_line()
+        self._grid.setRowStretch(self._grid_row, 1)
+
+    def value(self, key: str) -> Any:
+        return get_control_value(self.fields[key].control)
+
+    def values(self) -> dict[str, Any]:
+        """Return the value of every field, by key."""
+        return {key: get_control_value(field.control) for key, field in self.fields.items()}
+
+    def set_values(self, values: Mapping[str, Any]) -> None:
+        """Set the initial values by key and clear all messages. Unknown keys are ignored."""
+        for key, field in self.fields.items():
+            if key in values:
+                set_control_value(field.control, values[key])
+            field.set_state("")
+        self._initial, self._conflict_messages, self._unconfirmed_conflicts = self.get_raw_input(), {}, {}
+
+    def get_raw_input(self) -> dict[str, Any]:
+        """Return the unparsed content of the fields as JSON-compatible values, for a draft."""
+        raw: dict[str, Any] = {}
+        for key, field in self.fields.items():
+            control = field.control
+            value = control.text() if isinstance(control, QLineEdit) else get_control_value(control)
+            if value is None or isinstance(value, (str, int, bool)):
+                raw[key] = value
+            elif isinstance(value, tuple):
+                raw[key] = list(value)
+        return raw
+
+    def build_draft(self) -> dict[str, Any]:
+        """Return the fields that the user changed, with their initial values under ``ORIGINAL_VALUES_KEY``."""
+        draft = build_draft_diff(self._initial, self.get_raw_input())
+        draft.get(ORIGINAL_VALUES_KEY, {}).update(
+            {key: before for key, before in self._unconfirmed_conflicts.items() if key in draft}
+        )
+        return draft
+
+    def flag_draft_conflicts(self) -> None:
+        """Mark as errors, once, the fields in which a draft would overwrite a value saved since."""
+        edited, unseen, self._unconfirmed_conflicts = self.build_draft(), self._unconfirmed_conflicts, {}
+        for key in unseen.keys() & edited.keys():
+            self.set_error(key, _("{told}. Save again to replace it.", told=self._conflict_messages[key]))
+
+    def restore_draft(self, draft: Mapping[str, Any]) -> None:
+        """Restore a draft, with a warning on each field whose saved value changed since."""
+        before, recorded = draft.get(ORIGINAL_VALUES_KEY, {}), self.get_raw_input()
+        for key, value in draft.items():
+            field = self.fields.get(key)
+            if field is None:
+                continue
+            control = field.control
+            present = control.currentText() if isinstance(control, QComboBox) else str(recorded.get(key) or "")
+            if isinstance(control, QLineEdit):
+                control.setText(str(value or ""))
+            else:
+                set_control_value(control, value)
+            if key in before and recorded.get(key) not in (before[key], value):
+                self._conflict_messages[key] = _("Recorded meanwhile: “{text}”", text=present or "—")
+                self._unconfirmed_conflicts[key] = before[key]
+                field.set_state("warning", self._conflict_messages[key])
+
+    def validate(self, key: str) -> bool:
+        """Validate one field, show its message and return whether it is valid."""
+        field = self.fields[key]
+        state, text = self._compute_state(key)
+        field.set_state(state, text)
+        return state != "error"
+
+    def validate_all(self) -> bool:
+        """Validate every field and return whether all are valid."""
+        answers = [self.validate(key) for key in self.fields]
+        return all(answers)
+
+    def set_error(self, key: str, text: str) -> bool:
+        """Show an external error on a field; return False if no field has that key."""
+        if key not in self.fields:
+            return False
+        self.fields[key].set_state("error", text)
+        return True
+
+    def invalid_keys(self) -> tuple[str, ...]:
+        """Return the keys of the fields in error, in form order."""
+        return tuple(key for key, field in self.fields.items() if field.state == "error")
+
+    def focus(self, key: str) -> None:
+        """Focus a field and scroll it into view."""
+        control = self.fields[key].control
+        control.setFocus(Qt.FocusReason.OtherFocusReason)
+        if isinstance(control, QLineEdit):
+            control.selectAll()
+        scroll_into_view(control)  # needed if it already had the focus
+
+    def focus_first_empty(self) -> None:
+        """Focus the first empty field, or the first field if none is empty."""
+        usable = [key for key, field in self.fields.items() if field.control.isEnabled()]
+        empty = [key for key in usable if get_control_value(self.fields[key].control) in (None, "", ())]
+        if usable:
+            self.focus((empty or usable)[0])
+
+    def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        if not isinstance(event, (QFocusEvent, QKeyEvent)) or (key := self._keys.get(watched)) is None:
+            return False
+        if isinstance(event, QFocusEvent) and event.lostFocus():
+            popup = event.reason() == Qt.FocusReason.PopupFocusReason
+            control = self.fields[key].control
+            was_validated = self.fields[key].state not in ("", "help")
+            if not popup and (get_control_value(control) not in (None, "", ()) or was_validated or self._has_text(key)):
+                self.validate(key)
+        elif event.type() == QEvent.Type.KeyPress and isinstance(event, QKeyEvent):
+            return self._handle_key(key, watched, event)
+        return False
+
+    def _handle_key(self, key: str, watched: QObject, event: QKeyEvent) -> bool:
+        if event.isAutoRepeat() and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_S):
+            return event.key() != Qt.Key.Key_S or event.matches(QKeySequence.StandardKey.Save)  # a key held down
+        if event.matches(QKeySequence.StandardKey.Save):
+            self.submitted.emit()
+            return True
+        if event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
+            return False
+        if event.modifiers() & Qt.KeyboardModifier.ControlModifier:
+            self.submitted.emit()
+            return True
+        if isinstance(watched, (QPlainTextEdit, QTextEdit)):
+            return False
+        if isinstance(watched, QLineEdit):
+            completer = watched.completer()
+            popup = completer.popup() if completer is not None else None
+            if popup is not None and popup.isVisible():
+                return False
+            if watched.text() and watched is not self.fields[key].control:
+                return False
+        if isinstance(watched, QComboBox) and watched.view().isVisible():
+            return False
+        keys = [name for name, field in self.fields.items() if field.control.isEnabled() and field.isVisible()]
+        index = keys.index(key) if key in keys else len(keys) - 1
+        if index == len(keys) - 1:
+            self.submitted.emit()
+        else:
+            self.focus(keys[index + 1])
+        return True
+
+    def _compute_state(self, key: str) -> tuple[str, str]:
+        control = self.fields[key].control
+        checked = getattr(control, "checked_value", None)
+        try:
+            value = checked() if callable(checked) else get_control_value(control)
+        except UserError as error:
+            return "error", str(error)
+        if key in self._required and value in (None, "", ()):
+            return "error", self._required[key]
+        check = self._checks.get(key)
+        answer = check(value) if check is not None and value not in (None, "") else None
+        warning = control.get_warning() if isinstance(control, DateEdit) else ""
+        if answer is None and warning:
+            answer = "warning", warning
+        if key in self._towns and (answer or ("ok",))[0] == "ok":
+            answer = self._towns[key].get_hint() or answer
+        if answer is None and key in self._conflict_messages:
+            answer = "warning", self._conflict_messages[key]
+        return answer or ("", "")
+
+    def _has_text(self, key: str) -> bool:
+        control = self.fields[key].control
+        return isinstance(control, QLineEdit) and bool(control.text().strip())
+
+    def _connect_change_signals(self, control: QWidget) -> None:
+        for name in ("textEdited", "value_changed", "activated", "toggled", "textChanged", "valueChanged"):
+            signal = getattr(control, name, None)
+            if signal is not None and not (name == "textChanged" and isinstance(control, QLineEdit)):
+                signal.connect(self._on_control_changed)
+
+    def _on_control_changed(self, *_values: object) -> None:
+        sender = self.sender()
+        key = self._keys.get(sender) if sender is not None else None
+        if key is None:
+            return
+        if self.fields[key].state == "error":
+            self.validate(key)
+        self.changed.emit(key)
+
+    def _next_line(self) -> None:
+        if self._grid_column:
+            self._grid_row, self._grid_column = self._grid_row + 1, 0
