@@ -18,7 +18,7 @@ from secretariat.dues.rows.invoices import InvoiceRow
 from secretariat.dues.rules import PaymentMethod
 
 
-class AccountingDocument(enum.StrEnum):
+class AccountingDocumentKind(enum.StrEnum):
     """List the documents that the accountant's export may contain besides its cover page."""
 
     JOURNAL = "journal"

@@ -12,8 +12,8 @@ from typing import TYPE_CHECKING
 from secretariat.core.errors import UserError
 from secretariat.core.progress import Progress
 from secretariat.formats.bounce_parser import may_be_bounce, parse_reply_headers
-from secretariat.formats.imap import ImapMailbox
-from secretariat.formats.smtp import MailConnectionError
+from secretariat.formats.imap_mailbox_reader import ImapMailbox
+from secretariat.formats.smtp_client import MailConnectionError
 from secretariat.mailing.accounts import MailAccount, build_mailbox_error
 from secretariat.mailing.rows import MessageRow
 from secretariat.newsletter.rows import EndedConsent
@@ -35,7 +35,7 @@ class MailboxScanResult:
     errors: dict[str, str] = field(default_factory=dict)
 
 
-class MailReader:
+class BounceAndUnsubscribeScanner:
     """Scan mailboxes one at a time, for at most ``timeout_s`` seconds each; the next scan reads the rest."""
 
     timeout_s = 120.0

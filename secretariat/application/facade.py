@@ -22,13 +22,13 @@ from secretariat.db.undo import UndoLog
 
 if TYPE_CHECKING:
     from secretariat.accounting.service import AccountingService
-    from secretariat.application.bounces_and_unsubscribes import MailReader
+    from secretariat.application.bounces_and_unsubscribes import BounceAndUnsubscribeScanner
     from secretariat.application.convocation_printing import PrintedConvocations
     from secretariat.application.mail_sender import MailSender
     from secretariat.association.service import AssociationService
     from secretariat.bank.service import BankService
     from secretariat.charters.service import ChartersService
-    from secretariat.charters.service.charter_documents import CharterDocumentsService
+    from secretariat.charters.service.letters_and_exports import CharterDocumentsService
     from secretariat.committees.service import CommitteesService
     from secretariat.dues.service import DuesService
     from secretariat.dues.service.letters import DuesLettersService
@@ -43,21 +43,21 @@ if TYPE_CHECKING:
     from secretariat.meetings.decisions.service import DecisionsService
     from secretariat.meetings.live_meeting.service import LiveMeetingService
     from secretariat.meetings.live_meeting.service.proxies import ProxiesService
-    from secretariat.meetings.live_meeting.service.volunteer_hours import PresenceHoursService
+    from secretariat.meetings.live_meeting.service.volunteer_hours_from_attendance import PresenceHoursService
     from secretariat.meetings.minute_book.service import MinuteBookService
     from secretariat.meetings.minutes.service import MinutesService
     from secretariat.meetings.planning.service import MeetingPlanningService
     from secretariat.meetings.service import MeetingsService
     from secretariat.meetings.statutes.service import StatutesService
     from secretariat.meetings.voting.service import VotingService
-    from secretariat.members.importing.service import ImportsService
+    from secretariat.members.importing.service import MemberImportService
     from secretariat.members.service import MembersService
     from secretariat.members.service.membership_cards import CardsService, PrintedCards
     from secretariat.merge.service import MergeService
     from secretariat.newsletter.service import NewsletterService
     from secretariat.notes.service import NotesService
     from secretariat.objectives.service import ObjectivesService
-    from secretariat.overview.service import DirectoryService
+    from secretariat.overview.service import MemberOverviewService
     from secretariat.overview.service.member_letters import MemberLettersService
     from secretariat.press.service import PressService
     from secretariat.press.service.release_documents import PressDocumentsService
@@ -83,9 +83,9 @@ class Application:
         cancel_dues="dues.service.adjustments_and_debts:write_off_dues",
         add_tasks="notes.mutations:add_tasks",
     )
-    imports: ImportsService = lazy_service(
-        "members.importing.service:ImportsService",
-        dues="application.lazy_dues_import:load_listed_dues",
+    imports: MemberImportService = lazy_service(
+        "members.importing.service:MemberImportService",
+        dues="application.dues_importer_loader:load_listed_dues",
         are_of_tickets="events.rules.participant_import.column_detection:are_ticket_sale_headers",
     )
     notes: NotesService = lazy_service("notes.service:NotesService")
@@ -93,13 +93,13 @@ class Application:
     dues: DuesService = lazy_service(
         "dues.service:DuesService",
         matches="application.bank_match_hooks:build_bank_matches_subquery",
-        at_bank="bank.queries.matched_and_unmatched_lines:load_probable_payment_dates",
+        at_bank="bank.queries.reconciliation_lines:load_probable_payment_dates",
     )
     dues_letters: DuesLettersService = lazy_service(
         "dues.service.letters:DuesLettersService",
         next_vote="meetings.queries.applicable_statutes:find_next_vote_requiring_dues",
         with_call="reports.service.member_year_summary:build_dues_call_enclosures",
-        at_bank="bank.queries.matched_and_unmatched_lines:load_probable_payment_dates",
+        at_bank="bank.queries.reconciliation_lines:load_probable_payment_dates",
     )
     bank: BankService = lazy_service(
         "bank.service:BankService",
@@ -132,7 +132,7 @@ class Application:
     )
     related_members: RelatedMembersService = lazy_service("related_members.service:RelatedMembersService")
     presence_hours: PresenceHoursService = lazy_service(
-        "meetings.live_meeting.service.volunteer_hours:PresenceHoursService"
+        "meetings.live_meeting.service.volunteer_hours_from_attendance:PresenceHoursService"
     )
     planning: MeetingPlanningService = lazy_service("meetings.planning.service:MeetingPlanningService")
     proxies: ProxiesService = lazy_service(
@@ -161,7 +161,7 @@ class Application:
     projects: ProjectsService = lazy_service("projects.service:ProjectsService")
     charters: ChartersService = lazy_service("charters.service:ChartersService")
     charter_documents: CharterDocumentsService = lazy_service(
-        "charters.service.charter_documents:CharterDocumentsService"
+        "charters.service.letters_and_exports:CharterDocumentsService"
     )
     press: PressService = lazy_service("press.service:PressService")
     press_documents: PressDocumentsService = lazy_service(
@@ -176,7 +176,7 @@ class Application:
     recurrence: RecurrenceService = lazy_service("recurrence.service:RecurrenceService")
     privacy: PrivacyService = lazy_service("privacy.service:PrivacyService")
     reports: ReportsService = lazy_service("reports.service:ReportsService")
-    overview: DirectoryService = lazy_service("overview.service:DirectoryService")
+    overview: MemberOverviewService = lazy_service("overview.service:MemberOverviewService")
     merge: MergeService = lazy_service(
         "merge.service:MergeService",
         join_dues="dues.service.merge_duplicate_dues:merge_dues",
@@ -272,9 +272,11 @@ class Application:
         return self.mail_sender.deliver(progress or Progress())
 
     @cached_property
-    def mail_reader(self) -> MailReader:
+    def mail_reader(self) -> BounceAndUnsubscribeScanner:
         """Return the reader of bounces in this workstation's mailboxes."""
-        reader: MailReader = lazy_import("application.bounces_and_unsubscribes:MailReader")(self)
+        reader: BounceAndUnsubscribeScanner = lazy_import(
+            "application.bounces_and_unsubscribes:BounceAndUnsubscribeScanner"
+        )(self)
         return reader
 
     @property

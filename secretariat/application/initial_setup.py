@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
 from secretariat.association.commands import CreateAssociation
-from secretariat.association.rules import Territory, YearKind
+from secretariat.association.rules import MembershipYearKind, Territory
 from secretariat.core.i18n import _
 
 if TYPE_CHECKING:
@@ -34,7 +34,7 @@ class InitialSetup:
         """Build the setup from form values by key. Raises ``ValidationError`` with the same keys."""
         arguments = {field.name: values[field.name] for field in fields(CreateAssociation) if field.name in values}
         arguments["time_zone"] = ZONES[Territory(values["territory"])]
-        if values["year_kind"] is not YearKind.FIXED:
+        if values["year_kind"] is not MembershipYearKind.FIXED:
             del arguments["year_start_month"]
         return cls(
             association=CreateAssociation(**arguments),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
-from secretariat.association.rules import MembershipPeriod, YearKind
+from secretariat.association.rules import MembershipPeriod, MembershipYearKind
 from secretariat.db.migrate import get_head_revision
 from secretariat.dues.rules import DuesStatus
 
@@ -45,7 +45,7 @@ def load_prepaid_members(app: Application) -> tuple[MembershipPeriod, frozenset[
 
     The ids are None until that year's dues are called. Returns None with rolling membership years.
     """
-    if app.association.detail().year_kind is YearKind.ROLLING:
+    if app.association.detail().year_kind is MembershipYearKind.ROLLING:
         return None
     next_period = app.association.period(app.association.period().ends_on + timedelta(days=1))
     detail = app.dues.campaign_detail(next_period.year)

@@ -15,14 +15,14 @@ from secretariat.core.progress import Progress
 from secretariat.mailing.rows import MessageRow, OutgoingMessage, format_delivery_mention
 from secretariat.mailing.rules import MessageState
 from secretariat.pdf.atomic_output import Target
-from secretariat.pdf.concatenation_and_reading import (
+from secretariat.pdf.bulk_letter_writer import write_letters
+from secretariat.pdf.letter_content import Letter, LetterParagraphs
+from secretariat.pdf.merge_and_sanitize import (
     concatenate_pdfs,
     is_pdf,
     sanitize_enclosure,
     write_with_enclosures,
 )
-from secretariat.pdf.letter import write_letters
-from secretariat.pdf.letter_content import Letter, LetterParagraphs
 
 if TYPE_CHECKING:
     from secretariat.application.facade import Application

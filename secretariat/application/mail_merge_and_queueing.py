@@ -31,8 +31,8 @@ from secretariat.meetings.service.convocations import check_convocation_mailing,
 from secretariat.members.rules import Channel
 from secretariat.newsletter.service import on_newsletter_queued
 from secretariat.pdf.atomic_output import PdfWriteError
-from secretariat.pdf.concatenation_and_reading import is_pdf
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
+from secretariat.pdf.merge_and_sanitize import is_pdf
 from secretariat.privacy.hooks import mark_access_requests_answered
 
 if TYPE_CHECKING:

@@ -21,14 +21,20 @@ from secretariat.formats.eml_writer import (
     build_eml_bytes,
     to_ascii_address,
 )
-from secretariat.formats.smtp import MailConnectionError, MailConnectionFault, SmtpConnection, SmtpOutcome, SmtpResult
+from secretariat.formats.smtp_client import (
+    MailConnectionError,
+    MailConnectionFault,
+    SmtpConnection,
+    SmtpOutcome,
+    SmtpResult,
+)
 from secretariat.mailing.accounts import MailAccount, build_account_error
 from secretariat.mailing.rows import ClaimedEmail, DeliveryResult
 from secretariat.mailing.rules import COPY_MAILING_KIND, MessageState, SendingHaltReason
 from secretariat.mailing.rules.smtp_providers import find_provider_by_smtp_server
-from secretariat.mailing.rules.smtp_replies import BAD_ADDRESS_REPLY
+from secretariat.mailing.rules.smtp_reply_classification import BAD_ADDRESS_REPLY
 from secretariat.mailing.service import OutboxService
-from secretariat.mailing.service.send_claims_and_outcomes import SendOutcome
+from secretariat.mailing.service.send_attempts import SendOutcome
 
 _HALTS = {
     MailConnectionFault.UNREACHABLE: (SendingHaltReason.NETWORK, 1),

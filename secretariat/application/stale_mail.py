@@ -18,7 +18,7 @@ from secretariat.meetings.service.convocations import is_convocation_stale
 from secretariat.members.models import Membership
 from secretariat.members.queries import is_absorbed
 from secretariat.members.rules import ENDED
-from secretariat.merge.queries.deceased_mail_recipient_check import is_for_deceased
+from secretariat.merge.queries.mail_to_deceased import is_for_deceased
 from secretariat.newsletter.service import is_newsletter_opted_out
 from secretariat.press.queries import has_release_changed, is_release_unwanted
 from secretariat.projects.service.project_documents import is_project_letter_stale

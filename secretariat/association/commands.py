@@ -11,10 +11,10 @@ from zoneinfo import ZoneInfo
 from secretariat.association.rules import (
     PARAMETERS_BY_NAME,
     MeetingKind,
+    MembershipYearKind,
     ParameterType,
     StatuteParameterSpec,
     Territory,
-    YearKind,
 )
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import UNCHANGED, FieldValidator, Unchanged, with_optional_fields
@@ -40,7 +40,7 @@ class CreateAssociation:
     territory: Territory = Territory.METROPOLE
     currency: str = "EUR"
     time_zone: str = "Europe/Paris"
-    year_kind: YearKind = YearKind.CIVIL
+    year_kind: MembershipYearKind = MembershipYearKind.CIVIL
     year_start_month: int = 1
     short_name: str = ""
     tagline: str = ""
@@ -170,7 +170,7 @@ def _check_identity(check: FieldValidator, territory: Territory) -> None:
     check.require("currency")
     check.parse("time_zone", _parse_time_zone)
     check.require("time_zone")
-    check.parse_choice("year_kind", YearKind)
+    check.parse_choice("year_kind", MembershipYearKind)
     check.check_range("year_start_month", 1, 12)
     check.parse("postcode", lambda text: check_postcode(text, territory.value))
     check.parse("rna", lambda text: check_rna(text)[0])

@@ -7,7 +7,7 @@ from typing import Any
 from sqlalchemy import Text, UniqueConstraint
 from sqlalchemy.orm import Mapped, mapped_column
 
-from secretariat.association.rules import MeetingKind, Territory, YearKind
+from secretariat.association.rules import MeetingKind, MembershipYearKind, Territory
 from secretariat.db.column_types import EnumType, Identifier, Json, JsonOrNone
 from secretariat.db.model_base import Record
 
@@ -39,7 +39,9 @@ class Association(Record):
     iban: Mapped[str] = mapped_column(default="")
     bic: Mapped[str] = mapped_column(default="")
     account_holder: Mapped[str] = mapped_column(default="")
-    year_kind: Mapped[YearKind] = mapped_column(EnumType(YearKind), default=YearKind.CIVIL)
+    year_kind: Mapped[MembershipYearKind] = mapped_column(
+        EnumType(MembershipYearKind), default=MembershipYearKind.CIVIL
+    )
     year_start_month: Mapped[int] = mapped_column(default=1)
     card_key: Mapped[str] = mapped_column(default="")
     departements: Mapped[list[Any]] = mapped_column(Json, default=list)

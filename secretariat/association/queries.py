@@ -19,7 +19,7 @@ from secretariat.association.models import (
 )
 from secretariat.association.rows import AssociationDetail, SignatoryRow, Stationery, StatuteRow
 from secretariat.association.rules import MeetingKind, Statutes, Territory, resolve_statutes
-from secretariat.association.rules.signed_qr_codes import CodeReader
+from secretariat.association.rules.signed_qr_codes import ScannedCodeVerifier
 from secretariat.association.text import load_default_subject, load_default_template
 from secretariat.core.errors import NotFoundError
 from secretariat.core.field_copying_and_validation import copy_fields
@@ -98,13 +98,13 @@ def load_first_unlocked_date(session: Session) -> date:
     return date.min if until is None else until + timedelta(days=1)
 
 
-def load_code_reader(session: Session, on: date, meetings: Collection[str] = ()) -> CodeReader:
+def load_code_reader(session: Session, on: date, meetings: Collection[str] = ()) -> ScannedCodeVerifier:
     """Return a verifier of membership card codes on a date, and of proxy codes for the given meetings.
 
     ``meetings`` holds meeting references.
     """
     key = session.scalar(select(Association.card_key)) or ""
-    return CodeReader(key=key, on=on, meetings=frozenset(meetings))
+    return ScannedCodeVerifier(key=key, on=on, meetings=frozenset(meetings))
 
 
 def load_logo(session: Session) -> bytes | None:

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from secretariat.association.rules import MeetingKind, Territory, YearKind
+from secretariat.association.rules import MeetingKind, MembershipYearKind, Territory
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.postal_addresses import PostalAddress
 
@@ -42,7 +42,7 @@ class AssociationDetail:
     iban: str
     bic: str
     account_holder: str
-    year_kind: YearKind
+    year_kind: MembershipYearKind
     year_start_month: int
     card_key: str
     departements: tuple[str, ...]

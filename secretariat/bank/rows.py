@@ -112,7 +112,7 @@ class BankImportResult:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class MatchRow:
+class ReconciliationLineRow:
     """Describe an unmatched bank line with its ``proposals``, best first, or a matched one with its ``shares``.
 
     ``counts_on`` is the later accounting date of a line dated in a locked period. ``is_locked`` is true once the match
@@ -148,21 +148,21 @@ class BankAccountDetail:
     statement: StatementRow | None
     statements: tuple[StatementRow, ...]
     waiting_count: int
-    unmatched: tuple[MatchRow, ...]
-    matched: tuple[MatchRow, ...]
+    unmatched: tuple[ReconciliationLineRow, ...]
+    matched: tuple[ReconciliationLineRow, ...]
     findings: tuple[AccountFinding, ...]
     has_two_balances: bool  # completeness can only be checked between two balances
     paid_out_on: date | None
     fees: tuple[Decimal, ...]
 
     @property
-    def unknown_payer_lines(self) -> list[MatchRow]:
+    def unknown_payer_lines(self) -> list[ReconciliationLineRow]:
         """Return the unmatched HelloAsso orders whose payer is not recognised."""
         return [row for row in self.unmatched if row.line.is_online and row.line.amount > 0 and not row.proposals]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class BankDetail:
+class BankOverview:
     """Hold the data of the bank page."""
 
     accounts: tuple[BankAccountDetail, ...]

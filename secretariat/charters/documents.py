@@ -95,6 +95,7 @@ class CharterLetters(LetterCorrespondence):
         return self._lines[addressee.party_id].is_member
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Build the template values for the charter, its edition and the addressee's signature."""
         charter, line = self.detail.charter, self._lines[addressee.party_id]
         signed = line.signature
         return {
@@ -108,6 +109,7 @@ class CharterLetters(LetterCorrespondence):
         }
 
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
+        """Build the selected attachments, with the addressee's own PDF signing form if selected."""
         files = super().build_enclosures(addressee, keys)
         if SIGNING_FORM_KEY not in keys:
             return files

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from secretariat.accounting.rows import AccountingDocument
+from secretariat.accounting.rows import AccountingDocumentKind
 from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.cli.command_context import (
     CommandContext,
@@ -36,7 +36,7 @@ def add_commands(commands: Any) -> None:
         "--without",
         action="append",
         default=[],
-        choices=[piece.value for piece in AccountingDocument],
+        choices=[piece.value for piece in AccountingDocumentKind],
         help=_("leave this piece out"),
     )
     for parser in (show_parser, journal_parser, file_parser):
@@ -132,7 +132,7 @@ def export_accounts(context: CommandContext, arguments: Any) -> None:
     accounting, target = context.app.accounting, check_document_path(arguments.target, ending=".zip")
     span = _parse_period(context.app, arguments) or accounting.accounts().span
     result = accounting.export_archive(
-        target, span, [piece for piece in AccountingDocument if piece not in arguments.without], ConsoleProgress()
+        target, span, [piece for piece in AccountingDocumentKind if piece not in arguments.without], ConsoleProgress()
     )
     if arguments.json:
         echo_json(

@@ -34,7 +34,7 @@ def _parse_blank_count(text: str) -> int:
 
 def print_badges(context: CommandContext, arguments: Any) -> None:
     """Write an event's badges as a PDF. Raises ``UserError`` if there are none."""
-    from secretariat.pdf.badges import DEFAULT_BADGE_SHEET, write_badges
+    from secretariat.pdf.event_name_badges import DEFAULT_BADGE_SHEET, write_badges
 
     target = check_document_path(arguments.target, ending=".pdf")
     badge_set = context.app.attendance.build_badges(arguments.event, blank=arguments.blank)

@@ -24,7 +24,7 @@ from secretariat.core.locale_formatting import format_short_date
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.bank.rows import MatchRow
+    from secretariat.bank.rows import ReconciliationLineRow
 
 
 def add_matching_commands(bank: Any) -> None:
@@ -172,7 +172,7 @@ def list_matched_lines(context: CommandContext, arguments: Any) -> None:
     )
 
 
-def _find_unmatched_line(app: Application, line_id: int) -> MatchRow:
+def _find_unmatched_line(app: Application, line_id: int) -> ReconciliationLineRow:
     if (line := next((row for row in app.bank.unmatched_lines() if row.id == line_id), None)) is None:
         raise NotFoundError(
             N_("No line that waits has the number {number}: look at “bank waiting”."), number=str(line_id)
@@ -180,7 +180,7 @@ def _find_unmatched_line(app: Application, line_id: int) -> MatchRow:
     return line
 
 
-def _record_match(context: CommandContext, arguments: Any, row: MatchRow, *shares: BankLineShare) -> None:
+def _record_match(context: CommandContext, arguments: Any, row: ReconciliationLineRow, *shares: BankLineShare) -> None:
     context.app.bank.match([MatchLine(line_id=row.id, shares=shares)])
     if arguments.json:
         echo_json(_serialize_line(row) | {"shares": _serialize_shares(shares)})
@@ -192,7 +192,7 @@ def _format_unmatched_count(count: int) -> str:
     return ngettext("{count} line is still to be decided.", "{count} lines are still to be decided.", count)
 
 
-def _serialize_line(row: MatchRow) -> dict[str, object]:
+def _serialize_line(row: ReconciliationLineRow) -> dict[str, object]:
     return row.line._asdict() | {"currency": row.currency}
 
 
@@ -200,11 +200,11 @@ def _serialize_shares(shares: tuple[BankLineShare, ...]) -> list[dict[str, objec
     return [{key: value for key, value in share._asdict().items() if not key.endswith("_id")} for share in shares]
 
 
-def _format_clues(proposal: BankMatchProposal, row: MatchRow) -> list[str]:
+def _format_clues(proposal: BankMatchProposal, row: ReconciliationLineRow) -> list[str]:
     return [f"{_(clue.about.label)} : {format_match_clue(clue, row.currency)}" for clue in proposal.clues]
 
 
-def _serialize_proposal(proposal: BankMatchProposal, row: MatchRow) -> dict[str, object]:
+def _serialize_proposal(proposal: BankMatchProposal, row: ReconciliationLineRow) -> dict[str, object]:
     return {
         "score": proposal.score,
         "certain": proposal.proof if proposal.is_certain else None,

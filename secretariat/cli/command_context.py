@@ -67,6 +67,7 @@ class CommandContext:
         return application
 
     def close(self) -> None:
+        """Close everything that the command opened, latest first."""
         while self._opened:
             self._opened.pop().close()
 

@@ -178,7 +178,7 @@ def restore_database(_context: CommandContext, arguments: Any) -> None:
 
 def repair_database(_context: CommandContext, arguments: Any) -> None:
     """Recover the rows of a damaged database file and report the losses."""
-    from secretariat.application.repair_data_loss_summary import format_repair_losses
+    from secretariat.application.repair_loss_summary import format_repair_losses
     from secretariat.db.repair import repair_file
 
     repaired = repair_file(Path(arguments.file).absolute(), now=datetime.now())

@@ -24,7 +24,7 @@ from secretariat.members.rules.errors import NoNameColumnError
 from secretariat.overview.rules import STATUS_LABELS, MemberStatus
 
 
-class MapOptionError(UserError):
+class ColumnMappingOptionError(UserError):
     """Raised when ``--map`` is needed, or is not of the form HEADER=field."""
 
 
@@ -101,7 +101,7 @@ def import_members(context: CommandContext, arguments: Any) -> None:
     for pair in arguments.mapping:
         header, separator, field = pair.partition("=")
         if not separator or not header or not field:
-            raise MapOptionError(
+            raise ColumnMappingOptionError(
                 N_("“{pair}” is not of the form HEADER=field, for example “Raison sociale=name”."), pair=pair
             )
         overrides[header] = field
@@ -116,7 +116,7 @@ def import_members(context: CommandContext, arguments: Any) -> None:
             takes_doubtful=arguments.doubtful,
         )
     except NoNameColumnError as error:
-        raise MapOptionError(
+        raise ColumnMappingOptionError(
             N_("{refusal} Write for example --map HEADER=name, or --map 1=name for the first column."), refusal=error
         ) from error
     if arguments.json:

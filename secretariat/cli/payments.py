@@ -12,7 +12,13 @@ from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import get_currency, parse_amount
-from secretariat.dues.commands import AllocatePaymentCredit, AssignPayment, BankCheque, CancelPayment, RefundCredit
+from secretariat.dues.commands import (
+    AllocatePaymentCredit,
+    AssignPayment,
+    CancelPayment,
+    RecordChequeDeposit,
+    RefundCredit,
+)
 from secretariat.dues.rows import PaymentRow
 from secretariat.dues.rules import PaymentReversal, split_payment
 
@@ -99,7 +105,7 @@ def record_cheque_deposit(context: CommandContext, arguments: Any) -> None:
     """Record that a cheque was deposited without a deposit slip from this program."""
     app, row = context.app, find_payment_by_number(context.app, arguments.number)
     banked_on = parse_date(arguments.on, DateTense.PAST, app.today) if arguments.on else app.today
-    app.dues.mark_cheque_deposited(BankCheque(id=row.id, version=row.version, banked_on=banked_on))
+    app.dues.mark_cheque_deposited(RecordChequeDeposit(id=row.id, version=row.version, banked_on=banked_on))
     _echo_payment(app, arguments)
 
 

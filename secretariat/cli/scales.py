@@ -18,13 +18,13 @@ from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_date
 from secretariat.core.money import get_currency, parse_amount
 from secretariat.core.text_normalization import normalize
-from secretariat.dues.commands import CorrectCalls, RecordHeadcounts, SaveScale, SimulateScale
+from secretariat.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts, SaveScale, SimulateScale
 from secretariat.dues.rules import Prorata
 from secretariat.dues.rules.headcount_corrections import HeadcountOutcome
 from secretariat.dues.rules.scale_brackets import ScaleLineRow, format_bracket
 
 if TYPE_CHECKING:
-    from secretariat.dues.rows.headcounts import DueHeadcountRow
+    from secretariat.dues.rows.declared_headcounts import DueHeadcountRow
     from secretariat.dues.rows.scales import ScaleDetail
 
 _SCALE_LINE_PATTERN = re.compile(r"(.+?)(?::([0-9]{1,7}))?=(.+)")
@@ -92,7 +92,7 @@ def add_scale(context: CommandContext, arguments: Any) -> None:
 
     Reductions and the amounts of categories that are not named are carried over.
     """
-    from secretariat.dues.text.scale_forecast import (
+    from secretariat.dues.text.income_forecast import (
         build_forecast_table,
         format_forecast_basis,
         format_forecast_exclusions,
@@ -215,7 +215,9 @@ def correct_dues(context: CommandContext, arguments: Any) -> None:
     detail = context.app.dues.headcount_detail()
     if not detail.to_correct:
         raise UserError(N_("No call to correct"))
-    context.app.dues.correct_calls(CorrectCalls(changes={row.due_id: row.change for row in detail.to_correct}))
+    context.app.dues.correct_calls(
+        AdjustDuesToHeadcounts(changes={row.due_id: row.change for row in detail.to_correct})
+    )
     _echo_headcounts(
         [replace(row, outcome=HeadcountOutcome.CORRECTED) for row in detail.to_correct], detail.currency, arguments
     )

@@ -203,7 +203,7 @@ class HoursRow:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class HoursSum:
+class MemberVolunteerTotal:
     """Hold a year's volunteer minutes for one member: the organisation represented, otherwise the person."""
 
     party_id: int
@@ -213,13 +213,13 @@ class HoursSum:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class HoursYear:
+class AnnualVolunteerHours:
     """Hold a calendar year's volunteer entries (latest first), totals per member and all known rates."""
 
     year: int
     currency: str
     entries: tuple[HoursRow, ...]
-    sums: tuple[HoursSum, ...]
+    sums: tuple[MemberVolunteerTotal, ...]
     rates: tuple[VolunteerRate, ...]
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from secretariat.committees.rows import HoursRow, HoursYear
+from secretariat.committees.rows import AnnualVolunteerHours, HoursRow
 from secretariat.committees.rules.volunteer_valuation import (
     WAGE_KNOWN_UNTIL,
     VolunteerRate,
@@ -32,7 +32,7 @@ def format_hourly_rate(rate: VolunteerRate, currency: str) -> str:
     return text if rate.is_own else _("{rate} (gross minimum wage)", rate=text)
 
 
-def format_hours_summary(year: HoursYear) -> str:
+def format_hours_summary(year: AnnualVolunteerHours) -> str:
     """Summarise a year's volunteer hours: value, full-time equivalent and days per volunteering member."""
     if not year.entries:
         return ""
@@ -51,7 +51,7 @@ def format_hours_summary(year: HoursYear) -> str:
     return " · ".join(filter(None, parts))
 
 
-def format_rate_warning(year: HoursYear) -> str:
+def format_rate_warning(year: AnnualVolunteerHours) -> str:
     """Return a warning if some hours have no rate or use a possibly outdated minimum wage; else empty."""
     if unvalued := sum_volunteer_hours(year.entries).unvalued_minutes:
         return _(

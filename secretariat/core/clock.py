@@ -28,6 +28,7 @@ class SystemClock:
         self._last = datetime.min.replace(tzinfo=UTC)
 
     def now(self) -> datetime:
+        """Return the current UTC time, pausing if the system clock was set back by under an hour."""
         now = datetime.now(UTC)
         if not now < self._last < now + _MAX_CORRECTION:
             self._last = now

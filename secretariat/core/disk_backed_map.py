@@ -16,7 +16,7 @@ from secretariat.core.i18n import N_
 T = TypeVar("T")
 
 
-class Spool(Mapping[int, T]):
+class DiskBackedMap(Mapping[int, T]):
     """Map integers to values pickled on disk. Reads return copies, so changed values must be stored again.
 
     Raises ``InfrastructureError`` if the disk is full.

@@ -62,6 +62,7 @@ class ChangeFeed:
         return unsubscribe
 
     def publish(self, changes: Changes) -> None:
+        """Call every listener with the changes, in the caller's thread."""
         with self._lock:
             listeners = list(self._listeners)
         for listener in listeners:

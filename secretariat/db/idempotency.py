@@ -1,7 +1,7 @@
 """Make user actions safe to retry: a repeated service call returns its earlier result.
 
-The window gives each action an ``Operation``. Every write unit is a numbered step recorded in the journal, which shows
-after a lost connection whether the step was committed.
+The window gives each action an ``RetryableOperation``. Every write unit is a numbered step recorded in the journal,
+which shows after a lost connection whether the step was committed.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ class StepAlreadyDoneError(BaseException):
         self.result = result
 
 
-class Operation:
+class RetryableOperation:
     """Track one user action, identified by ``number``, so that it can be retried after a failure.
 
     An action from a ``device`` (« Téléphone 2 ») supplies its own number. The device is journaled as a separate
@@ -94,12 +94,12 @@ class Operation:
         return result
 
 
-_current: ContextVar[Operation | None] = ContextVar("operation", default=None)
+_current: ContextVar[RetryableOperation | None] = ContextVar("operation", default=None)
 
 
-def get_current_operation() -> Operation:
+def get_current_operation() -> RetryableOperation:
     """Return the active operation, or a new one for a call that will not be retried."""
-    return _current.get() or Operation()
+    return _current.get() or RetryableOperation()
 
 
 class _IdempotentProxy:

@@ -38,7 +38,7 @@ from secretariat.db.errors import (
     translate_database_error,
     translating_database_errors,
 )
-from secretariat.db.idempotency import Operation, get_current_operation
+from secretariat.db.idempotency import RetryableOperation, get_current_operation
 from secretariat.db.query_table_dependencies import TableReadTracker
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.replaced_file_detection import OpenFileGuard
@@ -246,7 +246,7 @@ class Store:
                 raise
             raise DamagedFileError(DAMAGED_FILE_MESSAGE, name=Path(self.target).name) from error
 
-    def _commit(self, session: Session, operation: Operation, number: str) -> bool:
+    def _commit(self, session: Session, operation: RetryableOperation, number: str) -> bool:
         """Commit, and look for the action in the journal if the connection drops.
 
         Returns False if the outcome is unknown.
@@ -275,7 +275,7 @@ class Store:
             entry_id = unit.session.scalar(select(journal_entry.c.id).where(journal_entry.c.operation == number))
             return entry_id is not None
 
-    def has_recorded(self, operation: Operation) -> bool:
+    def has_recorded(self, operation: RetryableOperation) -> bool:
         """Return whether the operation has committed its first step, in any run of the program."""
         return self._is_journaled(operation.first_step)
 

@@ -16,10 +16,9 @@ from secretariat.core.progress import Progress
 from secretariat.db.backup import delete_backups
 from secretariat.db.engines_and_file_checks import check_database_file, check_file_not_open
 from secretariat.db.raw_sqlite import raw_connection
-from secretariat.demo.association_profiles_and_headcounts import PROFILES, DemoProfile
+from secretariat.demo.association_profiles import PROFILES, DemoProfile
 from secretariat.demo.charters import create_demo_charters
 from secretariat.demo.committees import COMMISSION_SEATS, create_demo_committees, is_woman
-from secretariat.demo.data_access_request import create_demo_privacy_request
 from secretariat.demo.dues import create_demo_dues, create_demo_scale
 from secretariat.demo.event_and_assembly_dates import compute_report_year, is_year_end_break
 from secretariat.demo.events import (
@@ -28,6 +27,7 @@ from secretariat.demo.events import (
     generate_demo_events,
     record_last_training_attendance,
 )
+from secretariat.demo.gdpr_access_request import create_demo_privacy_request
 from secretariat.demo.grants import create_demo_grants
 from secretariat.demo.meetings import create_demo_meetings
 from secretariat.demo.members import generate_demo_members

@@ -9,7 +9,7 @@ from typing import Any
 from secretariat.association.rules import Territory
 from secretariat.charters.commands import RecordLobbyingApproach, RecordSignatures, SaveCharter, SaveSignature
 from secretariat.charters.rules import CharterKind, SigningMethod
-from secretariat.demo.association_profiles_and_headcounts import DemoProfile
+from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.meetings import compute_board_dates
 
 _SEED, _MAX_MEMBERS = 40, 400

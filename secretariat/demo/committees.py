@@ -10,7 +10,7 @@ from typing import Any
 
 from secretariat.committees.commands import EndMandate, SaveCommittee, SaveMandate
 from secretariat.committees.rules import CommitteeKind, MandateFunction, MandateOrigin, SignaturePower
-from secretariat.demo.association_profiles_and_headcounts import DemoProfile
+from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.sample_names import FIRST_NAMES
 
 LOTS, TERM_YEARS, ELECTED_LOT = 3, 3, 2

@@ -15,7 +15,7 @@ from secretariat.dues.rules.scale_brackets import ScaleLineRow
 
 if TYPE_CHECKING:
     from secretariat.core.progress import Progress
-    from secretariat.demo.association_profiles_and_headcounts import DemoProfile
+    from secretariat.demo.association_profiles import DemoProfile
 
 YEARS = 3
 BANKS = ("Banque du Val", "Crédit de l’Estuaire", "Caisse des Deux-Rives")

@@ -8,7 +8,7 @@ from datetime import date, time, timedelta
 from typing import NamedTuple
 
 from secretariat.demo import sample_names
-from secretariat.demo.association_profiles_and_headcounts import DemoProfile
+from secretariat.demo.association_profiles import DemoProfile
 from secretariat.events.rules import EventKind
 from secretariat.recurrence.rules import WEEK, NthWeekday
 

@@ -12,7 +12,7 @@ from zoneinfo import ZoneInfo
 
 from secretariat.committees.rules import CommitteeKind
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.demo.association_profiles_and_headcounts import METROPOLE, DemoProfile
+from secretariat.demo.association_profiles import METROPOLE, DemoProfile
 from secretariat.demo.event_and_assembly_dates import SERIES, DemoEventSeries, schedule_events
 from secretariat.events.commands import BulkEvent, BulkRegistration, EventFields
 from secretariat.events.rules import CHARGED_STATES, EventKind, EventMode, EventState, RegistrationState

@@ -7,7 +7,7 @@ from decimal import Decimal
 from typing import Any
 
 from secretariat.association.rules import Territory
-from secretariat.demo.association_profiles_and_headcounts import DemoProfile
+from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.placeholder_pdf import build_placeholder_pdf
 from secretariat.grants.commands import (
     RecordGrantAgreement,

@@ -13,7 +13,7 @@ from typing import Any
 from secretariat.association.rules import MeetingKind
 from secretariat.committees.rules import CommitteeKind
 from secretariat.core.date_parsing_and_holidays import next_working_day
-from secretariat.demo.association_profiles_and_headcounts import DemoProfile
+from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.committees import DemoBoard, appoint_bureau_and_co_opt, create_demo_mandates
 from secretariat.demo.event_and_assembly_dates import (
     compute_next_assembly_date,

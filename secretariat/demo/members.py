@@ -10,7 +10,7 @@ from random import Random
 from secretariat.association.rules import Territory
 from secretariat.core.text_normalization import normalize
 from secretariat.demo import sample_names
-from secretariat.demo.association_profiles_and_headcounts import DemoProfile, generate_headcounts
+from secretariat.demo.association_profiles import DemoProfile, generate_headcounts
 from secretariat.members.commands import NewConsent, NewContact, NewMemberData
 from secretariat.members.rules import Channel, ContactRoleKind, PartyKind, Purpose, State
 

@@ -10,7 +10,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.date_parsing_and_holidays import previous_working_day
 from secretariat.core.locale_formatting import format_day_month
 from secretariat.demo import sample_names
-from secretariat.demo.association_profiles_and_headcounts import DemoProfile
+from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.event_and_assembly_dates import compute_next_assembly_date
 from secretariat.newsletter.commands import SaveTender, SetBlock
 from secretariat.newsletter.rules import BlockKind, monday_of_week, standard_block_id

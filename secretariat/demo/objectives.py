@@ -7,7 +7,7 @@ from datetime import date, timedelta
 from typing import Any
 
 from secretariat.meetings.decisions.rules import DecisionHorizon, DecisionState
-from secretariat.objectives.commands import SaveAction, SaveObjective
+from secretariat.objectives.commands import SaveObjective, SaveObjectiveAction
 
 _SHORT, _MEDIUM, _LONG = DecisionHorizon
 _TO_DO, _RUNNING, _DONE, _DROPPED = DecisionState
@@ -58,7 +58,7 @@ def create_demo_objectives(services: Any, people: Sequence[Any], today: date) ->
         for name, horizon, days, state, progress_note in actions:
             rank, due_on = rank + 1, today + timedelta(days=days)
             services.objectives.save_action(
-                SaveAction(
+                SaveObjectiveAction(
                     name=name,
                     objective_id=objective_id,
                     horizon=horizon,

@@ -9,7 +9,7 @@ from random import Random
 from zoneinfo import ZoneInfo
 
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.demo.association_profiles_and_headcounts import DemoProfile
+from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.event_and_assembly_dates import compute_report_year, schedule_events
 from secretariat.demo.events import DemoAttendee, build_series_event, estimate_max_attendance
 from secretariat.events.commands import BulkEvent, BulkRegistration, EventFields

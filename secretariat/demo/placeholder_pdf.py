@@ -6,7 +6,7 @@ from io import BytesIO
 from typing import Any
 
 from secretariat.association.documents import build_letterhead
-from secretariat.pdf.sectioned_summary import Summary, SummarySection, write_summary
+from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection, write_summary
 
 
 def build_placeholder_pdf(services: Any, title: str) -> bytes:
@@ -14,5 +14,5 @@ def build_placeholder_pdf(services: Any, title: str) -> bytes:
     buffer = BytesIO()
     part = SummarySection(title="Document d’exemple", prose=("Ici se range le vrai document de l’association.",))
     head = build_letterhead(services.association.detail(), None)
-    write_summary(buffer, Summary(letterhead=head, title=title, notes=(), parts=(part,)))
+    write_summary(buffer, SectionedSummaryContent(letterhead=head, title=title, notes=(), parts=(part,)))
     return buffer.getvalue()

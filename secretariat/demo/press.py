@@ -8,9 +8,9 @@ from typing import Any
 
 from secretariat.association.rules import Territory
 from secretariat.core.clock import FixedClock
-from secretariat.demo.association_profiles_and_headcounts import DemoProfile
+from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.event_and_assembly_dates import compute_report_year, find_next_thursday
-from secretariat.press.commands import SaveCoverage, SavePressContact, SaveRelease
+from secretariat.press.commands import SavePressContact, SavePressCoverage, SavePressRelease
 from secretariat.press.rows import ReleaseDefaults
 from secretariat.press.rules import ContactKind
 
@@ -57,7 +57,7 @@ def create_earlier_coverage(services: Any, profile: DemoProfile, today: date) ->
     for year in (compute_report_year(today) - 1, compute_report_year(today)):
         for month, rank, *titles in _EARLIER_COVERAGE:
             services.press.save_coverage(
-                SaveCoverage(
+                SavePressCoverage(
                     medium=media[rank][0],
                     title=titles[year % 2],
                     published_on=find_next_thursday(date(year, month, 15)),
@@ -87,7 +87,7 @@ def create_demo_press(services: Any, profile: DemoProfile, today: date, *, is_fu
         )
     ):
         press.save_coverage(
-            SaveCoverage(
+            SavePressCoverage(
                 release_id=release_id,
                 medium=media[rank][0],
                 title=title,
@@ -116,8 +116,8 @@ def create_demo_press(services: Any, profile: DemoProfile, today: date, *, is_fu
     )
 
 
-def _build_release(start: ReleaseDefaults, profile: DemoProfile, on: date) -> SaveRelease:
-    return SaveRelease(
+def _build_release(start: ReleaseDefaults, profile: DemoProfile, on: date) -> SavePressRelease:
+    return SavePressRelease(
         title="Les entreprises du numérique s’engagent à faire durer leur matériel",
         dated_on=on,
         lead=f"{profile.name} a adopté la deuxième version de sa charte. Ses signataires s’engagent désormais à concevoir des services utilisables par tous et à faire durer le matériel.",

@@ -19,11 +19,11 @@ from secretariat.demo.meeting_simulation import SECRETARY, LiveMeetingSimulator
 from secretariat.meetings.live_meeting.commands import OpenLiveMeeting
 from secretariat.members.rules import State
 from secretariat.projects.commands import (
-    GiveMarks,
     NameRapporteurs,
     SaveFollowUp,
     SaveProject,
-    ScheduleProject,
+    SaveReviewScores,
+    ScheduleProjectReview,
     WriteOpinion,
 )
 from secretariat.projects.rules import Opinion, ProjectProgress
@@ -155,9 +155,9 @@ class _LabelCommitteeSimulator:
             first, second = (self.rapporteurs[(rank + step) % len(self.rapporteurs)].person_id for step in (0, 1))
             service.name_rapporteurs(NameRapporteurs(project_id=project_id, first_id=first, second_id=second))
             for review, marks in zip(service.project(project_id).reviews, sample.marks, strict=False):
-                service.give_marks(GiveMarks(review_id=review.id, marks=tuple(map(int, marks))))
+                service.give_marks(SaveReviewScores(review_id=review.id, marks=tuple(map(int, marks))))
             meeting_id = service.schedule(
-                ScheduleProject(
+                ScheduleProjectReview(
                     project_id=project_id,
                     meeting_id=meeting_id,
                     body_id=self.body_id,

@@ -11,7 +11,7 @@ from typing import Any
 from secretariat.committees.commands import SaveHours, SetHourRate
 from secretariat.committees.rules import CommitteeKind
 from secretariat.core.field_copying_and_validation import copy_fields
-from secretariat.demo.association_profiles_and_headcounts import DemoProfile
+from secretariat.demo.association_profiles import DemoProfile
 from secretariat.demo.committees import DemoBoard
 from secretariat.demo.event_and_assembly_dates import iter_monthly_dates
 from secretariat.events.commands import BulkEvent

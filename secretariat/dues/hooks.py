@@ -58,7 +58,7 @@ def _build_bracket_notices(unit: WriteUnit) -> Iterator[str]:
     if not (headcounts := unit.find_changed_rows(Headcount, "count")):
         return
     from secretariat.dues.queries import load_campaign_rows
-    from secretariat.dues.queries.headcounts import load_bracket_changes
+    from secretariat.dues.queries.declared_headcounts import load_bracket_changes
     from secretariat.dues.text import HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED
 
     if unit.message in (HEADCOUNT_RECORDED, HEADCOUNTS_RECORDED) or not (campaigns := load_campaign_rows(unit.session)):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_long_date, format_money
 from secretariat.events.rows.participant_import import ParticipantImportDetail
-from secretariat.events.rows.registration_payments import RegistrationBalanceRow
+from secretariat.events.rows.registration_balances import RegistrationBalanceRow
 from secretariat.mailing.text.merge_fields import add_common_fields
 from secretariat.mailing.text.template_engine import MergeField, MergeFieldOrigin, Placeholder, TemplateType
 

@@ -12,7 +12,7 @@ from itertools import cycle
 from pathlib import Path
 from typing import Any, overload
 
-from secretariat.core.disk_backed_map import Spool
+from secretariat.core.disk_backed_map import DiskBackedMap
 from secretariat.core.errors import UserError
 from secretariat.core.gc_control import pause_gc
 from secretariat.core.lock_preserving_file_reads import iter_file_chunks
@@ -36,7 +36,7 @@ class SpooledRows(Sequence[Row]):
     """Keep rows in a temporary file; only the first and the last used block stay in memory."""
 
     def __init__(self) -> None:
-        self._blocks: Spool[list[Row]] = Spool()
+        self._blocks: DiskBackedMap[list[Row]] = DiskBackedMap()
         self._block_starts: list[int] = []
         self._count = 0
         self._first_block: list[Row] = []

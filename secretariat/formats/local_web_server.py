@@ -129,6 +129,7 @@ class WebServer(socketserver.ThreadingTCPServer):
             self.server_close()
 
     def verify_request(self, request: Any, client_address: Any) -> bool:
+        """Admit a local client within the limits; when full, drop the oldest unauthenticated connection."""
         address = client_address[0]
         with self._lock:
             counts = Counter(self._served.values())
@@ -144,6 +145,7 @@ class WebServer(socketserver.ThreadingTCPServer):
         return True
 
     def close_request(self, request: Any) -> None:
+        """Close the connection and stop counting it towards the connection limits."""
         with self._lock:
             self._served.pop(request, None)
             self._unauthenticated.pop(request, None)
@@ -153,6 +155,7 @@ class WebServer(socketserver.ThreadingTCPServer):
         logger.exception("a request failed")
 
     def finish_request(self, request: Any, client_address: Any) -> None:
+        """Read one request within the limits and send its response, ignoring socket errors."""
         try:
             incoming = _LimitedRequestStream(
                 request, self._limits, is_cut=lambda: not self.is_open or request not in self._served

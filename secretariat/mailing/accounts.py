@@ -16,8 +16,8 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, TextChoices, _
 from secretariat.core.workstation_settings import Settings
 from secretariat.formats.eml_writer import ComposedMail, build_eml_bytes, generate_message_id
-from secretariat.formats.imap import PORT, ImapMailbox
-from secretariat.formats.smtp import MailConnectionError, MailConnectionFault, SmtpConnection, SmtpOutcome
+from secretariat.formats.imap_mailbox_reader import PORT, ImapMailbox
+from secretariat.formats.smtp_client import MailConnectionError, MailConnectionFault, SmtpConnection, SmtpOutcome
 from secretariat.mailing.rules.smtp_providers import (
     Encryption,
     MailProvider,

@@ -37,7 +37,7 @@ from secretariat.mailing.text.template_parser import (
 from secretariat.members.rows import MemberAddressee
 from secretariat.members.rules import Channel, infer_gender
 from secretariat.pdf.atomic_output import Target
-from secretariat.pdf.letter import ExtraPagesFactory, ExtraPageWriter, build_letter_pdfs, write_letters
+from secretariat.pdf.bulk_letter_writer import ExtraPagesFactory, ExtraPageWriter, build_letter_pdfs, write_letters
 from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.signature_blocks import DocumentSignatory
@@ -246,10 +246,12 @@ class LetterCorrespondence(Correspondence):
         return ""
 
     def with_body(self, body: str) -> Self:
+        """Return a copy with a new body, after checking that it compiles as a template."""
         compile_template(self.template, body)
         return replace(self, body=body)
 
     def build_merge_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Combine the merge values of the association, the recipient and this type of letter."""
         return {
             **build_association_values(self.stationery.association, self.stationery.on),
             **build_recipient_values(
@@ -268,6 +270,7 @@ class LetterCorrespondence(Correspondence):
         )
 
     def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
+        """Render the template for one addressee, with subject, address, references and signatories."""
         stationery, reader = self.stationery, self.readers[addressee.party_id]
         values = {**self.build_merge_values(addressee), "by_email": by_email}
         if by_email and addressee.email.casefold() in self._shared_addresses:
@@ -292,6 +295,7 @@ class LetterCorrespondence(Correspondence):
         )
 
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
+        """Return the addressee's letter as a PDF attachment, if ``keys`` selects it."""
         if LETTER not in keys:
             return ()
         if addressee.party_id not in self._prerendered:
@@ -303,6 +307,7 @@ class LetterCorrespondence(Correspondence):
         return (MailAttachment(name=f"{name}.pdf", content=self._prerendered.pop(addressee.party_id)),)
 
     def prerender_attachments(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
+        """Render and cache the addressees' letter PDFs in one batch, if ``keys`` selects the letter."""
         if LETTER in keys:
             title = _(self.template.label)
             pages = build_letter_pdfs(
@@ -311,6 +316,7 @@ class LetterCorrespondence(Correspondence):
             self._prerendered.update(zip((addressee.party_id for addressee in addressees), pages, strict=True))
 
     def prerender_archive_copies(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
+        """Render and cache the PDFs to archive, each letter followed by any enclosure pages."""
         if (following := self._build_enclosure_pages(keys)) is None:
             super().prerender_archive_copies(addressees, keys)
             return
@@ -336,7 +342,8 @@ class LetterCorrespondence(Correspondence):
     def write_pages(
         self, target: Target, addressees: Sequence[Addressee], keys: Collection[str], progress: Progress | None = None
     ) -> None:
-        from secretariat.pdf.concatenation_and_reading import is_pdf, write_with_enclosures
+        """Write the letters to one printable PDF, each followed by its selected PDF enclosures."""
+        from secretariat.pdf.merge_and_sanitize import is_pdf, write_with_enclosures
 
         printed_keys = self.filter_printed_keys(keys)
         write_with_enclosures(

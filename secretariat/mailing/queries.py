@@ -33,10 +33,10 @@ from secretariat.mailing.rules import (
     MessageState,
     StaleReason,
 )
-from secretariat.mailing.rules.smtp_replies import classify_bounce, is_unknown_recipient_reply
+from secretariat.mailing.rules.smtp_reply_classification import classify_bounce, is_unknown_recipient_reply
 from secretariat.members.models import Contact, Membership, Party
 from secretariat.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
-from secretariat.members.queries.email_addresses import LETTER_RECIPIENT_ROLES
+from secretariat.members.queries.preferred_email_address import LETTER_RECIPIENT_ROLES
 from secretariat.members.rules import Channel, ContactRoleKind
 
 TEXT_MEDIA_TYPE, HTML_MEDIA_TYPE = "text/plain", "text/html"

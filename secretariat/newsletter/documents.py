@@ -61,6 +61,7 @@ class NewsletterLetters(LetterCorrespondence):
         return tuple(pair for pair in matches if pair[1])
 
     def format_variant_name(self, addressee: Addressee) -> str:
+        """Label a reader's version by its number of tenders; return "" if the issue has none."""
         count = len(self.find_tenders(addressee))
         if not self._tenders:
             return ""
@@ -75,6 +76,7 @@ class NewsletterLetters(LetterCorrespondence):
         )
 
     def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
+        """Build one reader's newsletter from the enabled blocks, followed by the unsubscribe notice."""
         values = {**self.build_merge_values(addressee), "by_email": by_email}
         blocks = (self._render_block(block, addressee, values) for block in self.issue.blocks if block.is_on)
         stationery = self.stationery

@@ -31,7 +31,7 @@ class SaveObjective:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class SaveAction:
+class SaveObjectiveAction:
     """Add an action or update ``action_id``; when it is closed, ``closed_on`` defaults to today."""
 
     name: str

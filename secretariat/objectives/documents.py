@@ -10,7 +10,7 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date, format_short_date
 from secretariat.objectives import text as objectives_text
 from secretariat.objectives.rows import ActionPlan, ActionRow
-from secretariat.pdf.sectioned_summary import Summary, SummarySection
+from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection
 from secretariat.pdf.table_layout import PdfColumn
 
 
@@ -18,7 +18,7 @@ def get_progress_report_title() -> str:
     return _("Where our objectives stand")
 
 
-def build_progress_report(stationery: Stationery, plan: ActionPlan) -> Summary:
+def build_progress_report(stationery: Stationery, plan: ActionPlan) -> SectionedSummaryContent:
     """Build the report on objectives and their actions for the next assembly.
 
     Omits actions closed by the last assembly, which were reported then, and objectives that have only such actions.
@@ -52,7 +52,7 @@ def build_progress_report(stationery: Stationery, plan: ActionPlan) -> Summary:
             (_("As of {date}", date=format_date(plan.today)), objectives_text.format_action_counts(listed_actions))
         ),
     )
-    return Summary(
+    return SectionedSummaryContent(
         letterhead=build_letterhead(stationery.association, stationery.logo),
         title=get_progress_report_title(),
         notes=tuple(filter(None, notes)),

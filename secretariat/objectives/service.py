@@ -17,7 +17,7 @@ from secretariat.meetings.voting.models import Resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.members.models import Party
 from secretariat.objectives import documents, queries
-from secretariat.objectives.commands import SaveAction, SaveObjective
+from secretariat.objectives.commands import SaveObjective, SaveObjectiveAction
 from secretariat.objectives.models import Action, Objective
 from secretariat.objectives.rows import ActionPlan, ActionRow
 from secretariat.pdf.atomic_output import Target
@@ -73,7 +73,7 @@ class ObjectivesService(BaseService):
             in_use_message = N_("“{title}” has actions: give them to another objective first, or remove them.")
             unit.delete(objective, while_used=ObjectiveInUseError(in_use_message, title=objective.title))
 
-    def save_action(self, command: SaveAction) -> int:
+    def save_action(self, command: SaveObjectiveAction) -> int:
         """Add or update an action and return its id. A changed state or progress note is dated today."""
         message = N_("Action “{name}” changed") if command.action_id else N_("Action “{name}” recorded")
         with self._store.write(message, name=command.name) as unit:

@@ -39,6 +39,7 @@ class MemberLetters(LetterCorrespondence):
     dossier: Callable[[int], PersonalDataDossier] | None = None
 
     def with_body(self, body: str) -> Self:
+        """Return a copy with this body, blocked while it still contains the template's hint."""
         letters = super().with_body(body)
         is_blank = bool(self.template.hint) and self.template.hint in body
         return replace(letters, obstacle=_("Write your message first: “Change the text”.") if is_blank else "")
@@ -47,6 +48,7 @@ class MemberLetters(LetterCorrespondence):
         return addressee.party_id not in self.strangers
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Return the member's joining date, category and custom fields as merge values."""
         joined_on, category = self.since.get(addressee.party_id, (None, ""))
         values = {"joined_on": format_date(joined_on) if joined_on else "", "category": category}
         custom_values = self.extras.get(addressee.party_id, {})
@@ -62,6 +64,7 @@ class MemberLetters(LetterCorrespondence):
         return {name: merge_field.label for name, merge_field in used_fields.items()}
 
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
+        """Add the member's personal data export, as PDF or JSON, to the enclosures if requested."""
         builders = (
             make
             for key, make in ((DATA_PDF_KEY, build_dossier_pdf), (DATA_JSON_KEY, build_dossier_json))

@@ -19,6 +19,12 @@ from secretariat.formats.table_writer import EXTENSIONS, UnknownExtensionError, 
 from secretariat.formats.vcards import VCard, VCardAddress, VCardContactPoint, write_vcards
 from secretariat.formats.workbook_writer import CELL_LIMIT
 from secretariat.members.importing.consent_cells import format_consent_cells
+from secretariat.members.importing.existing_member_values import (
+    MAX_IDS_IN_QUERY,
+    ExistingMember,
+    format_field_value,
+    load_existing_members,
+)
 from secretariat.members.importing.importable_fields import (
     FIELDS,
     MAX_CONTACTS,
@@ -26,13 +32,7 @@ from secretariat.members.importing.importable_fields import (
     get_export_header,
     get_mail_merge_headers,
 )
-from secretariat.members.importing.stored_values_and_edits import (
-    MAX_IDS_IN_QUERY,
-    ExistingMember,
-    format_field_value,
-    load_existing_members,
-)
-from secretariat.members.importing.vcard_table import EXTRA_KEY_PREFIX, extract_vcard_cells
+from secretariat.members.importing.vcard_to_table import EXTRA_KEY_PREFIX, extract_vcard_cells
 from secretariat.members.queries.addressees import load_addressees
 from secretariat.members.rows import ContactRow
 from secretariat.members.rules import PartyKind, format_civility_salutation

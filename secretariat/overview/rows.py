@@ -142,7 +142,7 @@ class MemberOverview:
     history: tuple[MemberHistoryEntry, ...]
 
 
-class JournalTopic(TextChoices):
+class MemberTimelineTopic(TextChoices):
     """Classify the lines of a member's journal."""
 
     EXCHANGES = "exchanges", N_("Exchanges")
@@ -156,7 +156,7 @@ RECORD_NOTES_KEY = "record"
 
 
 @dataclass(frozen=True, slots=True)
-class JournalLine:
+class MemberTimelineEntry:
     """Hold one item of a member's journal. ``key`` is stable across loads and ``hour`` is local time.
 
     A line without a topic appears only in the unfiltered journal. ``text`` is the full text; the fields after it are
@@ -164,7 +164,7 @@ class JournalLine:
     """
 
     key: str
-    topic: JournalTopic | None
+    topic: MemberTimelineTopic | None
     icon: str
     tone: str
     title: str
@@ -200,11 +200,11 @@ class FullMemberRecord:
 
     overview: MemberOverview
     tasks: tuple[TaskRow, ...]
-    journal: tuple[JournalLine, ...]
+    journal: tuple[MemberTimelineEntry, ...]
     new_phone: PhoneSuggestion | None
 
     @property
-    def pinned_line(self) -> JournalLine | None:
+    def pinned_line(self) -> MemberTimelineEntry | None:
         """Return the latest pinned note, else the record's own notes, else None."""
         lines = (line for line in self.journal if line.key == RECORD_NOTES_KEY or (line.note and line.note.is_pinned))
         return next(lines, None)

@@ -13,10 +13,10 @@ MAX_IMAGE_PIXELS = 50_000_000
 
 def clean_picture(content: bytes) -> bytes:
     """Return a re-encoded, upright copy of a PNG or JPEG. Raises ``WorkerDiedError`` for an invalid image."""
-    return transform_in_sandbox("secretariat.pdf.image_sanitizing:drawn", content)
+    return transform_in_sandbox("secretariat.pdf.image_sanitizing:redraw_image_in_sandbox", content)
 
 
-def drawn(content: bytes) -> Iterator[bytes]:
+def redraw_image_in_sandbox(content: bytes) -> Iterator[bytes]:
     """Decode a PNG or JPEG fully and yield it re-encoded by Pillow. Runs in the sandbox, called by name."""
     from PIL import Image, ImageOps
 

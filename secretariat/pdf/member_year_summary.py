@@ -9,6 +9,7 @@ from functools import cache
 from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import CHAPTER, PARAGRAPH, TITLE, StructureMark
 from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.bulk_letter_writer import build_series_pdfs, write_series
 from secretariat.pdf.cached_canvas import (
     END,
     MIDDLE,
@@ -20,7 +21,6 @@ from secretariat.pdf.cached_canvas import (
 )
 from secretariat.pdf.canvas import SharedDrawing
 from secretariat.pdf.fonts import Face, measure_text
-from secretariat.pdf.letter import build_series_pdfs, write_series
 from secretariat.pdf.letterhead import Letterhead, draw_footer
 from secretariat.pdf.logo import draw_demonstration_tag, draw_emblem
 from secretariat.pdf.styles import (

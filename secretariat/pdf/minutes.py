@@ -14,7 +14,7 @@ from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.block_layout import Block, PlacedText, Strip, gap, paragraph
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead
-from secretariat.pdf.markdown import lay_out_markdown
+from secretariat.pdf.markdown_layout import lay_out_markdown
 from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
 from secretariat.pdf.signature_blocks import DocumentSignatory, build_signature_strips
 from secretariat.pdf.styles import INK, INK_SOFT, MARGIN, TEXT_WIDTH

@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 from secretariat.core.progress import Progress
 from secretariat.core.sandbox import WorkerDiedError, run_in_sandbox
 from secretariat.pdf.atomic_output import is_generated_pdf
-from secretariat.pdf.concatenation_and_reading import A4, pdfium_lock
+from secretariat.pdf.merge_and_sanitize import A4, pdfium_lock
 
 _TIMEOUT_SECONDS = 20
 _MAX_SIDE_PIXELS = 7_000
@@ -37,11 +37,11 @@ def render_pdf_page(
     """
     if is_generated_pdf(content):
         with pdfium_lock:
-            return RenderedPdfPage(*parts(content, page, size))
+            return RenderedPdfPage(*render_page_in_sandbox(content, page, size))
     fields: list[Any] = []
     with suppress(WorkerDiedError):  # keep the page count, so that other pages stay reachable
         fields += run_in_sandbox(
-            f"{__name__}:parts",
+            f"{__name__}:render_page_in_sandbox",
             content,
             seconds=_TIMEOUT_SECONDS,
             progress=progress,
@@ -52,7 +52,7 @@ def render_pdf_page(
     return RenderedPdfPage(*fields)
 
 
-def parts(content: bytes, page: int, size: float | tuple[float, float]) -> Iterator[Any]:
+def render_page_in_sandbox(content: bytes, page: int, size: float | tuple[float, float]) -> Iterator[Any]:
     """Render a PDF page, yielding each field of ``RenderedPdfPage`` as soon as it is known.
 
     The sandbox calls this function by name.

@@ -35,7 +35,7 @@ class SummarySection:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Summary:
+class SectionedSummaryContent:
     """Hold the content of a summary: ``notes`` go under the title, ``closing`` above the signatures."""
 
     letterhead: Letterhead
@@ -46,7 +46,7 @@ class Summary:
     signatories: tuple[DocumentSignatory, ...] = ()
 
 
-def write_summary(target: Target, summary: Summary) -> int:
+def write_summary(target: Target, summary: SectionedSummaryContent) -> int:
     """Write a summary as a PDF, skipping empty sections, and return the page count.
 
     Raises ``PdfWriteError`` if the file cannot be written.
@@ -54,7 +54,9 @@ def write_summary(target: Target, summary: Summary) -> int:
     return write_summaries(target, (summary,))
 
 
-def write_summaries(target: Target, summaries: Sequence[Summary], progress: Progress | None = None) -> int:
+def write_summaries(
+    target: Target, summaries: Sequence[SectionedSummaryContent], progress: Progress | None = None
+) -> int:
     """Write several summaries into one PDF, each starting a new page, and return the page count.
 
     Raises ``PdfWriteError`` if the file cannot be written. Can be cancelled through ``progress``.
@@ -68,7 +70,7 @@ def write_summaries(target: Target, summaries: Sequence[Summary], progress: Prog
         return document.page_count
 
 
-def _build_blocks(document: PdfWriter, summary: Summary) -> list[Block]:
+def _build_blocks(document: PdfWriter, summary: SectionedSummaryContent) -> list[Block]:
     blocks = [Block(tuple(build_heading_strips(summary.title, summary.notes, wide=TEXT_WIDTH)))]
     for part in (part for part in summary.parts if part.rows or part.texts or part.leads or part.prose):
         title = paragraph(part.title, size=10.5, face=Face.SEMIBOLD, keeps_with_next=True, mark=CHAPTER)

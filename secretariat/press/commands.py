@@ -40,7 +40,7 @@ class SavePressContact:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class SaveRelease:
+class SavePressRelease:
     """Add a press release or update release ``id``. The embargo is in the association's time zone."""
 
     id: int | None = None
@@ -77,7 +77,7 @@ class SaveRelease:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class SaveCoverage:
+class SavePressCoverage:
     """Add a press mention or update mention ``id``; ``note`` is the user's own sentence (NET-75)."""
 
     id: int | None = None

@@ -52,7 +52,7 @@ def _strip_bold_tags(text: str) -> str:
 
 
 @dataclass(frozen=True, kw_only=True)
-class ReleaseLetters(LetterCorrespondence):
+class PressReleaseLetters(LetterCorrespondence):
     """Build e-mails with the whole release in the body, where journalists read it, plus its PDF."""
 
     release: ReleaseRow
@@ -71,10 +71,12 @@ class ReleaseLetters(LetterCorrespondence):
         return False
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Return the release's title and embargo notice as merge values."""
         embargo_at = self.release.embargo_at if self.release.is_embargoed else None
         return {"release": self.release.title, "embargo": format_embargo(embargo_at) if embargo_at else ""}
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
+        """Return the whole press release as paragraphs, with embargo, title and lead in bold."""
         document = self._document
         bold = (
             f"<b>{_strip_bold_tags(paragraph)}</b>"

@@ -33,7 +33,7 @@ def build_dossier_pdf(dossier: PersonalDataDossier, stationery: Stationery) -> M
     ending = sectioned_summary.SummarySection(
         title=_("Why, for how long, and your rights"), texts=tuple(_iter_rights_notices(dossier, stationery))
     )
-    document = sectioned_summary.Summary(
+    document = sectioned_summary.SectionedSummaryContent(
         letterhead=build_letterhead(stationery.association, stationery.logo),
         title=format_dossier_title(dossier),
         notes=notes,

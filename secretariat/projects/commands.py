@@ -71,7 +71,7 @@ class NameRapporteurs:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class GiveMarks:
+class SaveReviewScores:
     """Record a reviewer's marks in criterion order; errors are keyed ``mark_0``, ``mark_1``…"""
 
     review_id: int
@@ -88,7 +88,7 @@ class GiveMarks:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ScheduleProject:
+class ScheduleProjectReview:
     """Put a project on a meeting's agenda; without ``meeting_id``, create the committee meeting."""
 
     project_id: int

@@ -11,7 +11,7 @@ from secretariat.meetings.voting.models import Recusal, Resolution
 from secretariat.meetings.voting.queries import find_recusal
 from secretariat.projects import text as projects_text
 from secretariat.projects.models import Project
-from secretariat.projects.queries.conflicts_and_committee_meetings import load_conflicted_people
+from secretariat.projects.queries.interest_conflicts_and_meetings import load_conflicted_people
 
 
 def recuse_conflicted_members(

@@ -199,6 +199,7 @@ class ProjectRow:
 
     @property
     def stage(self) -> ProjectStage:
+        """Derive the workflow stage from the project's admission, score, opinion and follow-ups."""
         current = self.current_opinion
         if self.stop is not None:
             return ProjectStage.CLOSED

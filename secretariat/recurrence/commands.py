@@ -79,7 +79,7 @@ def build_occasion_copy(line: PlannedOccurrence) -> OccasionCopy:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class SaveClosing:
+class SaveOfficeClosure:
     """Add a yearly office closure, or change the one with this ``id``. Raises ``ValidationError``."""
 
     starts_on: date

@@ -23,7 +23,7 @@ from secretariat.events.rules import EventGroup, EventMode, EventState
 from secretariat.events.rules.event_kinds import build_kind_key
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.rules import MeetingState
-from secretariat.recurrence.rules import AssociationCalendar, ClosingRow
+from secretariat.recurrence.rules import AssociationCalendar, OfficeClosureRow
 from secretariat.recurrence.rules.date_conflicts import RecurrenceContext
 from secretariat.recurrence.rules.pattern_detection import EVENT_KEY_PREFIX, MEETING_KEY_PREFIX, ScheduledOccasion
 
@@ -36,7 +36,7 @@ def load_association_calendar(session: Session, today: date) -> AssociationCalen
     """Load the season start, territory and office closures; mainland France if not set up yet."""
     closings = tuple(
         copy_fields(
-            ClosingRow,
+            OfficeClosureRow,
             closing,
             name=(
                 f"{locale_formatting.format_short_day_month(closing.starts_on)} "

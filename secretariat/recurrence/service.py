@@ -17,13 +17,13 @@ from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
 from secretariat.events import queries as event_queries
 from secretariat.events.models import Event, OfficeClosure
-from secretariat.events.queries.records_to_copy import load_event_child_records
+from secretariat.events.queries.event_duplication import load_event_child_records
 from secretariat.events.rules import EventState, local_time_to_utc
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.queries.convening_authority import load_convener_label
 from secretariat.meetings.rules import SERIES, format_meeting_reference
 from secretariat.recurrence import queries
-from secretariat.recurrence.commands import OccasionCopy, RepeatOccasions, SaveClosing
+from secretariat.recurrence.commands import OccasionCopy, RepeatOccasions, SaveOfficeClosure
 from secretariat.recurrence.rules import DAY, AssociationCalendar
 from secretariat.recurrence.rules.date_conflicts import RecurrenceContext
 from secretariat.recurrence.rules.pattern_detection import EVENT_KEY_PREFIX, MEETING_KEY_PREFIX, ScheduledOccasion
@@ -113,7 +113,7 @@ class RecurrenceService(BaseService):
         with self._store.write(N_("First month of the season changed")) as unit:
             unit.get(Association, 1).season_start_month = month
 
-    def save_closing(self, command: SaveClosing) -> int:
+    def save_closing(self, command: SaveOfficeClosure) -> int:
         """Add or change a yearly office closure and return its id."""
         with self._store.write(N_("Closing of the office recorded")) as unit:
             return unit.save(OfficeClosure, command.id, command).id

@@ -10,7 +10,7 @@ from secretariat.reports.rules import LONGEST_SENTENCE, ReportCard
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class SaveSentence:
+class SaveReportSentence:
     """Set the sentence under a card of a year's draft report; an empty text means no sentence."""
 
     year: int

@@ -6,7 +6,7 @@ from sqlalchemy import select
 
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
-from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.meetings.voting.models import Resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
 

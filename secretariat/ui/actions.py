@@ -13,7 +13,7 @@ from shiboken6 import isValid
 from secretariat.core.errors import DuplicatePaymentError, InfrastructureError, ReopenRequiredError, UserError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
-from secretariat.db.idempotency import Operation
+from secretariat.db.idempotency import RetryableOperation
 from secretariat.overview.routes import ReopenFileRoute
 from secretariat.ui.double_click_guard import block_pressed_button
 
@@ -44,7 +44,7 @@ class _RetryableAction:
         lane: Lane,
         title: str,
         owner: QObject | None,
-        operation: Operation,
+        operation: RetryableOperation,
         sending: FormSubmission | None = None,
     ) -> None:
         self._operation, self._sending = operation, sending
@@ -131,7 +131,7 @@ def act(
     if owner is None:
         bound = getattr(on_done, "__self__", None)
         owner = bound if isinstance(bound, QObject) else None
-    operation = Operation()
+    operation = RetryableOperation()
     if is_quiet:
         context.notices.quiet_operations.add(operation.number)
     return _RetryableAction(context, work, on_done, on_refused, lane, title, owner, operation).start()

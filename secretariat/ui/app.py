@@ -88,7 +88,7 @@ def run_window(settings: Settings, target: str | None, **openers: Callable[..., 
         window = make_window(settings, **openers)
         _install_bug_reporter(window)
         if settings.open_last and settings.last_file:
-            from secretariat.ui.home.missing_file_recovery import report_missing_file
+            from secretariat.ui.home.missing_database_recovery import report_missing_file
 
             report_missing_file(window, Path(settings.last_file))
         QTimer.singleShot(0, window, lambda: instance.listen(window))

@@ -18,7 +18,7 @@ from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.ui.actions import act
-from secretariat.ui.opened_association_loader import (
+from secretariat.ui.association_summary_loader import (
     OpenedAssociation,
     format_file_location_warning,
     load_association_summary,
@@ -27,7 +27,7 @@ from secretariat.ui.opened_association_loader import (
 if TYPE_CHECKING:
     from secretariat.application import Application
     from secretariat.ui.background_jobs import Job
-    from secretariat.ui.home.file_repair import AlteredFileBanner
+    from secretariat.ui.home.database_repair import AlteredFileBanner
     from secretariat.ui.home.unsafe_database_location_banner import UnsafeLocationBanner
 
 SUFFIX = ".secretariat"
@@ -106,7 +106,7 @@ class AssociationOpener(QObject):
             from secretariat.ui.dialogs.confirmation_and_password import ask_password
 
             if isinstance(error, _RepairableFileError):
-                from secretariat.ui.home.file_repair import offer_repair
+                from secretariat.ui.home.database_repair import offer_repair
 
                 offer_repair(self._window, Path(target))
             elif isinstance(error, _FileIsCopyError):
@@ -130,7 +130,7 @@ class AssociationOpener(QObject):
         if self._window.context.app is None:
             self._window.show_welcome()
             if target == self._window.settings.last_file and "://" not in target and not os.path.exists(target):
-                from secretariat.ui.home.missing_file_recovery import report_missing_file
+                from secretariat.ui.home.missing_database_recovery import report_missing_file
 
                 report_missing_file(self._window, Path(target))
 
@@ -154,7 +154,7 @@ class AssociationOpener(QObject):
         if suffix == SUFFIX:
             self.open_target(str(file))
         elif self._window.context.app is not None and suffix in (".eml", ".msg"):
-            from secretariat.ui.mailing.bounce_unsubscribe_file_drop import import_dropped_email
+            from secretariat.ui.mailing.bounce_and_unsubscribe_import import import_dropped_email
 
             import_dropped_email(self._window.context, file)
         elif self._window.context.app is not None:
@@ -371,7 +371,7 @@ class AssociationOpener(QObject):
         """Warn that the file was altered, or (once) that it is in a synchronised or network folder."""
         self._clear_file_warning()
         if opened.app.store.is_altered:
-            from secretariat.ui.home.file_repair import AlteredFileBanner
+            from secretariat.ui.home.database_repair import AlteredFileBanner
 
             self._file_warning = AlteredFileBanner(self._window)
         elif opened.location_warning:

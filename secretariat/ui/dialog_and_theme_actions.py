@@ -94,6 +94,7 @@ class WindowDialogsMixin:
         open_settings(self, self.context, section)
 
     def show_help(self: Any) -> None:
+        """Open the help at the section about the current page."""
         from secretariat.ui.home.help_and_about_dialogs import open_help
 
         heading = getattr(self.current_page() if self._tab else None, "help_heading", "")
@@ -105,11 +106,13 @@ class WindowDialogsMixin:
         open_about(self, self.context)
 
     def choose_theme(self: Any, scheme: str) -> None:
+        """Apply a colour scheme and save it in the settings."""
         self.settings.theme = scheme
         self.theme.choose(scheme=scheme)
         self.settings.save()
 
     def choose_text_size(self: Any, size: int) -> None:
+        """Apply a text size and save it in the settings."""
         self.settings.text_size = size
         self.theme.choose(text_size=size)
         self.settings.save()

@@ -77,6 +77,7 @@ class DoubleClickGuard(QObject):
             window.installEventFilter(self)  # Qt installs the same filter only once
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Swallow a second click that repeats a button press or whose target has changed or moved."""
         kind = event.type()
         if kind == QEvent.Type.MouseButtonRelease:
             return self._is_stray_click

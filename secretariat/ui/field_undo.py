@@ -39,6 +39,7 @@ class UndoKeyRouter(QObject):
         self._is_typed = True
 
     def eventFilter(self, field: QObject, event: QEvent) -> bool:
+        """Leave the undo and redo shortcuts to the window when the field has no typing to undo."""
         if event.type() != QEvent.Type.ShortcutOverride or not isinstance(event, QKeyEvent):
             return False
         if not (event.matches(QKeySequence.StandardKey.Undo) or event.matches(QKeySequence.StandardKey.Redo)):

@@ -175,6 +175,7 @@ class LiveQuery(QObject):
             self._defer_timer.start()
 
     def eventFilter(self, _watched: QObject, event: QEvent) -> bool:
+        """Reload stale data when the view is shown, and cancel the running load when it is hidden."""
         if event.type() == QEvent.Type.Show:
             self.reload_if_stale()
         elif event.type() == QEvent.Type.Hide and self._job is not None and not self.is_shown():

@@ -26,6 +26,7 @@ class LoadingPage(Page):
         self.setAccessibleName(self._text)
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the header, logo and loading message, and emit `painted` after the first paint."""
         look = theme.current()
         painter = QPainter(self)
         painter.fillRect(self.rect(), look.color("window"))

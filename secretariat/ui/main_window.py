@@ -19,7 +19,7 @@ from secretariat.ui.loading_page import LoadingPage
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.ampersand_safe_controls import as_navigation_button
 from secretariat.ui.widgets.basic_controls import fill_layout
-from secretariat.ui.widgets.tab_order_focus_ring import TabKeyWatcher, focus_next_tab_stop
+from secretariat.ui.widgets.tab_key_navigation import TabKeyWatcher, focus_next_tab_stop
 from secretariat.ui.window_navigation import WindowPagesMixin
 from secretariat.ui.window_undo_and_polling import WindowChangesMixin
 
@@ -89,7 +89,7 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
         self._is_built = True
 
     def _build(self) -> None:
-        from secretariat.ui.menus import Menus
+        from secretariat.ui.main_window_menus import Menus
         from secretariat.ui.notice_and_progress_overlay import NoticeOverlay
         from secretariat.ui.widgets.basic_controls import divider_line
         from secretariat.ui.window_header import WindowHeader
@@ -130,7 +130,7 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
 
     def show_welcome(self) -> None:
         """Show the welcome page, used when no association is open."""
-        from secretariat.ui.home.welcome import WelcomePage
+        from secretariat.ui.home.welcome_page import WelcomePage
 
         self._destroy_pages()
         self.header.hide()
@@ -240,6 +240,7 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
         restore_window_geometry(self, str(self.settings.ui.get("window") or ""))
 
     def closeEvent(self, event: QCloseEvent) -> None:
+        """Save the window geometry and close the association first, staying open if that fails."""
         if not self._is_built:
             event.accept()
             return
@@ -270,6 +271,7 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
         self._is_closing = False
 
     def event(self, event: QEvent) -> bool:
+        """Track Tab and lone Alt presses, and leave the italic shortcut to a focused text editor."""
         # ShortcutOverride precedes every key press and its shortcut, wherever the focus is.
         if event.type() == QEvent.Type.ShortcutOverride and isinstance(event, QKeyEvent):
             self._is_alt_alone = event.key() == Qt.Key.Key_Alt
@@ -281,6 +283,7 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
         return super().event(event)
 
     def focusNextPrevChild(self, is_forward: bool) -> bool:
+        """Follow the program's tab stops after a real Tab press, otherwise Qt's focus order."""
         return (self._tab_key.consume_press() and focus_next_tab_stop(self, is_forward)) or super().focusNextPrevChild(
             is_forward
         )
@@ -289,6 +292,7 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
         self.menuBar().setVisible(not self.menuBar().isVisible())
 
     def keyReleaseEvent(self, event: QKeyEvent) -> None:
+        """Toggle the menu bar when Alt is pressed and released alone."""
         # Alt combined with another key, as in Alt+↓ or Alt+Tab, does not toggle the menu bar.
         if self._is_built and event.key() == Qt.Key.Key_Alt and self._is_alt_alone and not event.isAutoRepeat():
             self._is_alt_alone = False
@@ -297,6 +301,7 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
             super().keyReleaseEvent(event)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Stop a job, dismiss or step back on Escape, and click a focused navigation button on Enter."""
         if not self._is_built:
             super().keyPressEvent(event)
         elif event.key() == Qt.Key.Key_Escape:
@@ -320,6 +325,7 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
             super().keyPressEvent(event)
 
     def dragEnterEvent(self, event: QDragEnterEvent) -> None:
+        """Accept a drag that carries exactly one file or URL."""
         if event.mimeData().hasUrls() and len(event.mimeData().urls()) == 1:
             event.acceptProposedAction()
 

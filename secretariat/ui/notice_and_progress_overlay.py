@@ -18,8 +18,8 @@ from PySide6.QtWidgets import (
 
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.widgets.basic_controls import row
-from secretariat.ui.widgets.job_progress_bar import JobBar
-from secretariat.ui.widgets.notice_status_bulk_bars import BulkBar, NoticeBar, StatusFooter
+from secretariat.ui.widgets.job_progress_bar import JobProgressBar
+from secretariat.ui.widgets.notice_and_footer_bars import BulkActionBar, NoticeBar, StatusFooter
 
 if TYPE_CHECKING:
     from secretariat.ui.context import Notice
@@ -28,16 +28,16 @@ MARGIN = 12
 MAX_BAR_WIDTH, _WRAPPED_WIDTH = 720, 560
 _MAX_SIDE_HEIGHT = 84
 _REPOSITION_MS = 200
-_CONTROL_TYPES = (QAbstractButton, QLineEdit, QComboBox, QAbstractSpinBox, StatusFooter, BulkBar)
+_CONTROL_TYPES = (QAbstractButton, QLineEdit, QComboBox, QAbstractSpinBox, StatusFooter, BulkActionBar)
 
 
-class JobCard(QFrame):
+class JobProgressCard(QFrame):
     """Show the progress of a slow job on a card."""
 
     def __init__(self, runner: JobRunner, parent: QWidget) -> None:
         super().__init__(parent)
         self.setProperty("panel", "card")
-        self._bar = JobBar(self, shows_key=True)
+        self._bar = JobProgressBar(self, shows_key=True)
         self.setLayout(row(self._bar, spacing=12, margins=(16, 10, 12, 10)))
         self.setFixedHeight(64)
         self.hide()
@@ -45,6 +45,7 @@ class JobCard(QFrame):
         self._bar.watch(runner)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Show and hide the card together with its job bar."""
         if watched is self._bar and event.type() in (QEvent.Type.ShowToParent, QEvent.Type.HideToParent):
             self.setVisible(event.type() == QEvent.Type.ShowToParent)
         return False
@@ -68,7 +69,7 @@ class NoticeOverlay(QObject):
         super().__init__(host)
         self._host = host
         self.notice = NoticeBar(host)
-        self.jobs = JobCard(runner, host)
+        self.jobs = JobProgressCard(runner, host)
         self._bar_hosts: dict[QWidget, QWidget] = {self.notice: host, self.jobs: host}
         self._last_obstacles: dict[QWidget, list[QRect]] = {}  # per bar, at its last placement
         host.installEventFilter(self)
@@ -82,6 +83,7 @@ class NoticeOverlay(QObject):
         self._defer_timer.timeout.connect(self.reposition)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Move the bars between the window and its dialogs, and reposition them on layout changes."""
         if event.type() == QEvent.Type.Hide and watched is not self._host:
             for bar in [bar for bar, bar_host in self._bar_hosts.items() if bar_host is watched]:
                 # or it hides too
@@ -89,7 +91,7 @@ class NoticeOverlay(QObject):
         elif event.type() == QEvent.Type.ShowToParent and watched is self.jobs:
             dialog = self.active_dialog()
             # some dialogs have their own progress bar
-            if dialog is None or not dialog.findChildren(JobBar):
+            if dialog is None or not dialog.findChildren(JobProgressBar):
                 self._move_bar(self.jobs, dialog or self._host)
         if event.type() in (QEvent.Type.Resize, QEvent.Type.Show, QEvent.Type.Hide, QEvent.Type.LayoutRequest):
             self._defer_timer.start(0)

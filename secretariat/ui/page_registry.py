@@ -57,7 +57,7 @@ class PageSpec:
 _DASHBOARD_MODULES = ("secretariat.overview.dashboard.todo_list", "secretariat.newsletter.text")
 _PRELOADED_MODULES = (
     "secretariat.pdf.printed_list",
-    "secretariat.pdf.concatenation_and_reading",
+    "secretariat.pdf.merge_and_sanitize",
     "email_validator",
     "pypdfium2",
 )

@@ -22,8 +22,8 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     set_layout_spacing,
 )
+from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 
 
 class AppLogo(QWidget):
@@ -155,6 +155,7 @@ class WindowHeader(QFrame):
         self.search_requested.emit(text)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Request the search palette when the search field is clicked."""
         if watched is self.search and event.type() == QEvent.Type.MouseButtonPress:
             self._request_search()
             return True

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from secretariat.ui.background_jobs import Job
     from secretariat.ui.context import Notice, NoticeKind, UiContext
     from secretariat.ui.field_undo import UndoKeyRouter
-    from secretariat.ui.menus import Menus
+    from secretariat.ui.main_window_menus import Menus
     from secretariat.ui.notice_and_progress_overlay import NoticeOverlay
 
 
@@ -61,6 +61,7 @@ class WindowChangesMixin:
             self.context.notify(str(error), kind="refused")
 
     def redo(self) -> None:
+        """Redo the last undone action, unless an undo or redo is already running."""
         app = self.context.app
         if app is not None and self._undo_job is None:
             self._track_undo_job(act(self.context, lambda _progress: app.redo(), title=_("Doing again")))

@@ -16,7 +16,7 @@ from secretariat.application.mail_sender import MailSender
 from secretariat.core import credentials
 from secretariat.core.clock import FixedClock, SystemClock
 from secretariat.core.workstation_settings import load_settings
-from secretariat.formats import imap
+from secretariat.formats import imap_mailbox_reader
 from secretariat.mailing import accounts
 from secretariat.mailing.rules.smtp_providers import MailProvider
 from tests.helpers.bounce_samples import POSTFIX, build_raw_report
@@ -65,7 +65,7 @@ def test_mail_is_sent_followed_and_sent_again_from_the_command_line(
     assert "--refusals" in run("--db", file, "mail", "refusals").err
     refuses, box = {"un@asso.example": "552 5.2.2 full"}, FakeMailbox()
     with mail_server(SmtpBehaviour(rcpt_replies=refuses)) as server, mailbox_server(box) as mailbox:
-        monkeypatch.setattr(imap, "PORT", mailbox.port)
+        monkeypatch.setattr(imap_mailbox_reader, "PORT", mailbox.port)
         mail_account = account(server)
         monkeypatch.setattr(
             accounts,

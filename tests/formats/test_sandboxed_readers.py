@@ -16,7 +16,7 @@ import secretariat.formats.bounce_parser
 import secretariat.formats.csv_reader
 import secretariat.formats.eml_reader
 import secretariat.formats.evoting_results_reader
-import secretariat.formats.facturx
+import secretariat.formats.facturx_xml_writer
 import secretariat.formats.link_preview
 import secretariat.formats.spreadsheetml_and_html_reader
 import secretariat.formats.statements.camt
@@ -27,9 +27,9 @@ import secretariat.formats.workbook_reader
 import secretariat.formats.worksheet_annotations_reader
 import secretariat.grants.documents.dossier_bundle
 import secretariat.mailing.service.enqueue_pause_and_withdraw
-import secretariat.pdf.concatenation_and_reading
 import secretariat.pdf.fonts
 import secretariat.pdf.image_sanitizing
+import secretariat.pdf.merge_and_sanitize
 import secretariat.pdf.page_rasterizer
 import secretariat.pdf.writer
 import secretariat.selftest
@@ -42,8 +42,8 @@ from secretariat.formats.table_reader import read_table
 from secretariat.formats.table_types import Row, UnreadableFileError
 from secretariat.formats.vcards import VCardAddress, VCardContactPoint, read_vcards
 from secretariat.formats.workbook_reader import read_workbook
-from secretariat.pdf.concatenation_and_reading import rewritten
-from secretariat.pdf.image_sanitizing import drawn
+from secretariat.pdf.image_sanitizing import redraw_image_in_sandbox
+from secretariat.pdf.merge_and_sanitize import rewrite_pdf_in_sandbox
 from tests.helpers.discovery import (
     find_importers,
     find_modules,
@@ -118,11 +118,9 @@ OWN = {
     secretariat.core.disk_backed_map: "values written here a moment ago, in a file without a name",
     secretariat.accounting.documents: "writes an archive, and reads none",
     secretariat.pdf.fonts: "the program's own fonts",
-    secretariat.pdf.concatenation_and_reading: (
-        "counts and binds, unread, pages written here or anew by the process apart"
-    ),
+    secretariat.pdf.merge_and_sanitize: ("counts and binds, unread, pages written here or anew by the process apart"),
     secretariat.pdf.writer: "pictures drawn anew when they were chosen",
-    secretariat.formats.facturx: "writes XML, and reads none",
+    secretariat.formats.facturx_xml_writer: "writes XML, and reads none",
     secretariat.mailing.service.enqueue_pause_and_withdraw: (
         "messages written here a moment ago, in a file without a name"
     ),
@@ -137,6 +135,8 @@ OWN = {
 def test_files_from_outside_are_read_apart_and_nowhere_else() -> None:
     """IMPORT-05: its kind. Another module that takes a file apart belongs behind ``core/sandbox.py``."""
     assert find_modules(READING) == SANDBOXED_MODULES | OWN.keys()
-    callers = find_importers(read_table, read_vcards, read_workbook, read_delimited, drawn, rewritten)
+    callers = find_importers(
+        read_table, read_vcards, read_workbook, read_delimited, redraw_image_in_sandbox, rewrite_pdf_in_sandbox
+    )
     assert callers
     assert callers <= SANDBOXED_MODULES

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from secretariat.formats.sandboxed_readers import open_statement
-from secretariat.formats.statements.cell_parsing import (
+from secretariat.formats.statements.date_and_amount_parsing import (
     detect_date_order,
     detect_decimal_mark,
     parse_amount_cell,

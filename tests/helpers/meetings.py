@@ -10,7 +10,7 @@ from secretariat.meetings.minutes.rules.fact_placeholders import expand_fact_ref
 from secretariat.meetings.minutes.rules.meeting_facts import MeetingFacts
 from secretariat.meetings.voting.commands import RecordCounts, RecordNamedVotes
 from secretariat.meetings.voting.rules.enums import BallotChoice, VoteChannel, VoteProcedure
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 
 

@@ -10,7 +10,7 @@ from datetime import date
 
 from secretariat.application import Application
 from secretariat.meetings.statutes.commands import AnswerQuestion
-from secretariat.meetings.statutes.rules import BlankValue, StatuteSentence
+from secretariat.meetings.statutes.rules import BlankValue, FillInSentence
 from secretariat.meetings.statutes.rules.questions import QUESTIONS
 
 SINCE = date(2020, 1, 1)
@@ -251,7 +251,7 @@ board_meeting | Réunions | quel que soit le nombre de présents ; 8 jours aprè
 }
 
 
-def fill_blanks(line: StatuteSentence, words: str) -> dict[str, BlankValue]:
+def fill_blanks(line: FillInSentence, words: str) -> dict[str, BlankValue]:
     """Return the blank values that match the French phrases, in order; other blanks keep their defaults."""
     filled, left = line.default_values(), list(line.blanks)
     for word in words.split(" ; "):

@@ -14,7 +14,7 @@ from secretariat.pdf.address_labels import AddressLabel, write_labels
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
 from secretariat.pdf.convocation import write_convocations
 from secretariat.pdf.membership_card import CardIssuer, write_cards
-from secretariat.pdf.officers_list import OfficersList, OfficersSection, PdfColumn, write_officers
+from secretariat.pdf.prefecture_officers_list import OfficersList, OfficersSection, PdfColumn, write_officers
 from secretariat.pdf.printed_ballots import PrintedBallot, write_ballots_pdf
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from tests.helpers.pdf.other_documents import _attendance_sheet, _listing, _minutes

@@ -11,7 +11,7 @@ import pypdf
 import pytest
 import zxingcpp
 
-from secretariat.pdf.letter import write_letters
+from secretariat.pdf.bulk_letter_writer import write_letters
 from secretariat.pdf.letter_content import (
     Letter,
     LetterLink,

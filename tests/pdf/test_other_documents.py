@@ -12,7 +12,7 @@ import pytest
 
 from secretariat.pdf.address_labels import AddressLabel, write_labels
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
-from secretariat.pdf.markdown import lay_out_markdown
+from secretariat.pdf.markdown_layout import lay_out_markdown
 from secretariat.pdf.printed_list import PdfColumn, PrintedList, write_listing
 from secretariat.pdf.writer import NothingToPrintError
 from tests.helpers.pdf.other_documents import _attendance_sheet, _listing, _minutes

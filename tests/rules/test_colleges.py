@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from secretariat.association.rules import EmptyCollegePolicy
 from secretariat.meetings.voting.rules.college_weighting import CollegeWeightsError, decide_by_college
 from secretariat.meetings.voting.rules.enums import BallotChoice
-from secretariat.meetings.voting.rules.majority import MajorityRule, Verdict, VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import MajorityRule, Verdict, VoteTally
 
 WEIGHTS = {"A": Fraction(3, 5), "B": Fraction(1, 5), "C": Fraction(1, 5)}
 VOTES = {

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from secretariat.meetings.voting.rules.concurrent_count_merge import merge_edited_counts
 from secretariat.meetings.voting.rules.enums import VoteChannel
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 
 

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from secretariat.core.money import EUR, XPF, Currency, check_amount
 from secretariat.dues.rows.debt_collection import CollectionStatus, DebtRow, DebtsDetail
 from secretariat.dues.rules.instalments import build_monthly_instalments
-from secretariat.dues.rules.reminders import ReminderHold, ReminderHoldReason, ReminderLevel
+from secretariat.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason, ReminderLevel
 
 DAY = date(2027, 1, 31)
 

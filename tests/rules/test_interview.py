@@ -26,7 +26,7 @@ from secretariat.meetings.statutes.rules.passage_search import find_statutes_pas
 from secretariat.meetings.statutes.rules.questions import INTERVIEW_RULE_KEYS, QUESTIONS, QUESTIONS_BY_KEY
 from secretariat.meetings.text import explain_sending_deadline, format_sending_deadline
 from secretariat.meetings.voting.queries import build_majority_rule
-from secretariat.meetings.voting.rules.majority import MajorityBaseTotals, VoteTally, decide_by_majority
+from secretariat.meetings.voting.rules.for_against_majority import MajorityBaseTotals, VoteTally, decide_by_majority
 from tests.helpers.real_statutes import SINCE, TEXTS, parse_answers
 from tests.helpers.statutes_pdf import PAGES
 

@@ -14,7 +14,7 @@ from secretariat.association.rules import MajorityBase
 from secretariat.meetings.voting import rules
 from secretariat.meetings.voting.rules import college_weighting
 from secretariat.meetings.voting.rules.enums import BallotChoice
-from secretariat.meetings.voting.rules.majority import (
+from secretariat.meetings.voting.rules.for_against_majority import (
     MajorityBaseTotals,
     MajorityRule,
     Verdict,

@@ -36,7 +36,7 @@ from secretariat.meetings.minutes.rules.number_spelling import (
 from secretariat.meetings.minutes.rules.quorum_text import format_quorum_numbers, format_quorum_rule_sentence
 from secretariat.meetings.minutes.rules.resolution_text import build_resolution_blocks, format_resolution_result
 from secretariat.meetings.voting.rules.enums import ResolutionState, VoteProcedure
-from secretariat.meetings.voting.rules.majority import Verdict, VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import Verdict, VoteTally
 from secretariat.members.rules import Gender
 from tests.helpers.meetings import minutes_text
 from tests.helpers.rules.minutes_writing import MAN, QUORUM, WOMAN, meeting, vote

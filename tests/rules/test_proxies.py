@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.association.rules import BlankProxies, HolderDeparturePolicy, Statutes
+from secretariat.association.rules import BlankProxyPolicy, HolderDeparturePolicy, Statutes
 from secretariat.meetings.proxies.rules import (
     PresenceInterval,
     ProxyContext,
@@ -56,20 +56,20 @@ BLANK = [pouvoir(7, None), pouvoir(8, None), pouvoir(9, None)]
 
 def test_blank_ones_go_to_the_president_up_to_the_limit() -> None:
     """TV-AG-03, first half: 7 valid, one of A's and one blank not used."""
-    statuses = proxy_statuses(HANDS + BLANK, make_context(usual_statutes(blank_proxies=BlankProxies.TO_PRESIDENT)))
+    statuses = proxy_statuses(HANDS + BLANK, make_context(usual_statutes(blank_proxies=BlankProxyPolicy.TO_PRESIDENT)))
     assert sum(status is ProxyStatus.COUNTS for status in statuses.values()) == 7
     assert [id_ for id_, status in statuses.items() if status is ProxyStatus.UNUSED] == [3, 9]
 
 
 def test_blank_ones_are_void_by_default() -> None:
     """TV-AG-03, second half: 5 valid."""
-    statuses = proxy_statuses(HANDS + BLANK, make_context(usual_statutes(blank_proxies=BlankProxies.VOID)))
+    statuses = proxy_statuses(HANDS + BLANK, make_context(usual_statutes(blank_proxies=BlankProxyPolicy.VOID)))
     assert sum(status is ProxyStatus.COUNTS for status in statuses.values()) == 5
     assert [statuses[id_] for id_ in (7, 8, 9)] == [ProxyStatus.BLANK_VOID] * 3
 
 
 def test_the_president_may_be_without_limit() -> None:
-    rules = usual_statutes(blank_proxies=BlankProxies.TO_PRESIDENT, president_is_capped=False)
+    rules = usual_statutes(blank_proxies=BlankProxyPolicy.TO_PRESIDENT, president_is_capped=False)
     assert (
         sum(status is ProxyStatus.COUNTS for status in proxy_statuses(HANDS + BLANK, make_context(rules)).values()) == 8
     )
@@ -130,7 +130,7 @@ def test_the_same_paper_typed_twice_keeps_its_vote() -> None:
         (pouvoir(1, 99), usual_statutes(proxies_members_only=False), ProxyStatus.EXPECTED),
         (pouvoir(1, A), usual_statutes(proxies_allowed=False), ProxyStatus.FORBIDDEN),
         (pouvoir(1, 20), usual_statutes(), ProxyStatus.EXPECTED),
-        (pouvoir(1, None), usual_statutes(blank_proxies=BlankProxies.SHARED), ProxyStatus.IN_POT),
+        (pouvoir(1, None), usual_statutes(blank_proxies=BlankProxyPolicy.SHARED), ProxyStatus.IN_POT),
         (pouvoir(1, A, withdrawn_at=NOON + timedelta(minutes=2)), usual_statutes(), ProxyStatus.WITHDRAWN),
     ],
 )
@@ -186,14 +186,14 @@ def test_a_represented_holder_passes_it_on_only_where_that_is_written() -> None:
     st.lists(
         st.tuples(st.sampled_from(GIVERS), st.sampled_from([None, PRESIDENT, A, B, C, 20, 21]), st.integers(0, 90))
     ),
-    st.sampled_from(list(BlankProxies)),
+    st.sampled_from(list(BlankProxyPolicy)),
     st.one_of(st.none(), st.integers(0, 3)),
     st.dictionaries(st.sampled_from([A, B, *GIVERS]), st.tuples(st.integers(0, 60), st.integers(1, 60)), max_size=8),
     st.integers(0, 200),
 )
 def test_a_pouvoir_never_counts_twice_nor_beyond_the_limit(
     proxy_forms: list[tuple[int, int | None, int]],
-    blank: BlankProxies,
+    blank: BlankProxyPolicy,
     limit: int | None,
     visits: dict[int, tuple[int, int]],
     minute: int,

@@ -16,8 +16,8 @@ from secretariat.events.rules import EventGroup
 from secretariat.recurrence.rules import (
     LAST_IN_MONTH,
     AssociationCalendar,
-    ClosingRow,
     NthWeekday,
+    OfficeClosureRow,
     Season,
     date_proposals,
     find_common_nth_weekday,
@@ -202,7 +202,7 @@ def test_the_same_public_in_the_same_half_day_is_told(more: dict[str, Any], is_r
 
 
 def test_months_that_had_none_that_have_one_or_that_are_closed_are_not_ticked() -> None:
-    closing = ClosingRow(id=1, version=1, starts_on=date(2025, 12, 8), ends_on=date(2026, 1, 2))
+    closing = OfficeClosureRow(id=1, version=1, starts_on=date(2025, 12, 8), ends_on=date(2026, 1, 2))
     lines = series(make_context(held(date(2027, 10, 21), "Petit déjeuner Paie"), closings=(closing,)))
     assert {month: troubles(line) for month, line in lines.items() if not line.is_ticked} == {
         10: [SchedulingIssue.PLANNED],

@@ -13,6 +13,7 @@ from hypothesis import strategies as st
 from secretariat.core.money import EUR, XPF
 from secretariat.dues.rules import Prorata
 from secretariat.dues.rules.headcount_corrections import DueBasis, is_suspicious_headcount
+from secretariat.dues.rules.income_forecast import LiableMember, Tariff, compute_forecast, estimate_collected_amount
 from secretariat.dues.rules.reductions import (
     Reduction,
     ReductionCriteria,
@@ -21,7 +22,6 @@ from secretariat.dues.rules.reductions import (
     find_best_reduction,
 )
 from secretariat.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.dues.rules.scale_forecast import LiableMember, Tariff, compute_forecast, estimate_collected_amount
 
 START, END = date(2028, 1, 1), date(2028, 12, 31)
 YOUNG = Reduction(kind=ReductionKind.YOUNG, parameter=3, percent=50)

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from secretariat.dues.rules.reminders import (
+from secretariat.dues.rules.reminder_schedule import (
     PastReminder,
     ReminderLevel,
     ReminderSchedule,

@@ -9,7 +9,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.association.rules import MeetingKind, NoticeMode, QuorumBase, ReferenceDay, Territory
+from secretariat.association.rules import MeetingKind, NoticeMode, QuorumBase, Territory, VotingRightsCutoff
 from secretariat.meetings.documents.minutes_and_attendance_sheet import format_quorum_result
 from secretariat.meetings.rows import MeetingAttendanceRow
 from secretariat.meetings.rules import (
@@ -75,15 +75,15 @@ def test_a_suspended_member_is_listed_with_every_reason() -> None:
 @pytest.mark.parametrize(
     ("day", "convened_on", "fixed_on", "expected"),
     [
-        (ReferenceDay.MEETING, None, None, DAY),
-        (ReferenceDay.CONVOCATION, None, None, date(2027, 5, 20)),
-        (ReferenceDay.CONVOCATION, date(2027, 5, 18), None, date(2027, 5, 18)),
-        (ReferenceDay.FIXED, None, date(2027, 6, 1), date(2027, 6, 1)),
-        (ReferenceDay.FIXED, None, None, DAY),
+        (VotingRightsCutoff.MEETING, None, None, DAY),
+        (VotingRightsCutoff.CONVOCATION, None, None, date(2027, 5, 20)),
+        (VotingRightsCutoff.CONVOCATION, date(2027, 5, 18), None, date(2027, 5, 18)),
+        (VotingRightsCutoff.FIXED, None, date(2027, 6, 1), date(2027, 6, 1)),
+        (VotingRightsCutoff.FIXED, None, None, DAY),
     ],
 )
 def test_dues_are_looked_at_on_the_day_of_the_statutes(
-    day: ReferenceDay, convened_on: date | None, fixed_on: date | None, expected: date
+    day: VotingRightsCutoff, convened_on: date | None, fixed_on: date | None, expected: date
 ) -> None:
     reference_date = compute_roll_reference_date(
         usual_statutes(reference_day=day),

@@ -12,9 +12,9 @@ import pytest
 
 from secretariat.association.rules import signed_qr_codes
 from secretariat.association.rules.signed_qr_codes import (
-    CodeReader,
     CodeRejectedError,
     CodeStatus,
+    ScannedCodeVerifier,
     build_card_code,
     build_proxy_code,
     compute_code_signature,
@@ -25,7 +25,7 @@ from secretariat.association.rules.signed_qr_codes import (
 from secretariat.core.i18n import get_language, set_language
 
 KEY = "cle-de-test"
-READER = CodeReader(key=KEY, on=date(2027, 6, 1), meetings=frozenset({"2027-AGO-01"}), event_id=58)
+READER = ScannedCodeVerifier(key=KEY, on=date(2027, 6, 1), meetings=frozenset({"2027-AGO-01"}), event_id=58)
 GIVEN = {"key": KEY, "number": "0042", "valid_until": date(2027, 12, 31), "meeting": "2027-AGO-01", "event_id": 58}
 # Whatever writes a code takes the association's key and gives a text; a new one is tried without being named here.
 WRITERS: dict[str, Callable[..., str]] = {
@@ -107,7 +107,7 @@ def test_every_other_code_is_refused_with_its_reason() -> None:
 def test_a_card_is_worth_something_until_its_last_day() -> None:
     code = build_card_code(KEY, "0042", date(2027, 6, 1))
     assert READER.read_valid(code) is not None
-    tomorrow = CodeReader(key=KEY, on=date(2027, 6, 2)).read(code)
+    tomorrow = ScannedCodeVerifier(key=KEY, on=date(2027, 6, 2)).read(code)
     assert tomorrow is not None
     assert tomorrow.status is CodeStatus.EXPIRED
 
@@ -120,7 +120,7 @@ def test_what_is_no_code_is_a_name_or_a_number(text: str) -> None:
 
 def test_nothing_is_genuine_without_a_key() -> None:
     assert not has_valid_signature("", build_card_code("", "0042", date(2027, 12, 31)))
-    parsed = CodeReader().read(build_card_code("", "0042", date(2027, 12, 31)))
+    parsed = ScannedCodeVerifier().read(build_card_code("", "0042", date(2027, 12, 31)))
     assert parsed is not None
     assert parsed.status is CodeStatus.UNKNOWN
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from secretariat.mailing.rules import BounceReason
-from secretariat.mailing.rules.smtp_replies import classify_bounce, is_unknown_recipient_reply
+from secretariat.mailing.rules.smtp_reply_classification import classify_bounce, is_unknown_recipient_reply
 
 
 @pytest.mark.parametrize(

@@ -13,13 +13,13 @@ from hypothesis import strategies as st
 
 from secretariat.association.rules import (
     PARAMETERS,
-    BlankProxies,
+    BlankProxyPolicy,
     MeetingKind,
+    MembershipYearKind,
     NoticeMode,
     QuorumBase,
     Statutes,
     Territory,
-    YearKind,
     compute_earliest_second_meeting_date,
     compute_membership_period,
     compute_quorum_threshold,
@@ -132,7 +132,7 @@ def test_kinds_of_meetings_have_their_own_rules_and_defaults() -> None:
     assert resolve_statutes(rules, MeetingKind.EXTRAORDINARY, date(2027, 1, 1)).max_proxies == 5
     ordinary = resolve_statutes(rules, MeetingKind.ORDINARY, date(2027, 1, 1))
     assert (ordinary.max_proxies, ordinary.notice_days, ordinary.notice_mode) == (None, 15, NoticeMode.CLEAR)
-    assert (ordinary.blank_proxies, ordinary.requires_up_to_date) == (BlankProxies.VOID, False)
+    assert (ordinary.blank_proxies, ordinary.requires_up_to_date) == (BlankProxyPolicy.VOID, False)
     board = resolve_statutes(rules, MeetingKind.BOARD, date(2027, 1, 1))
     assert (board.notice_days, board.requires_up_to_date) == (8, False)
 
@@ -180,13 +180,13 @@ def test_every_rule_of_the_statutes_is_declared_once() -> None:
 def test_a_rolling_year_lasts_twelve_months_less_a_day(joined_on: str, ends_on: str) -> None:
     """TV-COT-01."""
     joined = date.fromisoformat(joined_on)
-    period = compute_membership_period(YearKind.ROLLING, 1, joined, joined)
+    period = compute_membership_period(MembershipYearKind.ROLLING, 1, joined, joined)
     assert (period.starts_on, period.ends_on.isoformat()) == (joined, ends_on)
 
 
 def test_membership_years_are_named_by_the_years_they_touch() -> None:
-    assert compute_membership_period(YearKind.CIVIL, 9, date(2027, 6, 1)).label == "2027"
-    fixed = compute_membership_period(YearKind.FIXED, 9, date(2027, 6, 1))
+    assert compute_membership_period(MembershipYearKind.CIVIL, 9, date(2027, 6, 1)).label == "2027"
+    fixed = compute_membership_period(MembershipYearKind.FIXED, 9, date(2027, 6, 1))
     assert (fixed.year, fixed.label, fixed.starts_on, fixed.ends_on) == (
         2026,
         "2026-2027",
@@ -195,9 +195,9 @@ def test_membership_years_are_named_by_the_years_they_touch() -> None:
     )
 
 
-@given(st.sampled_from(YearKind), st.integers(1, 12), DAYS, DAYS)
+@given(st.sampled_from(MembershipYearKind), st.integers(1, 12), DAYS, DAYS)
 def test_membership_years_follow_each_other_without_a_hole(
-    kind: YearKind, start_month: int, joined_on: date, on: date
+    kind: MembershipYearKind, start_month: int, joined_on: date, on: date
 ) -> None:
     on = max(on, joined_on)
     period = compute_membership_period(kind, start_month, on, joined_on)

@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.meetings.rules import Reason, build_electoral_roll
-from secretariat.meetings.rules.takeover_warnings import find_takeover_warnings
+from secretariat.meetings.rules.hostile_takeover_warnings import find_takeover_warnings
 from tests.helpers.rules.roll import DAY, voter
 from tests.helpers.statutes import usual_statutes
 

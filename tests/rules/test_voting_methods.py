@@ -24,7 +24,7 @@ from secretariat.meetings.voting.rules.election_winners import (
     compute_round_outcome,
 )
 from secretariat.meetings.voting.rules.enums import ElectionKind, VotingMethod
-from secretariat.meetings.voting.rules.majority import MajorityRule, VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import MajorityRule, VoteTally
 from secretariat.meetings.voting.rules.majority_judgment import compute_majority_grade, find_grade_difference
 from secretariat.meetings.voting.rules.resolution_outcome import CountingRules, decide_stage, find_missing_grades
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally, ProposalRanking, VoteDecision

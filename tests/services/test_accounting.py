@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from secretariat.accounting.commands import SetAccountNumbers, UnlockAccounts, build_accounting_period
-from secretariat.accounting.rows import AccountingDocument, ClosingIssueKind
+from secretariat.accounting.rows import AccountingDocumentKind, ClosingIssueKind
 from secretariat.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.accounting.rules.journal_entries import EntryCause
 from secretariat.accounting.rules.periods import AccountingPeriod, compute_tax_receipt_deadline
@@ -18,7 +18,7 @@ from secretariat.accounting.service import EmptyPeriodError
 from secretariat.accounting.text import format_gift_declaration_reminder
 from secretariat.application import Application
 from secretariat.association.models import Association
-from secretariat.association.rules import Territory, YearKind
+from secretariat.association.rules import MembershipYearKind, Territory
 from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import InfrastructureError, OperationCancelledError, ValidationError
@@ -264,7 +264,7 @@ def test_there_is_a_fec_of_a_whole_year_with_a_siren_and_else_a_workbook(app: Ap
     prepare_with_dues(app)
 
     def journal(span: AccountingPeriod) -> str:
-        return app.accounting.export_archive(tmp_path / "a.zip", span, [AccountingDocument.JOURNAL]).names[1]
+        return app.accounting.export_archive(tmp_path / "a.zip", span, [AccountingDocumentKind.JOURNAL]).names[1]
 
     assert journal(YEAR) == "Journal des écritures.xlsx"
     add_invoicing_details(app)
@@ -273,7 +273,7 @@ def test_there_is_a_fec_of_a_whole_year_with_a_siren_and_else_a_workbook(app: Ap
         "Journal des écritures.xlsx",
     )
     with app.store.write("From September") as unit:
-        unit.get(Association, 1).year_kind, unit.get(Association, 1).year_start_month = YearKind.FIXED, 9
+        unit.get(Association, 1).year_kind, unit.get(Association, 1).year_start_month = MembershipYearKind.FIXED, 9
     assert journal(app.accounting.accounts().span) == "751437872FEC20270831.txt"
     assert list(files_in(tmp_path / "a.zip")) == ["0 Synthèse.pdf", "751437872FEC20270831.txt"]
 
@@ -366,7 +366,7 @@ def test_the_accountant_gives_accounts_other_numbers(app: Application, tmp_path:
     assert_undoable(
         app, lambda: app.accounting.set_account_numbers(SetAccountNumbers(numbers={LedgerAccount.DUES: "756 200"}))
     )
-    app.accounting.export_archive(tmp_path / "a.zip", YEAR, [AccountingDocument.JOURNAL])
+    app.accounting.export_archive(tmp_path / "a.zip", YEAR, [AccountingDocumentKind.JOURNAL])
     assert {row["CompteNum"] for row in sample.fec_rows(files_in(tmp_path / "a.zip")[FEC])} == {"411000", "756200"}
 
 

@@ -7,7 +7,7 @@ from decimal import Decimal
 from pathlib import Path
 
 from secretariat.accounting.documents.export_tables import build_accounting_tables
-from secretariat.accounting.rows import AccountingDocument, ClosingIssueKind
+from secretariat.accounting.rows import AccountingDocumentKind, ClosingIssueKind
 from secretariat.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm
 from secretariat.accounting.text import format_balance_term, format_closing_issue
@@ -41,7 +41,8 @@ def test_what_came_in_and_what_went_out_are_not_added_up(app: Application) -> No
     assert flat(format_closing_issue(gap, "EUR")[1]) == "250,00 € reçus et 900,00 € dépensés, en compte d’attente"
     assert gap.amount == -sum(entry.net_amount(LedgerAccount.WAITING) for entry in accounts.entries) == Decimal(-650)
     assert (
-        flat(build_accounting_tables(accounts)[AccountingDocument.LINES].detail) == "2 lignes, dont 2 sans explication"
+        flat(build_accounting_tables(accounts)[AccountingDocumentKind.LINES].detail)
+        == "2 lignes, dont 2 sans explication"
     )
 
 
@@ -51,16 +52,16 @@ def test_the_file_holds_the_statements_of_its_period_as_they_came(app: Applicati
     for content in (*sent, sent[1]):
         app.bank.import_file(content, file_name="../export.csv")
 
-    def originals(*pieces: AccountingDocument) -> list[bytes]:
+    def originals(*pieces: AccountingDocumentKind) -> list[bytes]:
         app.accounting.export_archive(tmp_path / "a.zip", YEAR, pieces)
         held = {name: content for name, content in files_in(tmp_path / "a.zip").items() if "/" in name}
         assert all(name.count("/") == 1 for name in held)
         return list(held.values())
 
-    assert (originals(AccountingDocument.LINES), originals(AccountingDocument.DUES)) == (sent[1:], [])
+    assert (originals(AccountingDocumentKind.LINES), originals(AccountingDocumentKind.DUES)) == (sent[1:], [])
     for _step in ("an archive", "the other one", "the import of April"):
         app.undo()
-    assert originals(AccountingDocument.LINES) == sent[1:2]
+    assert originals(AccountingDocumentKind.LINES) == sent[1:2]
 
 
 def test_what_is_called_for_next_year_is_told_apart(app: Application) -> None:

@@ -22,9 +22,9 @@ from secretariat.meetings.minute_book.service.printing_and_prefecture_filing imp
 from secretariat.meetings.minute_book.service.undo_guard import SignatureUndoError
 from secretariat.meetings.minutes.commands import CorrectVote, RecordExternalConvocation
 from secretariat.meetings.rules import MinutesState
-from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.meetings.voting.commands import GroupTally, RecordCounts
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.minute_book import seal_minutes, send_minutes
 from tests.helpers.pdf.pdf_samples import flat, texts

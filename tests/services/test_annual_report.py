@@ -16,7 +16,7 @@ from secretariat.application import Application
 from secretariat.application.press_release_figures import load_press_release_figures
 from secretariat.application.report_figures_for_grants import load_grant_year_figures
 from secretariat.association.commands import CreateAssociation
-from secretariat.association.rules import MeetingKind, YearKind
+from secretariat.association.rules import MeetingKind, MembershipYearKind
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.i18n import get_language, set_language
@@ -28,14 +28,14 @@ from secretariat.grants.models import Expense
 from secretariat.grants.rules import ExpenseCategory
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.meetings.rules.subjects_and_standard_resolutions import parse_report_year
+from secretariat.meetings.rules.agenda_subjects import parse_report_year
 from secretariat.members.commands import ChangeState, NewMemberData, SaveCategory, SetHeadcount
 from secretariat.members.models import Consent
 from secretariat.members.rules import Purpose, State
 from secretariat.notes.models import Note
 from secretariat.notes.rules import NoteKind
 from secretariat.reports import text as reports_text
-from secretariat.reports.commands import SaveSentence
+from secretariat.reports.commands import SaveReportSentence
 from secretariat.reports.models import ReportVersion
 from secretariat.reports.mutations import ReportFrozenError
 from secretariat.reports.rows import AnnualReport
@@ -258,7 +258,7 @@ def test_a_year_that_runs_is_compared_with_the_same_days_and_a_first_one_with_no
 
 
 def test_the_year_is_the_associations_own(app: Application) -> None:
-    create_with_members(app, {}, year_kind=YearKind.FIXED, year_start_month=9)
+    create_with_members(app, {}, year_kind=MembershipYearKind.FIXED, year_start_month=9)
     for day in (date(2025, 8, 31), date(2025, 9, 1), date(2026, 8, 31)):
         hold(app, day, [])
     report = app.reports.report(2025)
@@ -272,16 +272,16 @@ def test_the_year_is_the_associations_own(app: Application) -> None:
 
 def test_a_sentence_is_corrected_and_proposed_again(app: Application, firms: list[int]) -> None:
     proposed = app.reports.report(2026).sentences[ReportCard.AREAS]
-    app.reports.save_sentence(SaveSentence(year=2026, card=ReportCard.AREAS, text=" Depuis\nl’antenne. "))
+    app.reports.save_sentence(SaveReportSentence(year=2026, card=ReportCard.AREAS, text=" Depuis\nl’antenne. "))
     assert app.reports.report(2026).sentences[ReportCard.AREAS] == ("Depuis l’antenne.", True)
     app.reports.reset_sentence(2026, ReportCard.AREAS)
     assert app.reports.report(2026).sentences[ReportCard.AREAS] == proposed
     with pytest.raises(UserError, match="raccourcissez"):
-        SaveSentence(year=2026, card=ReportCard.AREAS, text="a" * 601)
+        SaveReportSentence(year=2026, card=ReportCard.AREAS, text="a" * 601)
 
 
 def test_what_is_frozen_never_moves_and_tells_what_changed_since(app: Application, firms: list[int]) -> None:
-    app.reports.save_sentence(SaveSentence(year=2026, card=ReportCard.AREAS, text="Depuis l’antenne."))
+    app.reports.save_sentence(SaveReportSentence(year=2026, card=ReportCard.AREAS, text="Depuis l’antenne."))
     draft = app.reports.report(2026)
     app.reports.freeze(2026)
     frozen = app.reports.detail(2026)
@@ -323,7 +323,7 @@ def test_what_cannot_be_is_refused(app: Application, firms: list[int]) -> None:
     for change in (
         lambda: reports.freeze(2026),
         lambda: reports.set_options(2026, names_firms=True),
-        lambda: reports.save_sentence(SaveSentence(year=2026, card=ReportCard.KINDS, text="Non.")),
+        lambda: reports.save_sentence(SaveReportSentence(year=2026, card=ReportCard.KINDS, text="Non.")),
         lambda: reports.reset_sentence(2026, ReportCard.KINDS),
     ):
         with pytest.raises(ReportFrozenError):
@@ -436,7 +436,7 @@ def test_the_paper_names_firms_only_when_ticked_and_never_a_person(app: Applicat
 def test_the_portrait_is_one_page_however_much_there_is_to_say(app: Application) -> None:
     (firm,) = create_with_members(app, {"domains": ("Audit",)}, purpose="Réunir les entreprises du numérique. " * 50)
     hold(app, date(2026, 3, 5), [person("Ana", firm)])
-    app.reports.save_sentence(SaveSentence(year=2026, card=ReportCard.MEMBERS, text="Un réseau. " * 50))
+    app.reports.save_sentence(SaveReportSentence(year=2026, card=ReportCard.MEMBERS, text="Un réseau. " * 50))
     assert app.reports.write_portrait(app.reports.report(2026), pdf := io.BytesIO()) == 1
     assert "Le réseau en 2026" in extract_pdf_text(pdf.getvalue())
     assert read_tagged_elements(pdf.getvalue())
@@ -512,11 +512,11 @@ def test_a_funder_is_told_as_many_members_who_came_as_the_report_tells(app: Appl
 
 def test_a_corrected_sentence_is_known_to_be_outdated_once_its_figure_moves(app: Application, firms: list[int]) -> None:
     own = sentence(app.reports.report(2026), ReportCard.AUDIENCE) + " Merci aux 3 bénévoles."
-    app.reports.save_sentence(SaveSentence(year=2026, card=ReportCard.AUDIENCE, text=own))
+    app.reports.save_sentence(SaveReportSentence(year=2026, card=ReportCard.AUDIENCE, text=own))
     assert not has_outdated_numbers(app.reports.report(2026), ReportCard.AUDIENCE)
     hold(app, date(2026, 11, 5), [person("Zoé")])
     assert has_outdated_numbers(app.reports.report(2026), ReportCard.AUDIENCE)
-    app.reports.save_sentence(SaveSentence(year=2026, card=ReportCard.AUDIENCE, text="Merci aux 3 bénévoles."))
+    app.reports.save_sentence(SaveReportSentence(year=2026, card=ReportCard.AUDIENCE, text="Merci aux 3 bénévoles."))
     assert not has_outdated_numbers(app.reports.report(2026), ReportCard.AUDIENCE)
 
 

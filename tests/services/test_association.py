@@ -19,7 +19,7 @@ from secretariat.association.commands import (
     UpdateAssociation,
 )
 from secretariat.association.queries import NoAssociationError
-from secretariat.association.rules import MeetingKind, NoticeMode, Territory, YearKind
+from secretariat.association.rules import MeetingKind, MembershipYearKind, NoticeMode, Territory
 from secretariat.association.service import AssociationExistsError, CurrencyInUseError, InvalidImageError
 from secretariat.core.errors import NotFoundError, StaleRecordError, ValidationError
 from secretariat.db.undo import NothingToUndoError
@@ -86,7 +86,9 @@ def test_phones_are_read_in_the_territory() -> None:
 
 
 def test_only_the_given_settings_change(founded: Application) -> None:
-    command = update(founded, city="Poitiers", postcode="86 000", year_kind=YearKind.FIXED, year_start_month=9)
+    command = update(
+        founded, city="Poitiers", postcode="86 000", year_kind=MembershipYearKind.FIXED, year_start_month=9
+    )
     assert_undoable(founded, lambda: founded.association.update_association(command))
     detail = founded.association.detail()
     assert (detail.name, detail.city, detail.postcode) == ("Arvenne Numérique", "Poitiers", "86000")

@@ -20,7 +20,7 @@ from secretariat.bank.service.match_recording import AlreadyMatchedError
 from secretariat.core.errors import ValidationError
 from secretariat.dues.commands import CancelPayment, RefundCredit
 from secretariat.dues.rules import PaymentMethod, PaymentReversal
-from secretariat.dues.rules.reminders import ReminderHoldReason
+from secretariat.dues.rules.reminder_schedule import ReminderHoldReason
 from secretariat.dues.service.deposit_slips_and_batches import DepositSlipFinalError
 from secretariat.dues.service.payments import PaymentNotEditableError
 from tests.helpers.services.accounting_sample import YEAR, match_bank_line, pay

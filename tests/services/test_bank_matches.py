@@ -11,7 +11,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.bank.commands import MatchLine
-from secretariat.bank.rows import MatchRow
+from secretariat.bank.rows import ReconciliationLineRow
 from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.bank.rules.match_proposal_types import BankLineShare, build_category_share
 from secretariat.bank.service.match_recording import AlreadyMatchedError
@@ -21,7 +21,7 @@ from secretariat.core.errors import NotFoundError, ValidationError
 from secretariat.dues.commands import CancelPayment, RecordPayment
 from secretariat.dues.models import DepositSlip
 from secretariat.dues.rules import PaymentMethod
-from secretariat.dues.rules.reminders import ReminderHold, ReminderHoldReason
+from secretariat.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason
 from secretariat.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.members.models import Party
 from tests.helpers.services.bank_sample import BRUME, CAILLOU, accept_first_proposals, import_bank_lines
@@ -43,7 +43,7 @@ def owed(app: Application, on: date | None = None) -> dict[str, Decimal]:
     return {due.name: due.balance for due in app.dues.debts(on)}
 
 
-def match_line(app: Application, row: MatchRow, *shares: BankLineShare) -> None:
+def match_line(app: Application, row: ReconciliationLineRow, *shares: BankLineShare) -> None:
     app.bank.match([MatchLine(line_id=row.id, shares=shares)])
 
 

@@ -14,9 +14,9 @@ from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.proxies.rules import ProxyStatus
 from secretariat.meetings.voting.commands import RecordCounts, SaveResolution
 from secretariat.meetings.voting.rules.enums import VoteChannel
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally, VoteFigures
-from secretariat.meetings.voting.service.open_recuse_and_proclaim import TooManyVotesError, VoteCountMismatchError
+from secretariat.meetings.voting.service.resolution_vote_lifecycle import TooManyVotesError, VoteCountMismatchError
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.board_meeting_scenario import play, vote
 from tests.helpers.services.board_sample import at, check_in_all_and_open, prepare_board

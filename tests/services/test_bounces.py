@@ -13,12 +13,12 @@ import keyring
 import pytest
 
 from secretariat.application import Application
-from secretariat.application.bounces_and_unsubscribes import MailReader
+from secretariat.application.bounces_and_unsubscribes import BounceAndUnsubscribeScanner
 from secretariat.core import credentials
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.core.progress import Progress
-from secretariat.formats import imap
+from secretariat.formats import imap_mailbox_reader
 from secretariat.mailing.commands import QueueMailing
 from secretariat.mailing.rules import BounceReason, MessageState
 from tests.helpers import bounce_samples
@@ -54,7 +54,7 @@ def serve(app: Application, monkeypatch: pytest.MonkeyPatch) -> Iterator[Serve]:
         def start(**given: object) -> FakeMailbox:
             box = FakeMailbox(**given)  # type: ignore[arg-type]
             server = running.enter_context(mailbox_server(box))
-            monkeypatch.setattr(imap, "PORT", server.port)
+            monkeypatch.setattr(imap_mailbox_reader, "PORT", server.port)
             mail_account = replace(account_at(465), incoming="localhost")
             credentials.save_password(mail_account.keyring_key, PASSWORD)
             app.accounts = lambda: (mail_account,)
@@ -111,7 +111,7 @@ def test_each_look_begins_where_the_last_one_ended_also_at_another_seat(app: App
     box = serve(messages={2: build_raw_report(bounce_samples.GMAIL, numbers["Abeille"])})
     assert len(app.mail_reader.read().messages) == 1
     assert app.mail_reader.read().messages == []
-    assert MailReader(app).read().messages == []
+    assert BounceAndUnsubscribeScanner(app).read().messages == []
     box.messages[5] = build_raw_report(bounce_samples.POSTFIX, numbers["Bourdon"])
     (row,) = app.mail_reader.read().messages
     assert (row.name, box.opened) == ("Bourdon", [2, 5])
@@ -158,7 +158,7 @@ def test_a_server_that_says_nothing_is_left_after_a_while_or_as_soon_as_somebody
     silence = threading.Event()
     box = serve(silence=silence)
     with monkeypatch.context() as short:
-        short.setattr(MailReader, "timeout_s", 0.05)
+        short.setattr(BounceAndUnsubscribeScanner, "timeout_s", 0.05)
         assert app.mail_reader.read().errors == {}
     progress = Progress()
     with ThreadPoolExecutor(1) as other:

@@ -21,8 +21,8 @@ from secretariat.meetings.documents import ConvocationBuilder, ConvocationOption
 from secretariat.meetings.rows import group_by_envelope
 from secretariat.meetings.rules import AssemblyPart
 from secretariat.members.rules import Channel
-from secretariat.pdf import concatenation_and_reading
-from secretariat.pdf.concatenation_and_reading import UnreadablePdfError
+from secretariat.pdf import merge_and_sanitize
+from secretariat.pdf.merge_and_sanitize import UnreadablePdfError
 from tests.helpers.services.convening import board, issue, page_count, pdf
 from tests.helpers.services.convocations import text_of
 from tests.helpers.services.meetings_sample import (
@@ -136,15 +136,10 @@ def test_a_document_that_once_took_too_long_is_read_again(monkeypatch: pytest.Mo
         document.new_page(123, 456).close()
         document.save(file)
     with monkeypatch.context() as busy:
-        busy.setattr(concatenation_and_reading, "transform_in_sandbox", Mock(side_effect=WorkerDiedError))
+        busy.setattr(merge_and_sanitize, "transform_in_sandbox", Mock(side_effect=WorkerDiedError))
         with pytest.raises(UnreadablePdfError):
-            concatenation_and_reading.sanitize_enclosure("Budget", file.getvalue())
-    assert (
-        concatenation_and_reading.count_pdf_pages(
-            concatenation_and_reading.sanitize_enclosure("Budget", file.getvalue())
-        )
-        == 1
-    )
+            merge_and_sanitize.sanitize_enclosure("Budget", file.getvalue())
+    assert merge_and_sanitize.count_pdf_pages(merge_and_sanitize.sanitize_enclosure("Budget", file.getvalue())) == 1
 
 
 def test_a_bounced_convocation_is_sent_again_as_a_corrected_one(app: Application, tmp_path: Path) -> None:

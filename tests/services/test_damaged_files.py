@@ -30,7 +30,7 @@ from reportlab.lib.utils import ImageReader
 from reportlab.pdfgen.canvas import Canvas
 from sqlalchemy import func, select
 
-import secretariat.dues.service.headcounts
+import secretariat.dues.service.declared_headcounts
 import secretariat.events.service.participant_import
 import secretariat.formats.bounce_parser
 import secretariat.formats.eml_reader
@@ -41,8 +41,8 @@ import secretariat.formats.table_reader
 import secretariat.formats.text_extraction
 import secretariat.grants.service.expenses
 import secretariat.members.importing.service
-import secretariat.pdf.concatenation_and_reading
 import secretariat.pdf.image_sanitizing
+import secretariat.pdf.merge_and_sanitize
 import secretariat.pdf.page_rasterizer
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
@@ -59,7 +59,7 @@ from secretariat.formats.text_extraction import extract_all_text, extract_docume
 from secretariat.meetings.voting.rules.evoting.import_preview import VoteImportOptions, preview_vote_import
 from secretariat.members.models import Membership
 from secretariat.newsletter.service.letters_and_unsubscribes import UnknownReaderError
-from secretariat.pdf.concatenation_and_reading import insert_enclosures
+from secretariat.pdf.merge_and_sanitize import insert_enclosures
 from secretariat.pdf.page_rasterizer import render_pdf_page
 from tests.helpers import bounce_samples
 from tests.helpers.discovery import (
@@ -281,7 +281,7 @@ def _headcounts(app: Application) -> Taker:
 TAKERS = {
     secretariat.events.service.participant_import: _tickets,
     secretariat.grants.service.expenses: _expenses,
-    secretariat.dues.service.headcounts: _headcounts,
+    secretariat.dues.service.declared_headcounts: _headcounts,
 }
 
 
@@ -357,7 +357,7 @@ def test_a_damaged_vote_file_is_taken_whole_or_refused(app: Application, clock: 
 
 
 @pytest.mark.parametrize("kind", ["PNG", "JPEG"])
-@reads(secretariat.pdf.image_sanitizing.drawn)
+@reads(secretariat.pdf.image_sanitizing.redraw_image_in_sandbox)
 def test_a_damaged_picture_is_drawn_or_refused(app: Application, kind: str) -> None:
     create_association(app)
     buffer = io.BytesIO()
@@ -365,7 +365,9 @@ def test_a_damaged_picture_is_drawn_or_refused(app: Application, kind: str) -> N
     tried(kind, buffer.getvalue(), app.association.set_logo)
 
 
-@reads(secretariat.pdf.concatenation_and_reading.rewritten, secretariat.pdf.page_rasterizer.parts)
+@reads(
+    secretariat.pdf.merge_and_sanitize.rewrite_pdf_in_sandbox, secretariat.pdf.page_rasterizer.render_page_in_sandbox
+)
 def test_a_damaged_pdf_is_drawn_and_goes_behind_letters_or_is_named(tmp_path: Path) -> None:
     canvas = Canvas(buffer := io.BytesIO(), pageCompression=0, invariant=1)  # damage reaches what the page draws
     canvas.beginForm("head")
@@ -449,7 +451,7 @@ DOCUMENT_BUILDERS = {"pdf": _build_pdf, "eml": _saved_email, "tsr": STAMP.read_b
 DOCUMENTS = {"pdf": _build_pdf, "docx": _build_docx, "xlsx": LISTS["xlsx"], "txt": LISTS["csv"], "eml": _saved_email}
 
 
-@reads(secretariat.pdf.concatenation_and_reading.texts)
+@reads(secretariat.pdf.merge_and_sanitize.extract_texts_in_sandbox)
 def test_damaged_statutes_are_kept_or_refused(app: Application) -> None:
     create_association(app)
     tried("statutes", statutes_pdf(), lambda data: app.statutes.attach_pdf(data, "statuts.pdf", date(2026, 1, 1)))

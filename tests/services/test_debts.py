@@ -12,7 +12,7 @@ from secretariat.application import Application
 from secretariat.dues.commands import RecordPayment
 from secretariat.dues.queries.letter_recipients_and_staleness import load_debtors
 from secretariat.dues.rows.reminder_debtors import Debtor
-from secretariat.dues.rules.reminders import NOTICE, REMINDER, PastReminder
+from secretariat.dues.rules.reminder_schedule import NOTICE, REMINDER, PastReminder
 from secretariat.mailing.models import Mailing, Message
 from secretariat.mailing.rules import MessageState
 from secretariat.members.commands import AddContact, ChangeState, NewContact

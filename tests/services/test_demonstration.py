@@ -20,7 +20,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import get_language, set_language
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
-from secretariat.demo.association_profiles_and_headcounts import PROFILES, DemoProfile
+from secretariat.demo.association_profiles import PROFILES, DemoProfile
 from secretariat.demo.build import check_demo_member_count
 from secretariat.demo.event_and_assembly_dates import is_year_end_break, schedule_events
 from secretariat.events.rules import EventStatus

@@ -9,7 +9,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.association.models import Association
-from secretariat.association.rules import YearKind
+from secretariat.association.rules import MembershipYearKind
 from secretariat.core.errors import OperationCancelledError, StaleRecordError, UserError, ValidationError
 from secretariat.core.progress import Progress
 from secretariat.db.errors import UndoConflictError
@@ -148,7 +148,7 @@ def test_the_headcount_of_the_day_of_the_call_counts(app: Application) -> None:
 def test_in_rolling_years_each_member_has_its_own_twelve_months(app: Application) -> None:
     members = prepare(app)
     with app.store.write("Rolling") as unit:
-        unit.load(Association, 1).year_kind = YearKind.ROLLING
+        unit.load(Association, 1).year_kind = MembershipYearKind.ROLLING
     app.dues.call_dues(build_dues_call(save_scale(app), prorata=Prorata.MONTH))
     with app.store.read() as unit:
         statuses = queries.load_dues_statuses(unit.session, date(2028, 2, 29), [members["Brume"]])
@@ -265,7 +265,7 @@ def test_the_draft_of_a_chosen_year_follows_the_fixed_year_of_the_association(ap
     prepare(app)
     with app.store.write("Year") as unit:
         association = unit.get(Association, 1)
-        association.year_kind, association.year_start_month = YearKind.FIXED, 9
+        association.year_kind, association.year_start_month = MembershipYearKind.FIXED, 9
     draft = app.dues.campaign_draft(2028)
     assert (draft.label, draft.starts_on, draft.ends_on) == ("2028-2029", date(2028, 9, 1), date(2029, 8, 31))
 

@@ -20,7 +20,7 @@ from secretariat.meetings.service.minutes_lock import MeetingSealedError
 from secretariat.meetings.text import format_reasons
 from secretariat.meetings.voting.commands import RecordCounts, SaveResolution
 from secretariat.meetings.voting.models import Candidate, Election
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.meetings.voting.service.base_and_state_checks import VoteStateError
 from secretariat.meetings.voting.service.election_closing import SeatNotAllowedError

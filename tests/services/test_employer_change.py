@@ -9,7 +9,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.errors import ValidationError
 from secretariat.members.commands import AddMember
-from secretariat.members.queries.email_addresses import MemberEmailResolver
+from secretariat.members.queries.preferred_email_address import MemberEmailResolver
 from secretariat.members.rules import ContactRoleKind, PartyKind, State
 from secretariat.merge.commands import BecomeContact
 from secretariat.merge.rules import ContactChangeError

@@ -24,9 +24,9 @@ from secretariat.meetings.voting.rules.evoting.voter_list_export import (
     build_invited_voters,
     format_voter_list,
 )
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.service.base_and_state_checks import VoteStateError
-from secretariat.meetings.voting.service.open_recuse_and_proclaim import TooManyVotesError
+from secretariat.meetings.voting.service.resolution_vote_lifecycle import TooManyVotesError
 from secretariat.meetings.voting.service.vote_reset import VotesAlreadyCountedError
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.evoting_sample import EvotingSample, build_vote_file, counts, prepare_evoting

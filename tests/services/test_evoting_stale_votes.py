@@ -18,7 +18,7 @@ from secretariat.meetings.documents.convocation_voting_text import (
 from secretariat.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.rules.enums import VoteProcedure
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.service.advance_vote_rulings import ChairRulingRequiredError
 from secretariat.meetings.voting.service.base_and_state_checks import VoteStateError
 from tests.helpers.meetings import generate_minutes

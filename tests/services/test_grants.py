@@ -15,7 +15,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.association.models import Association, StatuteText
-from secretariat.association.rules import MeetingKind, YearKind
+from secretariat.association.rules import MeetingKind, MembershipYearKind
 from secretariat.bank.commands import MatchLine
 from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.bank.rules.match_proposal_types import BankLineShare
@@ -37,12 +37,12 @@ from secretariat.grants.commands import (
 from secretariat.grants.queries.grant_details import load_accounts_votes
 from secretariat.grants.rules import AidType, ExpenseCategory, GrantStatus, GrantStepKind
 from secretariat.grants.rules.dossier_requirements import GAP_KEY_PREFIX, GrantDocumentKind
-from secretariat.grants.service.actions_base_class import GrantSettledError
+from secretariat.grants.service.base_service import GrantSettledError
 from secretariat.grants.text.dossier_checklist import list_dossier_warnings
 from secretariat.meetings.commands import SaveDocument, SaveMeeting
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.rules import MeetingState
-from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.members.models import Party
 from secretariat.overview.dashboard import DashboardContext, MemberFigures
 from secretariat.overview.dashboard.grant_deadline_todos import iter_grant_todos
@@ -154,7 +154,7 @@ def test_names_are_the_same_however_they_are_spelt(app: Application) -> None:
 
 
 def test_several_years_are_accounted_for_after_the_last_financial_one(app: Application) -> None:
-    settings(app, year_kind=YearKind.FIXED, year_start_month=9)
+    settings(app, year_kind=MembershipYearKind.FIXED, year_start_month=9)
     grant_row = row(app, granted(app, 46_000, year_from=2025, year_to=2026))
     assert (grant_row.years, grant_row.report_due_on, grant_row.needs_convention) == (
         "2025-2027",

@@ -32,7 +32,7 @@ from secretariat.events.service.registration_and_check_in import (
     ParticipantAlreadyPresentError,
     ParticipantNotPresentError,
 )
-from secretariat.pdf.badges import Badge, EventBadges, write_badges
+from secretariat.pdf.event_name_badges import Badge, EventBadges, write_badges
 from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS, locate_cell
 from secretariat.pdf.membership_card import CARD_PADDING, CardIssuer
 from tests.helpers.pdf.pdf_samples import find_printed_bounds, render_grey_page, texts

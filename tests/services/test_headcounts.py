@@ -15,19 +15,19 @@ from secretariat.db.change_feed import Changes
 from secretariat.dues.commands import (
     AddDueLines,
     AdjustDue,
+    AdjustDuesToHeadcounts,
     CloseCampaign,
-    CorrectCalls,
     IssueInvoices,
     RecordHeadcounts,
     RecordPayment,
 )
 from secretariat.dues.importing.headcount_spreadsheet import NoHeadcountsError
-from secretariat.dues.rows.headcounts import DueHeadcountRow
+from secretariat.dues.rows.declared_headcounts import DueHeadcountRow
 from secretariat.dues.rules import DueLineKind, DuesStatus
 from secretariat.dues.rules.headcount_corrections import CORRECTION, REQUEST, HeadcountOutcome
 from secretariat.dues.rules.invoice_tax import Taxation
 from secretariat.dues.service.campaigns import YearClosedError
-from secretariat.dues.service.headcounts import CallsChangedError
+from secretariat.dues.service.declared_headcounts import CallsChangedError
 from secretariat.members.commands import SetHeadcount
 from secretariat.members.models import Headcount
 from tests.helpers.pdf.pdf_samples import flat
@@ -53,8 +53,10 @@ def row_of(app: Application, party_id: int) -> DueHeadcountRow:
     return next(row for row in app.dues.headcount_detail().rows if row.id == party_id)
 
 
-def correction(app: Application, *rows: DueHeadcountRow) -> CorrectCalls:
-    return CorrectCalls(changes={row.due_id: row.change for row in rows or app.dues.headcount_detail().to_correct})
+def correction(app: Application, *rows: DueHeadcountRow) -> AdjustDuesToHeadcounts:
+    return AdjustDuesToHeadcounts(
+        changes={row.due_id: row.change for row in rows or app.dues.headcount_detail().to_correct}
+    )
 
 
 def pay(app: Application, party_id: int, amount: int) -> None:

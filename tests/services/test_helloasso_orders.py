@@ -9,7 +9,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
-from secretariat.dues.commands import CorrectCalls, RecordHeadcounts
+from secretariat.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
 from secretariat.members.importing.rows import ImportMembers
 from tests.helpers.services.bank_sample import accept_first_proposals
 from tests.helpers.services.dues_sample import prepare_with_dues
@@ -51,7 +51,7 @@ def test_a_firm_without_a_headcount_is_called_in_the_bracket_that_it_paid(app: A
     (due,) = (row for row in app.dues.headcount_detail().rows if row.name == "Sureau SAS")
     assert (due.price, due.known, app.dues.payments()[0].credit) == (300, None, 0)
     app.dues.record_headcounts(RecordHeadcounts(counts={due.id: 12}))
-    app.dues.correct_calls(CorrectCalls(changes={due.due_id: Decimal(300)}))
+    app.dues.correct_calls(AdjustDuesToHeadcounts(changes={due.due_id: Decimal(300)}))
     (due,) = (row for row in app.dues.headcount_detail().rows if row.name == "Sureau SAS")
     assert (due.price, due.change, due.outcome.name) == (600, 300, "CORRECTED")
 

@@ -13,7 +13,7 @@ from sqlalchemy.exc import OperationalError
 
 from secretariat.application import Application
 from secretariat.core.errors import DuplicatePaymentError, InfrastructureError, UserError
-from secretariat.db.idempotency import Operation
+from secretariat.db.idempotency import RetryableOperation
 from secretariat.db.store import Store
 from secretariat.dues.commands import RecordPayment
 from secretariat.members.models import Party
@@ -31,7 +31,7 @@ def payment(party_id: int, amount: int = 100, **more: Any) -> RecordPayment:
 
 def test_the_same_operation_is_answered_the_same_and_carried_out_once(app: Application) -> None:
     members = prepare_with_dues(app)
-    operation = Operation()
+    operation = RetryableOperation()
 
     def work() -> tuple[int, int, int]:
         first = app.dues.record_payment(payment(members["Caillou"]))
@@ -48,14 +48,14 @@ def test_the_same_operation_is_answered_the_same_and_carried_out_once(app: Appli
 def test_another_operation_is_another_payment(app: Application) -> None:
     members = prepare_with_dues(app)
     for method in ("transfer", "cash"):
-        with Operation().activate():
+        with RetryableOperation().activate():
             app.dues.record_payment(payment(members["Nacelle"], is_another=method == "cash"))
     assert len(app.dues.payments()) == 2
 
 
 def test_what_was_refused_is_asked_anew(app: Application) -> None:
     members = prepare_with_dues(app)
-    operation = Operation()
+    operation = RetryableOperation()
     with operation.activate(), pytest.raises(UserError):
         app.dues.record_payment(payment(members["Caillou"], 9_000))
     with operation.activate():
@@ -128,7 +128,7 @@ def test_a_line_cut_just_after_the_commit_makes_one_payment(served: Application)
 @pytest.mark.postgresql
 def test_a_line_cut_just_before_the_commit_is_said_and_tried_again(served: Application) -> None:
     members = prepare_with_dues(served)
-    operation = Operation()
+    operation = RetryableOperation()
     cut_at_commit(served, is_committed=False)
     with operation.activate(), pytest.raises(InfrastructureError):
         served.dues.record_payment(payment(members["Caillou"]))
@@ -144,7 +144,7 @@ def test_while_the_server_is_away_nobody_knows_and_trying_again_looks_first(
     served: Application, monkeypatch: pytest.MonkeyPatch, is_committed: bool
 ) -> None:
     members = prepare_with_dues(served)
-    operation = Operation()
+    operation = RetryableOperation()
     away = InfrastructureError("away")
     look = served.store._is_journaled
 

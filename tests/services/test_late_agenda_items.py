@@ -12,7 +12,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.meetings.rules import Ballot
-from secretariat.meetings.voting.service.open_recuse_and_proclaim import NotOnAgendaError
+from secretariat.meetings.voting.service.resolution_vote_lifecycle import NotOnAgendaError
 from secretariat.members.commands import AddMember
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.board_sample import at, check_in_all_and_open, prepare_board

@@ -11,8 +11,8 @@ import pytest
 
 from secretariat.core import credentials
 from secretariat.core.workstation_settings import Settings, load_settings
-from secretariat.formats import imap
-from secretariat.formats.smtp import MailConnectionError, MailConnectionFault
+from secretariat.formats import imap_mailbox_reader
+from secretariat.formats.smtp_client import MailConnectionError, MailConnectionFault
 from secretariat.mailing import accounts
 from secretariat.mailing.accounts import (
     AccountTestStep,
@@ -143,7 +143,7 @@ def test_the_mailbox_is_tried_before_the_test_leaves_and_its_server_is_found_by_
 ) -> None:
     box = FakeMailbox()
     with mailbox_server(box) as mailbox:
-        monkeypatch.setattr(imap, "PORT", mailbox.port)
+        monkeypatch.setattr(imap_mailbox_reader, "PORT", mailbox.port)
         steps: list[AccountTestStep] = []
         checked_account = verify_mail_account(
             account(server), PASSWORD, lambda step, _detail: steps.append(step), reads_bounces=True

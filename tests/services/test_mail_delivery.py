@@ -25,7 +25,7 @@ from secretariat.db.backup_restore import restore_backup
 from secretariat.db.change_feed import Changes
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.repair import repair_file
-from secretariat.formats import smtp
+from secretariat.formats import smtp_client
 from secretariat.mailing.rows import DeliveryResult, MailAttachment
 from secretariat.mailing.rules import BounceReason, SendingHaltReason
 from secretariat.members.commands import EditMember
@@ -350,7 +350,7 @@ def test_a_server_that_is_away_or_silent_is_asked_again_a_minute_later(
     app: Application, serve: Serve, clock: FixedClock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     server = serve(wait=threading.Event())
-    monkeypatch.setattr(smtp, "TIMEOUT_S", 0.3)
+    monkeypatch.setattr(smtp_client, "TIMEOUT_S", 0.3)
     mailing = write_to(app, "un")
     assert app.deliver().sent == 0
     assert states(app.outbox.messages(mailing)) == {"un": "uncertain"}  # the text had left

@@ -15,7 +15,7 @@ from secretariat.meetings.live_meeting.rules import MovementKind
 from secretariat.meetings.minutes.commands import CorrectMovement, CorrectOpening
 from secretariat.meetings.minutes.rules.completeness_checks import MinutesFixTarget
 from secretariat.meetings.voting.commands import RecordCounts, RecordRound
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.evoting_sample import EVENING, FILES, EvotingSample, build_vote_file, prepare_evoting

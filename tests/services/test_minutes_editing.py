@@ -32,7 +32,7 @@ from secretariat.meetings.minutes.service.vote_recalculation import ResultWouldC
 from secretariat.meetings.rules import AttendanceStatus, MeetingState
 from secretariat.meetings.service.minutes_lock import MinutesLockedError
 from secretariat.meetings.voting.commands import SaveResolution
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.members.rules import Channel
 from tests.helpers.services.board_sample import at, prepare_board

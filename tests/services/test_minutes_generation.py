@@ -19,7 +19,7 @@ from secretariat.meetings.minutes.queries.participant_names import build_surname
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.rules import AttendanceStatus
 from secretariat.meetings.voting.commands import RecordCounts
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.board_sample import at, check_in_all_and_open, prepare_board

@@ -35,10 +35,10 @@ from secretariat.meetings.voting.rules.enums import (
     VoteProcedure,
     VotingMethod,
 )
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.meetings.voting.service.base_and_state_checks import NotAVoterError, VoteStateError
-from secretariat.meetings.voting.service.open_recuse_and_proclaim import TooManyVotesError, VoteCountMismatchError
+from secretariat.meetings.voting.service.resolution_vote_lifecycle import TooManyVotesError, VoteCountMismatchError
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.evoting_sample import EVENING, EvotingSample, prepare_evoting
 from tests.helpers.services.voting_sample import set_rule

@@ -14,7 +14,7 @@ from secretariat.meetings.planning.commands import CallSecondMeeting
 from secretariat.meetings.rules import AssemblyPart
 from secretariat.meetings.voting.commands import ImportOnlineVotes, RecordNamedVotes, SaveResolution
 from secretariat.meetings.voting.rules.enums import BallotChoice
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.evoting_sample import build_vote_file

@@ -20,7 +20,7 @@ from secretariat.notes.mutations import ArchivedPartyError
 from secretariat.notes.rules import NoteKind
 from secretariat.notes.service.attachments import FileAlreadyAttachedError
 from secretariat.overview.routes import PaymentRoute
-from secretariat.overview.rows import JournalTopic
+from secretariat.overview.rows import MemberTimelineTopic
 from tests.helpers.services.dues_sample import prepare, prepare_with_dues
 from tests.helpers.tables import assert_undoable, dump_tables
 from tests.helpers.workstations import other_workstation
@@ -135,7 +135,7 @@ def test_a_file_is_kept_once_and_given_back_as_it_came(app: Application, member:
     with pytest.raises(FileAlreadyAttachedError):
         app.notes.attach_files(member, [plan])
     assert len(app.notes.attach_files(member, [plan, saved(tmp_path, "abîmé.eml", b"\0\xff rien")])) == 1
-    lines = [entry for entry in app.overview.load_record(member).journal if entry.topic is JournalTopic.FILES]
+    lines = [entry for entry in app.overview.load_record(member).journal if entry.topic is MemberTimelineTopic.FILES]
     assert [entry.title for entry in lines] == ["abîmé.eml", "plan.pdf"]
     assert app.notes.file_content(lines[1].files[0].id) == b"%PDF plan"
     assert_undoable(app, lambda: app.notes.remove_file(lines[1].files[0].id))
@@ -195,6 +195,6 @@ def test_the_journal_joins_all_the_latest_first_and_the_changes_of_a_day_in_one_
         app.members.edit_member(EditMember(party_id=member, version=version, city=city))
     changes, payment, exchange, *others = app.overview.load_record(member).journal
     assert (changes.topic, changes.text.count("Ville"), changes.title) == (None, 2, "Fiche modifiée")
-    assert (payment.topic, payment.route) == (JournalTopic.MONEY, PaymentRoute(app.dues.payments()[0].id))
-    assert (exchange.topic, exchange.title) == (JournalTopic.EXCHANGES, "Paiera demain")
+    assert (payment.topic, payment.route) == (MemberTimelineTopic.MONEY, PaymentRoute(app.dues.payments()[0].id))
+    assert (exchange.topic, exchange.title) == (MemberTimelineTopic.EXCHANGES, "Paiera demain")
     assert others[-1].title == "Appel de la cotisation 2027"

@@ -18,7 +18,7 @@ from secretariat.meetings.models import Meeting
 from secretariat.meetings.rules import MeetingState
 from secretariat.meetings.voting.models import Resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
-from secretariat.objectives.commands import SaveAction, SaveObjective
+from secretariat.objectives.commands import SaveObjective, SaveObjectiveAction
 from secretariat.objectives.service import ObjectiveInUseError, ProgressReportUnavailableError
 from secretariat.objectives.text import format_objective_vote
 from tests.helpers.proofreading import extract_pdf_text
@@ -49,7 +49,7 @@ def test_an_objective_is_voted_by_an_assembly_and_by_nothing_else(app: Applicati
         "Voté par l’assemblée du 18 juin 2026, résolution 1",
         "Proposé à l’assemblée du 24 juin 2027",
     ]
-    action = app.objectives.save_action(SaveAction(name="Salon", objective_id=objective))
+    action = app.objectives.save_action(SaveObjectiveAction(name="Salon", objective_id=objective))
     with pytest.raises(ObjectiveInUseError):
         app.objectives.remove_objective(objective)
     assert_undoable(app, lambda: app.objectives.remove_action(action))
@@ -58,7 +58,7 @@ def test_an_objective_is_voted_by_an_assembly_and_by_nothing_else(app: Applicati
 
 def test_an_action_is_late_until_it_ends_and_keeps_the_day_of_its_end(app: Application, clock: FixedClock) -> None:
     _board, people = prepare_board(app)
-    command = SaveAction(name="Salon", person_id=people["Léa"], responsible="Lé", due_on=date(2027, 5, 31))
+    command = SaveObjectiveAction(name="Salon", person_id=people["Léa"], responsible="Lé", due_on=date(2027, 5, 31))
     command = replace(command, action_id=assert_undoable(app, lambda: app.objectives.save_action(command)))
     assert [action.responsible for action in app.objectives.late_actions()] == ["Léa Guérin"]
     app.objectives.save_action(replace(command, state=DecisionState.DONE))
@@ -70,7 +70,7 @@ def test_an_action_is_late_until_it_ends_and_keeps_the_day_of_its_end(app: Appli
     assert app.objectives.late_actions()[0].closed_on is None
     with pytest.raises(ValidationError, match="pourquoi"):
         replace(command, state=DecisionState.DROPPED)
-    for unnamed in (lambda: SaveAction(name=" "), lambda: SaveObjective(title="")):
+    for unnamed in (lambda: SaveObjectiveAction(name=" "), lambda: SaveObjective(title="")):
         with pytest.raises(ValidationError):
             unnamed()
 
@@ -81,7 +81,7 @@ def test_the_page_tells_what_the_last_assembly_did_not_hear_and_is_attached_once
         app.objectives.write_progress_report(io.BytesIO())
     held = assembly(app, date(2026, 6, 18))
     objective = app.objectives.save_objective(SaveObjective(title="Grandir", meeting_id=held))
-    save, base = app.objectives.save_action, SaveAction(name="Siège")
+    save, base = app.objectives.save_action, SaveObjectiveAction(name="Siège")
     save(base)
     base = replace(base, objective_id=objective)
     save(replace(base, name="Ancienne", state=DecisionState.DONE, closed_on=date(2026, 5, 1)))
@@ -110,7 +110,7 @@ def test_what_was_done_is_not_lost_to_an_extraordinary_assembly(app: Application
     prepare_board(app)
     objective = app.objectives.save_objective(SaveObjective(title="Durer", meeting_id=assembly(app, date(2026, 6, 18))))
     app.objectives.save_action(
-        SaveAction(name="Salon", objective_id=objective, state=DecisionState.DONE, closed_on=date(2026, 11, 1))
+        SaveObjectiveAction(name="Salon", objective_id=objective, state=DecisionState.DONE, closed_on=date(2026, 11, 1))
     )
     app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.EXTRAORDINARY, held_on=date(2027, 3, 4), starts=time(18)))
     app.objectives.write_progress_report(page := io.BytesIO())

@@ -15,7 +15,7 @@ from secretariat.meetings.live_meeting.commands import MeetingCheckOut, OpenLive
 from secretariat.meetings.live_meeting.service.locking_and_time_checks import InvalidMeetingTimeError, VoteDecidedError
 from secretariat.meetings.voting.commands import RecordNamedVotes
 from secretariat.meetings.voting.rules.enums import BallotChoice, VoteProcedure
-from secretariat.meetings.voting.rules.majority import Verdict
+from secretariat.meetings.voting.rules.for_against_majority import Verdict
 from secretariat.meetings.voting.service.timeline_and_undo_guard import LaterVoteConflictError
 from tests.helpers.meetings import generate_minutes, vote_all_for
 from tests.helpers.services.board_sample import at

@@ -29,7 +29,7 @@ from secretariat.meetings.voting.commands import (
     SaveElection,
     SaveResolution,
 )
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.members.commands import BulkChange, ChangeState, EditContact, EditMember, SaveCategory, SaveCollege
 from secretariat.members.rules import State

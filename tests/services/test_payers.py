@@ -15,8 +15,8 @@ from secretariat.dues.commands import (
     AddDueLines,
     AgreeInstalments,
     AllocatePaymentCredit,
-    BankCheque,
     CancelPayment,
+    RecordChequeDeposit,
     RecordPayment,
 )
 from secretariat.dues.rows import PaymentRow
@@ -101,7 +101,7 @@ def test_a_cheque_that_is_kept_pays_nothing_once_it_is_given_to_dues(app: Applic
     )
     assert due_of(app, due.party_id).balance == 300
     clock.instant = JULY
-    app.dues.mark_cheque_deposited(BankCheque(id=row.id, version=latest(app).version, banked_on=KEPT_UNTIL))
+    app.dues.mark_cheque_deposited(RecordChequeDeposit(id=row.id, version=latest(app).version, banked_on=KEPT_UNTIL))
     assert due_of(app, due.party_id).balance == 0
 
 
@@ -124,17 +124,19 @@ def test_a_cheque_that_is_kept_is_received_once_it_is_at_the_bank(app: Applicati
     due, row = due_of(app, company), latest(app)
     assert (due.paid, due.kept_until, company in find_parties_to_remind(app)) == (0, KEPT_UNTIL, False)
     assert (row.kept_until, row.is_received, row.allocated_to) == (KEPT_UNTIL, False, "COT-2027-0002")
-    banking = BankCheque(id=row.id, version=row.version, banked_on=TODAY)
+    banking = RecordChequeDeposit(id=row.id, version=row.version, banked_on=TODAY)
     with pytest.raises(ValidationError) as refused:
         app.dues.mark_cheque_deposited(banking)
     assert set(refused.value.errors) == {"banked_on"}
     clock.instant = JULY
-    banking = BankCheque(id=row.id, version=row.version, banked_on=date(2027, 7, 2))
+    banking = RecordChequeDeposit(id=row.id, version=row.version, banked_on=date(2027, 7, 2))
     assert_undoable(app, lambda: app.dues.mark_cheque_deposited(banking))
     assert due_of(app, company).balance == 0
     assert [row.balance for row in app.dues.debts(date(2027, 7, 1)) if row.party_id == company] == [300]
     with pytest.raises(NoFundsAvailableError):
-        app.dues.mark_cheque_deposited(BankCheque(id=row.id, version=latest(app).version, banked_on=date(2027, 7, 2)))
+        app.dues.mark_cheque_deposited(
+            RecordChequeDeposit(id=row.id, version=latest(app).version, banked_on=date(2027, 7, 2))
+        )
 
 
 def test_what_was_paid_otherwise_meanwhile_leaves_a_credit(app: Application, clock: FixedClock) -> None:
@@ -144,7 +146,7 @@ def test_what_was_paid_otherwise_meanwhile_leaves_a_credit(app: Application, clo
     kept = latest(app)
     pay(app, "200", party_id=company, is_another=True)
     clock.instant = JULY
-    app.dues.mark_cheque_deposited(BankCheque(id=kept.id, version=kept.version, banked_on=JULY.date()))
+    app.dues.mark_cheque_deposited(RecordChequeDeposit(id=kept.id, version=kept.version, banked_on=JULY.date()))
     assert due_of(app, company).balance == 0
     assert app.dues.payment_draft(company).credit == 200
 

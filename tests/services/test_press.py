@@ -12,7 +12,7 @@ import pytest
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError, ValidationError
-from secretariat.press.commands import SaveCoverage
+from secretariat.press.commands import SavePressCoverage
 from secretariat.press.text import format_coverage_counts
 from tests.helpers.backdating import on_day
 from tests.helpers.services.clock import NOON
@@ -30,7 +30,7 @@ def plain(text: str) -> str:
 
 def article(app: Application, medium: str = "Écho", **overrides: Any) -> int:
     return app.press.save_coverage(
-        SaveCoverage(medium=medium, **{"title": "Un test", "published_on": TODAY} | overrides)
+        SavePressCoverage(medium=medium, **{"title": "Un test", "published_on": TODAY} | overrides)
     )
 
 

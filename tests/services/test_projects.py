@@ -19,16 +19,16 @@ from secretariat.mailing.queries import PendingMessage
 from secretariat.mailing.rules import StaleReason
 from secretariat.members.rules import State
 from secretariat.projects.commands import (
-    GiveMarks,
     NameRapporteurs,
     SaveFollowUp,
     SaveLabelRules,
+    SaveReviewScores,
     StopProject,
     WriteOpinion,
 )
 from secretariat.projects.queries import load_aids_between
 from secretariat.projects.rules import Opinion, ProjectProgress, ProjectStage, ProjectStopReason
-from secretariat.projects.service.applications_and_follow_ups import CarrierNotMemberError
+from secretariat.projects.service.applications_and_follow_ups import ProjectLeadNotMemberError
 from secretariat.projects.service.locking_and_resolution_sync import ProjectStageError
 from tests.helpers.proofreading import extract_pdf_text, proofread_letter
 from tests.helpers.services.meetings_sample import add_company
@@ -76,11 +76,11 @@ def test_a_project_goes_from_its_file_to_its_grid_by_undoable_steps(
         service.admit(project)
     assert_undoable(app, lambda: service.name_rapporteurs(named))
     first, second = service.project(project).reviews
-    assert_undoable(app, lambda: service.give_marks(GiveMarks(review_id=first.id, marks=GOOD_MARKS[0])))
+    assert_undoable(app, lambda: service.give_marks(SaveReviewScores(review_id=first.id, marks=GOOD_MARKS[0])))
     assert (service.project(project).stage, service.project(project).note) == (ProjectStage.REVIEW, None)
     with pytest.raises(ProjectStageError, match="6 critères"):
-        service.give_marks(GiveMarks(review_id=second.id, marks=(1, 2)))
-    service.give_marks(GiveMarks(review_id=second.id, marks=(1, 3, 5, 4, 4, 3), comment="Déjà vu."))
+        service.give_marks(SaveReviewScores(review_id=second.id, marks=(1, 2)))
+    service.give_marks(SaveReviewScores(review_id=second.id, marks=(1, 3, 5, 4, 4, 3), comment="Déjà vu."))
     pages = io.BytesIO()
     service.print_grid(project, pages)
     assert all(
@@ -110,7 +110,7 @@ def test_other_rules_hold_for_the_projects_without_marks(app: Application, commi
     marked = committee.add_reviewed_project()
     candidate = add_company(app, "Zéphyr", ("Madame", "Zoé", "Roy"), state=State.CANDIDATE)
     project = app.projects.save_project(committee.build_command("Ibis", carrier_id=candidate))
-    with pytest.raises(CarrierNotMemberError):
+    with pytest.raises(ProjectLeadNotMemberError):
         app.projects.admit(project)
     assert_undoable(app, lambda: app.projects.save_rules(RULES))
     app.projects.admit(project)
@@ -187,7 +187,7 @@ def test_what_an_attestation_says_stays_until_the_label_is_withdrawn(
         )
     assert set(refused.value.errors) == {"call_title", "partners"}
     with pytest.raises(ProjectStageError, match="a rendu son avis"):
-        service.give_marks(GiveMarks(review_id=service.project(project).reviews[0].id, marks=GOOD_MARKS[1]))
+        service.give_marks(SaveReviewScores(review_id=service.project(project).reviews[0].id, marks=GOOD_MARKS[1]))
     with pytest.raises(ProjectStageError, match="conservé"):
         service.remove(project)
     with pytest.raises(ValidationError, match="retrait du label"):
@@ -237,7 +237,7 @@ def test_a_file_is_refused_where_it_is_wrong(field: str, changes: dict[str, Any]
     [
         ("second_id", lambda: NameRapporteurs(project_id=1, first_id=2, second_id=2)),
         ("first_id", lambda: NameRapporteurs(project_id=1, first_id=None, second_id=2)),
-        ("mark_1", lambda: GiveMarks(review_id=1, marks=(0, 6))),
+        ("mark_1", lambda: SaveReviewScores(review_id=1, marks=(0, 6))),
         ("reasons", lambda: WriteOpinion(project_id=1, opinion=Opinion.REFUSED, reasons="")),
         ("advice", lambda: WriteOpinion(project_id=1, opinion=Opinion.RESERVES, reasons="Oui")),
         ("reason", lambda: StopProject(project_id=1, stop=ProjectStopReason.GIVEN_UP, reason="")),

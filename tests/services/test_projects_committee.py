@@ -19,10 +19,10 @@ from secretariat.meetings.planning.commands import CallSecondMeeting
 from secretariat.meetings.rules import AttendanceStatus, MeetingState
 from secretariat.meetings.voting.commands import GroupTally, SaveResolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.service.base_and_state_checks import NoQuorumError
 from secretariat.members.rules import Channel
-from secretariat.projects.commands import ScheduleProject
+from secretariat.projects.commands import ScheduleProjectReview
 from secretariat.projects.queries import load_opinions_between
 from secretariat.projects.rules import Opinion, ProjectStage
 from secretariat.projects.service.locking_and_resolution_sync import ProjectStageError
@@ -276,14 +276,16 @@ def test_a_meeting_is_one_of_a_committee_before_the_closing(app: Application, co
     project = committee.add_reviewed_project()
     with pytest.raises(ValidationError, match="clos le 15"):
         app.projects.schedule(
-            ScheduleProject(project_id=project, held_on=CLOSES_ON + timedelta(days=1), starts=time(10))
+            ScheduleProjectReview(project_id=project, held_on=CLOSES_ON + timedelta(days=1), starts=time(10))
         )
     with pytest.raises(ValidationError):
-        ScheduleProject(project_id=project)
+        ScheduleProjectReview(project_id=project)
     board = app.meetings.save_meeting(SaveMeeting(kind=MeetingKind.BOARD, held_on=HELD_ON, starts=time(10)))
     with pytest.raises(ProjectStageError, match="commission ou un comité"):
-        app.projects.schedule(ScheduleProject(project_id=project, meeting_id=board))
-    meeting = app.projects.schedule(ScheduleProject(project_id=project, held_on=date(2027, 6, 2), starts=time(10)))
+        app.projects.schedule(ScheduleProjectReview(project_id=project, meeting_id=board))
+    meeting = app.projects.schedule(
+        ScheduleProjectReview(project_id=project, held_on=date(2027, 6, 2), starts=time(10))
+    )
     assert app.meetings.detail(meeting).body_id == app.projects.last_committee() == committee.body
     assert app.projects.project(project).days.review_on == date(2027, 5, 26)
     pages = io.BytesIO()

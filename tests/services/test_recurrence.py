@@ -24,7 +24,7 @@ from secretariat.events.rules import EventGroup, EventKind, EventMode, EventStat
 from secretariat.events.service import EventHasRegistrationsError, InvalidEventTransitionError
 from secretariat.events.service.kinds_and_venues import EventKindInUseError
 from secretariat.meetings.commands import SaveMeeting
-from secretariat.recurrence.commands import OccasionCopy, RepeatOccasions, SaveClosing
+from secretariat.recurrence.commands import OccasionCopy, RepeatOccasions, SaveOfficeClosure
 from secretariat.recurrence.rules import Season, date_proposals
 from secretariat.recurrence.rules.date_conflicts import PlannedOccurrence, schedule_occurrences
 from secretariat.recurrence.service import NotRepeatableError
@@ -148,7 +148,7 @@ def test_what_cannot_be_done_again_is_refused(app: Application) -> None:
 
 def test_the_first_month_and_the_closings_are_the_associations(app: Application) -> None:
     assert_undoable(app, lambda: app.recurrence.set_first_month(1))
-    closing = app.recurrence.save_closing(SaveClosing(starts_on=date(2027, 8, 1), ends_on=date(2027, 8, 21)))
+    closing = app.recurrence.save_closing(SaveOfficeClosure(starts_on=date(2027, 8, 1), ends_on=date(2027, 8, 21)))
     calendar = app.recurrence.calendar()
     assert (calendar.season(MAY).name, calendar.is_closed(date(2031, 8, 21))) == ("2027", True)
     assert_undoable(app, lambda: app.recurrence.remove_closing(closing))
@@ -156,7 +156,7 @@ def test_the_first_month_and_the_closings_are_the_associations(app: Application)
         app.recurrence.set_first_month(13)
     for last in (date(2027, 7, 31), date(2028, 8, 1)):
         with pytest.raises(ValidationError):
-            SaveClosing(starts_on=date(2027, 8, 1), ends_on=last)
+            SaveOfficeClosure(starts_on=date(2027, 8, 1), ends_on=last)
 
 
 def test_events_follow_the_name_and_the_family_of_their_kind(app: Application) -> None:

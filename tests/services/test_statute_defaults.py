@@ -26,7 +26,7 @@ from secretariat.meetings.models import Meeting
 from secretariat.meetings.planning.commands import CallSecondMeeting
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.rules import Ballot, MeetingState
-from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.meetings.service.agenda_and_documents import ReservedSubjectError
 from secretariat.meetings.statutes.commands import AnswerQuestion
 from secretariat.meetings.statutes.rules.questions import QUESTIONS_BY_KEY
@@ -37,7 +37,7 @@ from secretariat.meetings.voting.rules.enums import VoteProcedure
 from secretariat.meetings.voting.service.base_and_state_checks import NoQuorumError
 from secretariat.members.models import Category, Party
 from secretariat.members.rules import Channel
-from secretariat.pdf.concatenation_and_reading import UnreadablePdfError
+from secretariat.pdf.merge_and_sanitize import UnreadablePdfError
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.proofreading import extract_pdf_text, proofread_letter
 from tests.helpers.real_statutes import SINCE, TEXTS, parse_answers

@@ -9,7 +9,7 @@ import pytest
 
 from secretariat.application import Application
 from secretariat.association.commands import SetStatute
-from secretariat.association.rules import BlankProxies, HolderDeparturePolicy, MeetingKind
+from secretariat.association.rules import BlankProxyPolicy, HolderDeparturePolicy, MeetingKind
 from secretariat.committees.commands import SaveCommittee
 from secretariat.committees.rules import CommitteeKind
 from secretariat.core.clock import FixedClock
@@ -164,7 +164,7 @@ def test_who_goes_out_before_the_opening_keeps_the_pouvoirs(leaves: HolderDepart
         PresenceInterval(arrived_at=opening - timedelta(minutes=5)),
     ]
     context = ProxyContext(
-        statutes=usual_statutes(holder_leaves=leaves, blank_proxies=BlankProxies.VOID),
+        statutes=usual_statutes(holder_leaves=leaves, blank_proxies=BlankProxyPolicy.VOID),
         voter_ids={2, 10},
         stays={2: stays},
         opened_at=opening,

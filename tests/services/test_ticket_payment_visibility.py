@@ -7,7 +7,7 @@ from datetime import date
 import pytest
 
 from secretariat.accounting.documents.export_tables import build_accounting_tables
-from secretariat.accounting.rows import AccountingDocument
+from secretariat.accounting.rows import AccountingDocumentKind
 from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.application import Application
 from secretariat.core.workstation_settings import Settings
@@ -59,7 +59,7 @@ def test_the_accountant_has_each_place_with_its_event_and_what_is_missing_or_pai
     pay(app, first, 40, paid_on=date(2027, 5, 20))
     accept_first_proposals(app, *import_bank_lines(app, f"24/05/2027;VIR {second.name};;90,00"))
     table = build_accounting_tables(app.accounting.accounts(AccountingPeriod(date(2027, 1, 1), date(2027, 5, 31))))[
-        AccountingDocument.PLACES
+        AccountingDocumentKind.PLACES
     ]
     assert ({row[1:3] for row in table.rows}, table.build_totals_row()[5:]) == (
         {(TITLE, date(2027, 6, 15))},

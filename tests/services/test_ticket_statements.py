@@ -11,7 +11,7 @@ from sqlalchemy import select
 from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.application import Application
 from secretariat.bank.models import BankStatement
-from secretariat.bank.rows import MatchRow
+from secretariat.bank.rows import ReconciliationLineRow
 from secretariat.core.clock import FixedClock
 from secretariat.core.errors import UserError
 from secretariat.db.attachments import store_attachment
@@ -35,12 +35,12 @@ ORDER = (
 )
 
 
-def banked(app: Application, *lines: str, headers: str = HELLOASSO) -> list[MatchRow]:
+def banked(app: Application, *lines: str, headers: str = HELLOASSO) -> list[ReconciliationLineRow]:
     app.bank.import_file(encode_lines(headers, *lines), file_name="billets.csv")
     return sorted(app.bank.unmatched_lines(), key=lambda match_row: match_row.id)
 
 
-def proposed_registration_ids(line: MatchRow) -> list[int | None]:
+def proposed_registration_ids(line: ReconciliationLineRow) -> list[int | None]:
     return [share.registration_id for proposal in line.proposals for share in proposal.shares]
 
 

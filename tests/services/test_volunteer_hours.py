@@ -11,12 +11,12 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.accounting.documents.export_tables import build_accounting_tables
-from secretariat.accounting.rows import AccountingDocument
+from secretariat.accounting.rows import AccountingDocumentKind
 from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation
 from secretariat.association.models import Association
-from secretariat.association.rules import MeetingKind, YearKind
+from secretariat.association.rules import MeetingKind, MembershipYearKind
 from secretariat.committees.commands import SaveCommittee, SaveHours, SaveMandate, SetHourRate
 from secretariat.committees.rules import CommitteeKind, MandateFunction
 from secretariat.committees.rules.volunteer_valuation import (
@@ -34,7 +34,7 @@ from secretariat.events.models import Registration
 from secretariat.events.rules import RegistrationState
 from secretariat.meetings.commands import SaveMeeting
 from secretariat.meetings.live_meeting.models import LiveMeeting
-from secretariat.meetings.live_meeting.service.volunteer_hours import NoHoursToRecordError
+from secretariat.meetings.live_meeting.service.volunteer_hours_from_attendance import NoHoursToRecordError
 from secretariat.meetings.models import Attendance, Meeting
 from secretariat.meetings.rules import AttendanceStatus, MeetingState
 from tests.helpers.proofreading import extract_pdf_text
@@ -93,7 +93,7 @@ def test_tv_ben_01_a_hundred_hours_of_march_stand_on_both_sides_of_the_annex(app
     assert "864000 Personnel bénévole 1 202,00 € 875000 Bénévolat 1 202,00 €" in text
     assert "Zeller" not in text
     table = build_accounting_tables(app.accounting.accounts(AccountingPeriod(date(2026, 1, 1), date(2026, 12, 31))))[
-        AccountingDocument.HOURS
+        AccountingDocumentKind.HOURS
     ]
     assert table.build_totals_row()[-2:] == (Decimal("1202.00"), Decimal("1202.00"))
 
@@ -229,7 +229,7 @@ def test_the_annex_is_that_of_the_financial_year(app: Application, tmp_path: Pat
     create_board(app)
     with app.store.write("Sample") as unit:
         own = unit.get(Association, 1)
-        own.year_kind, own.year_start_month = YearKind.FIXED, 9
+        own.year_kind, own.year_start_month = MembershipYearKind.FIXED, 9
     give(app, person(app, "Ali Zeller"), (date(2026, 8, 31), 100), (date(2026, 9, 1), 3), (date(2027, 2, 1), 4))
     for year in (2026, 2027):  # the one that begins in 2027 has not begun
         app.committees.print_hours_annex(file := tmp_path / "a.pdf", year)
@@ -244,6 +244,6 @@ def test_the_annex_values_the_whole_time_of_a_rate_at_once(app: Application, tmp
     assert "12,31 € 172 h 15 2 120,40 €" in text
     assert "Total 172 h 15 2 120,40 €" in text
     table = build_accounting_tables(app.accounting.accounts(AccountingPeriod(date(2026, 1, 1), date(2026, 12, 31))))[
-        AccountingDocument.HOURS
+        AccountingDocumentKind.HOURS
     ]
     assert table.build_totals_row()[-1] == Decimal("2120.40")

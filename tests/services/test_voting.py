@@ -16,7 +16,7 @@ from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.voting.commands import MarkVoted, RecordCounts, RecordNamedVotes, SaveResolution
 from secretariat.meetings.voting.models import NamedVote
 from secretariat.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel, VoteProcedure
-from secretariat.meetings.voting.rules.majority import MajorityRule, Verdict, VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import MajorityRule, Verdict, VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.meetings.voting.service.base_and_state_checks import (
     AlreadyVotedError,
@@ -26,7 +26,7 @@ from secretariat.meetings.voting.service.base_and_state_checks import (
     NotAVoterError,
     VoteStateError,
 )
-from secretariat.meetings.voting.service.open_recuse_and_proclaim import (
+from secretariat.meetings.voting.service.resolution_vote_lifecycle import (
     AlreadyRecusedError,
     AnotherVoteOpenError,
     NoCastingVoteError,

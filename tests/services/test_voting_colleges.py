@@ -19,11 +19,11 @@ from secretariat.meetings.voting.rules.evoting.import_preview import (
     VoteImportPreview,
     preview_vote_import,
 )
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import CollegeSnapshot, GroupTally
 from secretariat.meetings.voting.service.base_and_state_checks import VoteStateError
 from secretariat.meetings.voting.service.evoting_import import VoteFileRejectedError
-from secretariat.meetings.voting.service.open_recuse_and_proclaim import TooManyVotesError
+from secretariat.meetings.voting.service.resolution_vote_lifecycle import TooManyVotesError
 from secretariat.members.models import College, Membership
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.evoting_sample import build_vote_file

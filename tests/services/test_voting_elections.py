@@ -30,7 +30,7 @@ from secretariat.meetings.voting.service.election_setup import (
     DuplicateCandidateError,
     IneligibleCandidateError,
 )
-from secretariat.meetings.voting.service.open_recuse_and_proclaim import AnotherVoteOpenError
+from secretariat.meetings.voting.service.resolution_vote_lifecycle import AnotherVoteOpenError
 from secretariat.meetings.voting.text import format_round_explanation
 from secretariat.members.models import Party
 from secretariat.members.rules import PartyKind

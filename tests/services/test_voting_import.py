@@ -29,7 +29,7 @@ from secretariat.meetings.voting.rules.enums import (
 from secretariat.meetings.voting.rules.evoting.ballot_parsing_and_validity import BallotStatus
 from secretariat.meetings.voting.rules.evoting.import_preview import VoteImportBlocker, VoteImportOptions
 from secretariat.meetings.voting.rules.evoting.voter_list_export import VotingTool
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.service.base_and_state_checks import NoQuorumError, VotingNotAllowedError
 from secretariat.meetings.voting.service.evoting_import import VoteFileRejectedError
 from secretariat.meetings.voting.service.vote_reset import VotesAlreadyCountedError

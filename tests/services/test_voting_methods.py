@@ -14,16 +14,16 @@ from secretariat.core.clock import FixedClock
 from secretariat.meetings.voting.commands import RecordRound, SaveCandidate, SaveResolution
 from secretariat.meetings.voting.rules.ballot_questions import NotOnBallotError, VoteQuestion
 from secretariat.meetings.voting.rules.enums import ElectionKind, ResolutionState, VoteProcedure
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.service.base_and_state_checks import VoteStateError
-from secretariat.meetings.voting.service.method_changes_and_ties import TieSettlementError
-from secretariat.meetings.voting.service.open_recuse_and_proclaim import (
+from secretariat.meetings.voting.service.resolution_vote_lifecycle import (
     TooManyVotesError,
     UnsettledTieError,
     VoteCountMismatchError,
 )
 from secretariat.meetings.voting.service.slate_vote import InvalidSlateError
 from secretariat.meetings.voting.service.vote_reset import VotesAlreadyCountedError
+from secretariat.meetings.voting.service.voting_method_and_ties import TieSettlementError
 from tests.helpers.pdf.pdf_samples import texts
 from tests.helpers.rules.voting_methods import mentions, versions
 from tests.helpers.services.minutes_votes import written

@@ -20,11 +20,11 @@ from secretariat.meetings.rules import AssemblyPart, Ballot, MeetingState
 from secretariat.meetings.service.base_and_state_checks import MeetingEndedError
 from secretariat.meetings.voting.commands import MarkVoted, RecordCounts, SaveElection, SaveResolution
 from secretariat.meetings.voting.rules.enums import VoteChannel, VoteProcedure
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.meetings.voting.service.base_and_state_checks import NoQuorumError
-from secretariat.meetings.voting.service.open_recuse_and_proclaim import NotOnAgendaError
 from secretariat.meetings.voting.service.resolution_setup import VoteSkipReasonRequiredError
+from secretariat.meetings.voting.service.resolution_vote_lifecycle import NotOnAgendaError
 from secretariat.members.commands import AddMember
 from secretariat.members.rules import PartyKind
 from tests.helpers.meetings import vote_all_for

@@ -27,7 +27,7 @@ from secretariat.meetings.voting.commands import (
     SaveResolution,
 )
 from secretariat.meetings.voting.rules.enums import VoteProcedure
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.minute_book import sealed_pdf

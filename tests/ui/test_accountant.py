@@ -12,7 +12,7 @@ import pytest
 from PySide6.QtWidgets import QPushButton, QWidget
 
 from secretariat.accounting.documents.export_tables import build_accounting_tables
-from secretariat.accounting.rows import AccountingDocument, ClosingIssue, ClosingIssueKind
+from secretariat.accounting.rows import AccountingDocumentKind, ClosingIssue, ClosingIssueKind
 from secretariat.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm
 from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.accounting.text import format_closing_issue
@@ -21,7 +21,7 @@ from secretariat.dues.commands import CancelPayment, RecordPayment
 from secretariat.dues.rules import PaymentMethod
 from secretariat.formats.table_reader import read_table
 from secretariat.overview.routes import AccountingRoute, PaymentsRoute
-from secretariat.ui.accounting.export_and_lock_page import AccountsView
+from secretariat.ui.accounting.export_and_lock_page import AccountingExportView
 from secretariat.ui.context import Notice
 from secretariat.ui.dialogs.uncaught_exception_dialog import BugDialog
 from secretariat.ui.dues.page import DuesPage
@@ -45,7 +45,7 @@ def last_year(window: MainWindow) -> AccountingPeriod:
     return get_app(window).accounting.accounts().years[1]
 
 
-def shown(window: MainWindow) -> AccountsView:
+def shown(window: MainWindow) -> AccountingExportView:
     """Open the accounting view on last year."""
     window.go_to(AccountingRoute())
     view = page_of(window).accountant
@@ -100,7 +100,7 @@ def test_the_totals_are_those_of_the_screens_and_lead_to_them(opened: MainWindow
 
 
 def test_a_total_that_no_screen_shows_opens_the_list_that_adds_up_to_it(opened: MainWindow) -> None:
-    view, looked_at = shown(opened), list[AccountingDocument]()
+    view, looked_at = shown(opened), list[AccountingDocumentKind]()
     view.preview_document = looked_at.append  # type: ignore[assignment]
     view.totals.links[DuesBalanceTerm.RECEIVED].click()
     assert view.accounts is not None
@@ -189,7 +189,7 @@ def test_ctrl_e_makes_the_file_of_what_is_ticked_and_offers_the_e_mail(
     monkeypatch.setattr(
         "secretariat.ui.accounting.export_and_lock_page.open_file", lambda _context, path: handed.append(path)
     )
-    hands.click(view.pieces.lines[AccountingDocument.DUES].tick)
+    hands.click(view.pieces.lines[AccountingDocumentKind.DUES].tick)
     hands.press("Ctrl+E")
     settle(opened)
     name = f"Dossier-{last_year(opened).first_on.year}.zip"
@@ -212,7 +212,7 @@ def test_ctrl_e_makes_the_file_of_what_is_ticked_and_offers_the_e_mail(
     pay(opened)
     settle(opened)
     assert view.pill.text == "À renvoyer"
-    hands.click(view.pieces.lines[AccountingDocument.OWED].preview_button)
+    hands.click(view.pieces.lines[AccountingDocumentKind.OWED].preview_button)
     settle(opened)
     preview_shown().reject()
 
@@ -260,7 +260,7 @@ def test_a_period_that_runs_is_not_locked_and_any_two_days_are_a_period(
         hands.press("Return")
     settle(opened)
     assert view.period.currentText() == f"10/02/{year} – 20/03/{year}"
-    assert view.pieces.lines[AccountingDocument.JOURNAL].kind.text == "Excel"
+    assert view.pieces.lines[AccountingDocumentKind.JOURNAL].kind.text == "Excel"
 
 
 def test_the_payments_that_are_exported_add_up_to_what_the_screen_says(opened: MainWindow, home: Path) -> None:

@@ -26,7 +26,7 @@ from secretariat.ui.mailing.composer_email_preview import EmailPreview
 from secretariat.ui.mailing.composer_recipient_selection import EMAIL_AND_PAPER
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members.page import MembersPage
-from secretariat.ui.printing import PrintPreview
+from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from tests.helpers.ui.correspondence_sample import load_sample_correspondence
 from tests.helpers.ui.simulated_user import SimulatedUser
 

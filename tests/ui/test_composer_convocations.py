@@ -25,7 +25,7 @@ from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.context import UiContext
 from secretariat.ui.mailing import composer_sending
 from secretariat.ui.mailing.composer import MailComposerPage
-from secretariat.ui.printing import PrintPreview
+from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from secretariat.ui.theme import Theme
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.meetings_sample import MeetingSample, prepare
@@ -84,7 +84,7 @@ def names(composer: MailComposerPage) -> list[str]:
 
 
 def reasons(composer: MailComposerPage) -> dict[str, str]:
-    from secretariat.ui.mailing.composer_excluded_panel import format_exclusion_reason
+    from secretariat.ui.mailing.composer_excluded_recipients import format_exclusion_reason
 
     return {
         excluded.recipient.addressee.name: format_exclusion_reason(excluded)

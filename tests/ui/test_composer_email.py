@@ -7,7 +7,7 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.ui.mailing.composer_edit_mode import PREVIEW_WIDTH
 from secretariat.ui.mailing.composer_email_preview import EmailPreview
-from secretariat.ui.mailing.composer_rendering import AttachmentPreview
+from secretariat.ui.mailing.composer_preview_rendering import AttachmentPreview
 
 
 def test_a_file_with_a_long_name_stays_within_the_message(qtbot: QtBot) -> None:

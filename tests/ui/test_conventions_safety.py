@@ -21,7 +21,7 @@ from pytestqt.qtbot import QtBot
 from secretariat.core.file_names import safe_file_name
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.confirmation_and_password import ConfirmationDialog
-from secretariat.ui.home.welcome import WelcomePage
+from secretariat.ui.home.welcome_page import WelcomePage
 from secretariat.ui.main_window import MIN_WINDOW_SIZE, MainWindow
 from secretariat.ui.page_registry import TABS
 from tests.helpers.discovery import (

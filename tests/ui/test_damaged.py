@@ -11,7 +11,7 @@ import pytest
 from secretariat.association.commands import SetTemplate
 from secretariat.db.engines_and_file_checks import passes_integrity_check
 from secretariat.db.repair import RepairResult
-from secretariat.ui.home.file_repair import AlteredFileBanner, format_repair_summary
+from secretariat.ui.home.database_repair import AlteredFileBanner, format_repair_summary
 from secretariat.ui.main_window import MainWindow
 from tests.helpers.ui.windows import settle
 

@@ -11,18 +11,18 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from secretariat.association.rules import MeetingKind, YearKind, compute_membership_period
+from secretariat.association.rules import MeetingKind, MembershipYearKind, compute_membership_period
 from secretariat.core.i18n import set_language
 from secretariat.dues.rows import CampaignDetail, CampaignFigures, DuesTotal
 from secretariat.dues.rows.debt_collection import DebtRow, DebtsDetail
-from secretariat.dues.rules.reminders import ReminderHold, ReminderHoldReason, ReminderLevel
+from secretariat.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason, ReminderLevel
 from secretariat.events.rows import RegistrationCounts
 from secretariat.events.rules import EventMode, EventStatus
 from secretariat.mailing.rules import MessageState
 from secretariat.meetings.rows import MeetingDetail, MeetingRow
 from secretariat.meetings.rules import ConvocationDeadline, MeetingState, MinutesState
 from secretariat.members.rules import State
-from secretariat.members.rules.membership_history_completeness import MemberCoverage
+from secretariat.members.rules.membership_history_completeness import MembershipHistoryCoverage
 from secretariat.newsletter.rows import IssueDetail
 from secretariat.newsletter.rules import IssueState
 from secretariat.overview.dashboard import DashboardContext, MemberFigures, TodoOwner, Urgency
@@ -44,7 +44,7 @@ TODAY = date(2027, 6, 1)
 NOON = datetime(2027, 6, 1, 12, 0, tzinfo=ZoneInfo("Europe/Paris"))
 BLANK = DashboardContext(
     now=NOON,
-    period=compute_membership_period(YearKind.CIVIL, 1, TODAY),
+    period=compute_membership_period(MembershipYearKind.CIVIL, 1, TODAY),
     members=MemberFigures(count=10),
     recipient_counts={},
 )
@@ -322,7 +322,7 @@ def test_the_trend_ends_with_the_members_of_today() -> None:
             row(date(2020, 1, 1), email=""),
         ],
         TODAY,
-        MemberCoverage(date(2020, 1, 1)),
+        MembershipHistoryCoverage(date(2020, 1, 1)),
     )
     assert figures.count == 4
     assert (figures.joined_count, figures.left_count, figures.unreachable_count) == (1, 1, 1)

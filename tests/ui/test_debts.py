@@ -15,13 +15,13 @@ from secretariat.dues.commands import CallDues, CancelDue, CancelPayment, IssueI
 from secretariat.dues.rows.debt_collection import CollectionStatus
 from secretariat.dues.rules import PaymentMethod
 from secretariat.dues.rules.invoice_tax import Taxation
-from secretariat.dues.rules.reminders import ReminderHold, ReminderHoldReason
+from secretariat.dues.rules.reminder_schedule import ReminderHold, ReminderHoldReason
 from secretariat.mailing.rules import MessageState
 from secretariat.members.rules import Channel
 from secretariat.overview.routes import LateDuesRoute, PaymentsRoute
 from secretariat.ui.dues.debts_view import DebtsView
 from secretariat.ui.dues.page import DuesPage
-from secretariat.ui.dues.payment_panel import PaymentPanel
+from secretariat.ui.dues.payment_entry_panel import PaymentPanel
 from secretariat.ui.mailing.composer import MailComposerPage
 from secretariat.ui.main_window import MainWindow
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text

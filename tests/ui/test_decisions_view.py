@@ -15,7 +15,7 @@ from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.decisions.commands import SaveDecision
 from secretariat.meetings.decisions.rules import DecisionHorizon, DecisionState
 from secretariat.ui.meetings.page import MeetingsPage
-from secretariat.ui.printing import PrintPreview
+from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.decisions import board
 from tests.helpers.ui.closed_board_meeting import (

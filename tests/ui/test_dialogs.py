@@ -17,19 +17,19 @@ from secretariat.members.rules import Channel
 from secretariat.merge.commands import MergeRecords
 from secretariat.overview.routes import (
     CallMissingDuesRoute,
+    DuesScalesRoute,
     MeetingRoute,
     MeetingStep,
     NewCampaignRoute,
     NewsletterRoute,
     NextSeasonRoute,
-    ScalesRoute,
 )
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.confirmation_and_password import ConfirmationDialog, PasswordDialog
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.dialogs.uncaught_exception_dialog import BugDialog
-from secretariat.ui.dues.request_dues_dialog import CallMissingDialog, CallYearDialog
-from secretariat.ui.dues.scale_forecast import ScaleComparisonDialog
+from secretariat.ui.dues.request_dues_dialog import RequestAnnualDuesDialog, RequestMissingDuesDialog
+from secretariat.ui.dues.scale_income_forecast import ScaleComparisonDialog
 from secretariat.ui.events.attendance_dialog_launchers import open_badges, open_half_days
 from secretariat.ui.events.badge_print_dialog import BadgesDialog
 from secretariat.ui.events.half_day_attendance_dialog import HalfDaysDialog
@@ -46,25 +46,25 @@ from secretariat.ui.mailing.message_list_dialog import MessageListDialog, open_m
 from secretariat.ui.mailing.returned_letter_dialog import ReturnedLetterDialog, open_returned_letter_dialog
 from secretariat.ui.mailing.sent_message_dialog import SentMessageDialog, open_sent_message
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
+from secretariat.ui.meetings.election_setup_dialog import ElectionSetupDialog
 from secretariat.ui.meetings.minutes_generic_fact_dialog import FactDialog
 from secretariat.ui.meetings.prefecture_pack_dialog import PrefecturePackDialog
 from secretariat.ui.meetings.print_actions import ExtractDialog
 from secretariat.ui.meetings.related_voters_dialog import RelatedVotersDialog
-from secretariat.ui.meetings.second_meeting_dialog import SecondCallDialog
+from secretariat.ui.meetings.second_meeting_dialog import SecondMeetingDialog
 from secretariat.ui.meetings.sign_approve_erratum_dialogs import ApproveDialog, ErratumDialog, SignDialog
-from secretariat.ui.members.address_labels_dialog import LabelsDialog
+from secretariat.ui.members.address_labels_dialog import AddressLabelsDialog
 from secretariat.ui.members.admission_dialog import AdmissionDialog
 from secretariat.ui.members.bulk_edit_dialog import BulkEditDialog
 from secretariat.ui.members.edit_conflict_dialog import MemberConflictDialog
-from secretariat.ui.members.import_wizard import ImportWizard
+from secretariat.ui.members.import_wizard import MemberImportWizard
 from secretariat.ui.members.membership_cards_dialog import MembershipCardsDialog
 from secretariat.ui.members.merge_dialog import MergeDialog, open_merge_dialog
 from secretariat.ui.members.merge_target_picker import MergeTargetPicker
 from secretariat.ui.members.unmerge_dialog import UnmergeDialog, open_unmerge_dialog
 from secretariat.ui.newsletter.readers_dialog import NewsletterReadersDialog
-from secretariat.ui.notes.timeline_entry_dialog import JournalLineDialog
-from secretariat.ui.printing import PrintPreview
+from secretariat.ui.notes.timeline_entry_dialog import TimelineEntryDialog
+from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from secretariat.ui.privacy.erasure_dialog import ErasureDialog, open_erasure_dialog
 from secretariat.ui.privacy.personal_data_main_dialog import PrivacyDialog
 from secretariat.ui.recurrence.repeat_event_dialog import RepeatDialog
@@ -151,7 +151,7 @@ def on_event(call: Callable[[Any, Any], Any]) -> Callable[[MainWindow], None]:
 
 
 def who_pays_what(window: MainWindow) -> None:
-    window.go_to(ScalesRoute())
+    window.go_to(DuesScalesRoute())
     settle(window)
     page: Any = window.current_page()
     page.scale.new_record()
@@ -171,7 +171,7 @@ def second_call(page: Any, detail: Any) -> None:
     call = SecondMeetingWindow(
         earliest_on=detail.held_on, meeting_id=None, first_on=detail.held_on, gap_days=15, is_clear=True, article="11"
     )
-    SecondCallDialog(page.context, page, detail, call, print).open()
+    SecondMeetingDialog(page.context, page, detail, call, print).open()
 
 
 def firms_of(rows: Any) -> list[Any]:
@@ -211,9 +211,9 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     AboutDialog: lambda window: window.show_about(),
     NewAssociationWizard: opened_by(lambda window: NewAssociationWizard(window, window.context)),
     PrintPreview: on_members(lambda acts, rows: acts.print_list(rows)),
-    ImportWizard: lambda window: window.import_members(),
+    MemberImportWizard: lambda window: window.import_members(),
     MembershipCardsDialog: on_members(lambda acts, rows: acts.make_cards(rows)),
-    LabelsDialog: on_members(lambda acts, rows: acts.make_labels(rows)),
+    AddressLabelsDialog: on_members(lambda acts, rows: acts.make_labels(rows)),
     AdmissionDialog: on_members(lambda acts, rows: acts.admit([row for row in rows if row.state == "candidate"])),
     BulkEditDialog: on_members(lambda acts, _rows: acts.open_bulk_change("category_id")),
     RelatedVotersDialog: on_meeting(lambda page, _detail: page.record_actions.show_voter_relations()),
@@ -221,7 +221,7 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     MemberConflictDialog: conflict,
     GrantDossierDialog: lambda window: grants(window, 5).open_dossier(),
     GrantFilesDialog: lambda window: grants(window, 1).open_files(),
-    JournalLineDialog: on_members(
+    TimelineEntryDialog: on_members(
         lambda acts, rows: acts.page.note_actions.open_line(
             next(line for row in rows for line in acts.page.app.overview.load_record(row.id).journal if line.note)
         )
@@ -229,13 +229,13 @@ OPENERS: dict[type[QDialog], Callable[[MainWindow], None]] = {
     MergeDialog: on_members(lambda acts, rows: open_merge_dialog(acts.page, *(row.id for row in firms_of(rows)[:2]))),
     MergeTargetPicker: on_members(lambda acts, rows: acts.merge_with(rows[0])),
     UnmergeDialog: on_members(separation),
-    CallYearDialog: lambda window: window.go_to(NewCampaignRoute()),
+    RequestAnnualDuesDialog: lambda window: window.go_to(NewCampaignRoute()),
     ScaleComparisonDialog: who_pays_what,
-    CallMissingDialog: lambda window: window.go_to(CallMissingDuesRoute()),
+    RequestMissingDuesDialog: lambda window: window.go_to(CallMissingDuesRoute()),
     ExtractDialog: on_meeting(lambda page, detail: page.record_actions.print_actions.open_extract_dialog(detail)),
-    CandidatesDialog: on_meeting(lambda page, detail: page.record_actions.edit_election(detail.agenda[-1])),
+    ElectionSetupDialog: on_meeting(lambda page, detail: page.record_actions.edit_election(detail.agenda[-1])),
     EvotingDialog: on_meeting(lambda page, _detail: page.record_actions.open_evoting()),
-    SecondCallDialog: on_meeting(second_call),
+    SecondMeetingDialog: on_meeting(second_call),
     ApproveDialog: on_meeting(lambda page, detail: ApproveDialog(page.context, page, detail, (), print).open()),
     SignDialog: on_meeting(lambda page, detail: SignDialog(page.context, page, detail, ("Léa",), (), print).open()),
     MailAccountDialog: on_mail(lambda page, _row: open_account_dialog(page, page.context)),

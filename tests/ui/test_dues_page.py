@@ -28,7 +28,7 @@ from secretariat.overview.routes import (
 )
 from secretariat.ui.context import make_context
 from secretariat.ui.dues.page import DuesPage
-from secretariat.ui.dues.request_dues_dialog import CallDuesDialog
+from secretariat.ui.dues.request_dues_dialog import RequestDuesDialog
 from secretariat.ui.dues.side_form import SideForm
 from secretariat.ui.list_export import build_exportable_list
 from secretariat.ui.theme import Theme
@@ -392,7 +392,7 @@ def test_a_year_is_called_from_its_preview_in_one_step(qtbot: QtBot, app_theme: 
     assert_no_cut_text(screen.page)
     screen.page.go_to(NewCampaignRoute())
     screen.settle()
-    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, CallDuesDialog) and w.isVisible())
+    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, RequestDuesDialog) and w.isVisible())
     assert dialog.figure.text() == "2\u202f100,00\u00a0€"
     assert dialog.call_button.text() == "Appeler 3 cotisations"
     assert_no_cut_text(dialog)

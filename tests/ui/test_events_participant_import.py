@@ -25,7 +25,7 @@ from secretariat.events.text import format_wrong_event_warning
 from secretariat.overview.routes import EventRoute, WriteToParticipantsRoute
 from secretariat.ui.events.participant_export import build_caterer_list, build_participant_list
 from secretariat.ui.events.participant_import.dialog import ParticipantImportDialog
-from secretariat.ui.events.participant_import.preview_table import ParticipantStepsTable
+from secretariat.ui.events.participant_import.preview_table import ParticipantPreviewTable
 from secretariat.ui.list_export import write_list_pdf, write_list_spreadsheet
 from secretariat.ui.members.import_wizard import open_member_import
 from secretariat.ui.theme import Theme
@@ -131,7 +131,7 @@ def test_a_pasted_text_is_coloured_follows_what_is_typed_and_outlives_echap(
     assert (coloured, dialog.record.text()) == (["Nadia Nasri", "Paul Martin"], "Inscrire 2 personnes")
     hands.press("Tab", "Space")
     assert dialog.record.text() == "Inscrire 1 personne"
-    table = dialog.findChild(ParticipantStepsTable)
+    table = dialog.findChild(ParticipantPreviewTable)
     assert sorted(map(table._format_action, table.shown_rows())) == ["Inscrire", "Rien\u00a0: non coché"]
     dialog.pasted.edit.clear()
     hands.wait(200)

@@ -21,7 +21,7 @@ import secretariat.ui
 import secretariat.ui.accounting.unlock_and_accounts_dialogs
 import secretariat.ui.charters.charter_and_signature_forms
 import secretariat.ui.committees.committee_and_mandate_editors
-import secretariat.ui.committees.view
+import secretariat.ui.committees.main_view
 import secretariat.ui.committees.volunteer_hours_page
 import secretariat.ui.dues.campaign_controller
 import secretariat.ui.dues.due_menu
@@ -45,7 +45,7 @@ import secretariat.ui.mailing.template_list
 import secretariat.ui.meetings.decision_editors
 import secretariat.ui.meetings.election_setup_dialog
 import secretariat.ui.meetings.meeting_actions
-import secretariat.ui.meetings.meeting_agenda_document_forms
+import secretariat.ui.meetings.meeting_and_agenda_forms
 import secretariat.ui.meetings.minutes_fact_actions
 import secretariat.ui.meetings.minutes_fact_dialogs
 import secretariat.ui.meetings.minutes_vote_count_corrections
@@ -54,8 +54,8 @@ import secretariat.ui.meetings.related_voters_dialog
 import secretariat.ui.meetings.resolution_editor
 import secretariat.ui.members.contact_dialog
 import secretariat.ui.members.contact_transfer_death_dialogs
+import secretariat.ui.members.filter_criteria_dialog
 import secretariat.ui.members.form_value_conversion
-import secretariat.ui.members.list_criteria_dialog
 import secretariat.ui.members.note_and_attachment_actions
 import secretariat.ui.members.status_and_headcount_dialogs
 import secretariat.ui.newsletter.block_editor
@@ -63,15 +63,15 @@ import secretariat.ui.newsletter.tenders_block
 import secretariat.ui.notes.note_composer
 import secretariat.ui.notes.task_and_note_dialogs
 import secretariat.ui.objectives.objective_and_action_forms
-import secretariat.ui.press.release_contact_coverage_forms
-import secretariat.ui.privacy.request_form
+import secretariat.ui.press.edit_forms
+import secretariat.ui.privacy.gdpr_request_dialog
 import secretariat.ui.privacy.retention_periods
 import secretariat.ui.projects.workflow_step_forms
 import secretariat.ui.settings.association_identity
 import secretariat.ui.settings.custom_fields
+import secretariat.ui.settings.event_settings
 import secretariat.ui.settings.logo_and_signatories
 import secretariat.ui.settings.member_categories_and_colleges
-import secretariat.ui.settings.season_closures_event_kinds
 from secretariat.accounting.commands import SetAccountNumbers, UnlockAccounts
 from secretariat.application import Application
 from secretariat.association.commands import SetStatute, SetTemplate
@@ -93,7 +93,7 @@ from secretariat.dues.commands import (
     RecordPayment,
 )
 from secretariat.dues.commands.scales_and_headcounts import (
-    CorrectCalls,
+    AdjustDuesToHeadcounts,
     LinkScaleResolution,
     RecordHeadcounts,
     SimulateScale,
@@ -146,7 +146,7 @@ from secretariat.meetings.voting.models import Election, Resolution
 from secretariat.members.commands import SaveCustomField
 from secretariat.members.commands.add_edit_member import AddMember, SetHeadcount
 from secretariat.members.commands.contact_inputs_and_validation import NewAddress, NewConsent, NewContact
-from secretariat.members.commands.contacts_categories_fields_lists import AddConsent, AddContact, SaveList
+from secretariat.members.commands.contacts_and_member_settings import AddConsent, AddContact, SaveList
 from secretariat.members.commands.state_and_bulk_changes import AdmitMembers, BulkChange, ChangeState, Readmit
 from secretariat.members.models import Category, College, Contact, CustomField, Party
 from secretariat.merge.commands import BecomeContact, MergeRecords
@@ -158,17 +158,17 @@ from secretariat.overview.routes import DataRequestsRoute, NewsletterRoute
 from secretariat.press.models import PressContact
 from secretariat.privacy.commands import SaveDataRequest, SaveRetentionYears
 from secretariat.privacy.rules import DEFAULT_RETENTION_YEARS
-from secretariat.projects.commands import NameRapporteurs, SaveFollowUp, ScheduleProject, StopProject
+from secretariat.projects.commands import NameRapporteurs, SaveFollowUp, ScheduleProjectReview, StopProject
 from secretariat.projects.models import Project
 from secretariat.recurrence.commands import RepeatOccasions
 from secretariat.related_members.commands import SetRelatedMembersLimits
-from secretariat.reports.commands import SaveSentence
-from secretariat.ui.committees.view import CommitteesView
+from secretariat.reports.commands import SaveReportSentence
+from secretariat.ui.committees.main_view import CommitteesView
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.grants.questionnaire_and_report_forms import open_grant_answers_form
 from secretariat.ui.mailing.page import MailPage
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
+from secretariat.ui.meetings.election_setup_dialog import ElectionSetupDialog
 from secretariat.ui.meetings.master_detail import build_identity_kwargs
 from secretariat.ui.meetings.minutes_fact_dialogs import MinutesLocation, open_opening_dialog
 from secretariat.ui.meetings.minutes_vote_dialogs import open_resolution_text_dialog
@@ -299,7 +299,7 @@ def edit_election(window: MainWindow) -> int:
         election_id = unit.session.query(Election.id).filter_by(agenda_item_id=items[0]).scalar()
     if election_id is None:
         dialog = find_open_form(window).window()
-        assert isinstance(dialog, CandidatesDialog)
+        assert isinstance(dialog, ElectionSetupDialog)
         dialog.save()
         settle(window)
         return edit_election(window)
@@ -416,7 +416,7 @@ EDITORS = (
         opener=edit_signature,
     ),
     Edited(
-        form_source=secretariat.ui.press.release_contact_coverage_forms,
+        form_source=secretariat.ui.press.edit_forms,
         tab="mail",
         kind=PressContact,
         typed="subjects",
@@ -464,7 +464,7 @@ EDITORS = (
         opener=edit_scale,
     ),
     Edited(
-        form_source=secretariat.ui.meetings.meeting_agenda_document_forms,
+        form_source=secretariat.ui.meetings.meeting_and_agenda_forms,
         tab="meetings",
         kind=Meeting,
         typed="room",
@@ -472,7 +472,7 @@ EDITORS = (
         opener=edit_meeting,
     ),
     Edited(
-        form_source=secretariat.ui.meetings.meeting_agenda_document_forms,
+        form_source=secretariat.ui.meetings.meeting_and_agenda_forms,
         tab="meetings",
         kind=MeetingAgendaItem,
         typed="title",
@@ -480,7 +480,7 @@ EDITORS = (
         opener=edit_item,
     ),
     Edited(
-        form_source=secretariat.ui.meetings.meeting_agenda_document_forms,
+        form_source=secretariat.ui.meetings.meeting_and_agenda_forms,
         tab="meetings",
         kind=MeetingDocument,
         typed="title",
@@ -853,7 +853,7 @@ ELSEWHERE = {
     secretariat.ui.mailing.outbox_actions: "one address, refused when the record is no longer the same",
     secretariat.ui.meetings.meeting_actions: "steps, nothing typed",
     secretariat.ui.meetings.minutes_fact_dialogs: "one note, refused when it is no longer the same",
-    secretariat.ui.settings.season_closures_event_kinds: (
+    secretariat.ui.settings.event_settings: (
         "test_recurrence.py: cards like the categories, but a kind may have no row yet"
     ),
     secretariat.ui.members.note_and_attachment_actions: "one number, refused when the contact is no longer the same",
@@ -863,7 +863,7 @@ ELSEWHERE = {
     secretariat.ui.members.contact_transfer_death_dialogs: (
         "read again while it is open: refused when the contact is no longer the same"
     ),
-    secretariat.ui.privacy.request_form: "one line of the register, refused when it is no longer the same",
+    secretariat.ui.privacy.gdpr_request_dialog: "one line of the register, refused when it is no longer the same",
     secretariat.ui.live_meeting.proxies_view: "steps, nothing typed",
 }
 
@@ -885,7 +885,7 @@ EXPECTED_STATE_FIELDS = (
     lambda: NameRapporteurs.over,
     lambda: SetAccountNumbers.over,
     lambda: SaveFollowUp.over,
-    lambda: SaveSentence.over,
+    lambda: SaveReportSentence.over,
     lambda: SaveRetentionYears.over,
     lambda: SetBlock.over,
     lambda: SetRelatedMembersLimits.over,
@@ -920,8 +920,8 @@ BLIND = {
     (secretariat.ui.meetings.election_setup_dialog, SaveCandidate),
     (secretariat.ui.live_meeting.checkin_and_lifecycle_actions, TakeNote),
     (secretariat.ui.live_meeting.new_resolution_editor, SaveResolution),
-    (secretariat.ui.members.list_criteria_dialog, SaveList),
-    (secretariat.ui.privacy.request_form, SaveDataRequest),
+    (secretariat.ui.members.filter_criteria_dialog, SaveList),
+    (secretariat.ui.privacy.gdpr_request_dialog, SaveDataRequest),
     # A step, judged by what stands then.
     AdmitMembers,
     CallDues,
@@ -929,21 +929,21 @@ BLIND = {
     CallSecondMeeting,
     MeetingCheckIn,
     MeetingCheckOut,
-    CorrectCalls,
+    AdjustDuesToHeadcounts,
     CreditInvoice,
     IssueInvoices,
     MarkVoted,
     MatchLine,
     OpenLiveMeeting,
     Readmit,
-    ScheduleProject,
+    ScheduleProjectReview,
     StopProject,
     ImportParticipants,
     AcceptAgendaSuggestions,
     ImportOnlineVotes,
     UnlockAccounts,
     (secretariat.ui.members.status_and_headcount_dialogs, ChangeState),
-    (secretariat.ui.committees.view, EndMandate),
+    (secretariat.ui.committees.main_view, EndMandate),
     (secretariat.ui.mailing.template_list, SetTemplate),
     # Says it under another name.
     RecordTicketPayment,

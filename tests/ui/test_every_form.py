@@ -30,11 +30,11 @@ import secretariat.ui.members.contact_transfer_death_dialogs
 from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.ui.accounting.period_field import PeriodField
-from secretariat.ui.bank.account_pane import AccountPane
+from secretariat.ui.bank.statement_and_balance_pane import AccountPane
 from secretariat.ui.dues.payment_batch_entry_row import BatchEntryRow
 from secretariat.ui.dues.payment_batch_extra_fields import OtherMemberLine
 from secretariat.ui.dues.payment_batch_summary import PaymentBatchSummary
-from secretariat.ui.dues.payment_panel import PaymentPanel
+from secretariat.ui.dues.payment_entry_panel import PaymentPanel
 from secretariat.ui.dues.scale_bracket_editor import BracketRow
 from secretariat.ui.home.new_association_steps import FileLocationStep, IdentityStep, YearStep
 from secretariat.ui.home.new_association_wizard import NewAssociationWizard

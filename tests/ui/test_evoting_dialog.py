@@ -22,10 +22,10 @@ from secretariat.db.store import Store
 from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.voting.commands import SaveResolution
-from secretariat.meetings.voting.queries.vote_imports import describe_vote_imports
+from secretariat.meetings.voting.queries.evoting_imports import describe_vote_imports
 from secretariat.meetings.voting.rules.enums import VoteChannel, VoteProcedure
 from secretariat.meetings.voting.rules.evoting.voter_list_export import VotingTool
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.overview.routes import MeetingStep
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.evoting.export_import_dialog import EvotingDialog

@@ -12,7 +12,7 @@ from secretariat.overview.routes import DuesRoute, LiveMeetingRoute
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.live_meeting.page import LiveMeetingPage
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
+from secretariat.ui.meetings.election_setup_dialog import ElectionSetupDialog
 from secretariat.ui.settings.dialog import open_settings
 from tests.helpers.ui.forms import call_on_last_agenda_item, close_dialogs, find_open_form
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -62,13 +62,13 @@ def a_candidate(window: MainWindow, hands: SimulatedUser) -> QWidget:
     call_on_last_agenda_item(window, lambda page, item: page.record_actions.edit_election(item))
     settle(window)
     dialog = find_open_form(window).window()
-    assert isinstance(dialog, CandidatesDialog)
+    assert isinstance(dialog, ElectionSetupDialog)
     dialog.save()
     settle(window)
     call_on_last_agenda_item(window, lambda page, item: page.record_actions.edit_election(item))
     settle(window)
     dialog = find_open_form(window).window()
-    assert isinstance(dialog, CandidatesDialog)
+    assert isinstance(dialog, ElectionSetupDialog)
     hands.type("Zoé Quelconque", into=dialog.person)
     hands.click(dialog.add)
     return dialog.person

@@ -19,7 +19,7 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.money import XPF
 from secretariat.core.workstation_settings import Settings
 from secretariat.dues.commands import (
-    CorrectCalls,
+    AdjustDuesToHeadcounts,
     CreditInvoice,
     IssueInvoices,
     RecordHeadcounts,
@@ -52,7 +52,9 @@ def _build(file: Path) -> None:
     app.build_demonstration(profile="caledonie", members=40)
     small = min(app.dues.headcount_detail().rows, key=lambda row: row.known or 0)
     app.dues.record_headcounts(RecordHeadcounts(counts={small.id: 300}))
-    app.dues.correct_calls(CorrectCalls(changes={e.due_id: e.change for e in app.dues.headcount_detail().to_correct}))
+    app.dues.correct_calls(
+        AdjustDuesToHeadcounts(changes={e.due_id: e.change for e in app.dues.headcount_detail().to_correct})
+    )
     due = next(debt for debt in app.dues.debts() if debt.party_id == small.id)
     cheque = RecordPayment(
         party_id=due.party_id,

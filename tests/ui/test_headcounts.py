@@ -18,9 +18,9 @@ from secretariat.dues.commands import RecordHeadcounts, SaveScale
 from secretariat.dues.rules.headcount_corrections import HeadcountOutcome
 from secretariat.overview.routes import (
     DuesRoute,
+    DuesScalesRoute,
     HeadcountsRoute,
     RequestHeadcountsRoute,
-    ScalesRoute,
     SendDuesCorrectionsRoute,
 )
 from secretariat.ui.dues.headcounts_view import HeadcountsView
@@ -169,7 +169,7 @@ def test_a_file_that_is_only_read_offers_nothing_that_records(
     hands.wait()
     view = screen.page.headcounts
     assert not [widget for widget in (view.entry.note, view.import_button, view.panel.correct) if widget.isEnabled()]
-    screen.page.go_to(ScalesRoute())
+    screen.page.go_to(DuesScalesRoute())
     hands.wait()
     screen.page.scale.new_record()
     assert not screen.page.scale.save_button.isVisible()

@@ -27,7 +27,7 @@ from sqlalchemy import String, Text
 
 import secretariat.ui
 import secretariat.ui.mailing.composer_email_body_viewer
-import secretariat.ui.menus
+import secretariat.ui.main_window_menus
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
 from secretariat.db.model_base import Record
@@ -188,7 +188,7 @@ def test_an_ampersand_in_a_name_is_a_letter() -> None:
 
 def test_every_menu_shows_names_as_they_are() -> None:
     """Only the menu bar marks keys."""
-    assert find_modules(r"\bQMenu\(", secretariat.ui) == {secretariat.ui.menus}
+    assert find_modules(r"\bQMenu\(", secretariat.ui) == {secretariat.ui.main_window_menus}
 
 
 def test_no_screen_writes_markup_that_would_be_shown_as_it_is() -> None:

@@ -23,7 +23,7 @@ from secretariat.members.commands import SaveCustomField
 from secretariat.members.importing.rows import LineStatus, MemberImportAction
 from secretariat.ui.context import UiContext, make_context
 from secretariat.ui.members.import_review import format_line_outcome
-from secretariat.ui.members.import_wizard import COLUMNS, FILE, REVIEW, ImportWizard, open_member_import
+from secretariat.ui.members.import_wizard import COLUMNS, FILE, REVIEW, MemberImportWizard, open_member_import
 from secretariat.ui.theme import Theme
 from tests.helpers.services.import_files import csv_file, names
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
@@ -65,13 +65,13 @@ def source(tmp_path: Path) -> Path:
     return csv_file(tmp_path / "liste.csv", ROWS)
 
 
-def _open(qtbot: QtBot, window: QWidget, context: UiContext, source: Path | None) -> ImportWizard:
+def _open(qtbot: QtBot, window: QWidget, context: UiContext, source: Path | None) -> MemberImportWizard:
     wizard = open_member_import(window, context, source)
     context.runner.wait_idle()
     return wizard
 
 
-def _step(wizard: ImportWizard) -> int:
+def _step(wizard: MemberImportWizard) -> int:
     return wizard.steps.currentIndex()
 
 
@@ -189,7 +189,7 @@ def test_what_was_said_before_the_import_does_not_cover_its_undo(
     assert messages == []
 
 
-def _choose_field(wizard: ImportWizard, column: int, key: str) -> None:
+def _choose_field(wizard: MemberImportWizard, column: int, key: str) -> None:
     combo = wizard.columns_step._combos[column]
     combo.setCurrentIndex(combo.findData(key))
     combo.activated.emit(combo.currentIndex())

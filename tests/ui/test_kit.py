@@ -25,10 +25,10 @@ from secretariat.ui.dialogs.uncaught_exception_dialog import BugDialog, BugRepor
 from secretariat.ui.qt_translations import install_translator
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.filter_chips import Chip, ChipBar, SegmentedControl
-from secretariat.ui.widgets.job_progress_bar import JobBar
-from secretariat.ui.widgets.notice_status_bulk_bars import BulkBar, ListFooterStack, NoticeBar, StatusFooter
+from secretariat.ui.widgets.job_progress_bar import JobProgressBar
+from secretariat.ui.widgets.notice_and_footer_bars import BulkActionBar, ListFooterStack, NoticeBar, StatusFooter
 from secretariat.ui.widgets.pdf_preview import PdfPreview
-from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, StepsRail, TimelineItem, TimelineWidget
+from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, ProgressStepper, TimelineItem, TimelineWidget
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.widget_gallery import build_gallery
 
@@ -112,7 +112,7 @@ def test_closing_waits_for_what_still_runs(runner: JobRunner) -> None:
 
 
 def test_progress_shows_itself_only_when_a_job_is_slow(runner: JobRunner, qtbot: QtBot) -> None:
-    bar = JobBar()
+    bar = JobProgressBar()
     qtbot.addWidget(bar)
     bar.watch(runner)
     release = threading.Event()
@@ -262,7 +262,7 @@ def test_what_can_be_held_back_stays_in_sight_until_it_leaves(qtbot: QtBot, app_
 
 def test_the_bulk_bar_takes_the_footers_place_from_two_rows(qtbot: QtBot, app_theme: Theme) -> None:
     foot = ListFooterStack(
-        StatusFooter(), BulkBar([("Cartes", "card", lambda: None)], [("Archiver", "", lambda: None)])
+        StatusFooter(), BulkActionBar([("Cartes", "card", lambda: None)], [("Archiver", "", lambda: None)])
     )
     qtbot.addWidget(foot)
     foot.footer.set_texts("184 adhérents", "2\u202f891 emplois représentés")
@@ -320,7 +320,7 @@ def test_arrows_move_in_a_segment(qtbot: QtBot, app_theme: Theme) -> None:
 
 
 def test_steps_answer_keys_and_say_where_things_stand(qtbot: QtBot, app_theme: Theme) -> None:
-    rail = StepsRail(
+    rail = ProgressStepper(
         [ProgressStep(key="a", name="Préparer", state="done"), ProgressStep(key="b", name="Convoquer", state="current")]
     )
     qtbot.addWidget(rail)

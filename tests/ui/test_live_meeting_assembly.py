@@ -17,7 +17,7 @@ from secretariat.db.store import Store
 from secretariat.meetings.live_meeting.commands import MeetingCheckOut
 from secretariat.meetings.rules import AssemblyPart, MeetingState
 from secretariat.meetings.voting.rules.enums import BallotChoice, ResolutionState
-from secretariat.meetings.voting.rules.majority import Verdict
+from secretariat.meetings.voting.rules.for_against_majority import Verdict
 from secretariat.ui.background_jobs import JobRunner
 from secretariat.ui.theme import Theme
 from tests.helpers.services.meetings_sample import build_assembly as meeting_of

@@ -9,7 +9,7 @@ from secretariat.meetings.live_meeting.commands import MeetingCheckOut
 from secretariat.meetings.live_meeting.rules import ParticipationMode
 from secretariat.meetings.voting.commands import MarkVoted, RecordNamedVotes
 from secretariat.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure
-from secretariat.meetings.voting.service.open_recuse_and_proclaim import TooManyVotesError
+from secretariat.meetings.voting.service.resolution_vote_lifecycle import TooManyVotesError
 from tests.helpers.meetings import generate_minutes
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.voting_sample import VotingSample, open_vote_by, set_rule

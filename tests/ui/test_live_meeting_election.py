@@ -13,7 +13,7 @@ from secretariat.committees.models import Mandate
 from secretariat.committees.rules import MandateOrigin
 from secretariat.meetings.voting.models import Candidate, Election
 from secretariat.meetings.voting.rules.enums import RoundState
-from secretariat.ui.live_meeting.election_text import assess_round_counts
+from secretariat.ui.live_meeting.election_status_text import assess_round_counts
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
 from tests.helpers.ui.live_meeting_election import answer, count, elect, plain

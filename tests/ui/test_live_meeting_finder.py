@@ -7,7 +7,7 @@ from datetime import date
 
 import pytest
 
-from secretariat.association.rules.signed_qr_codes import CodeReader, build_card_code, build_proxy_code
+from secretariat.association.rules.signed_qr_codes import ScannedCodeVerifier, build_card_code, build_proxy_code
 from secretariat.core.text_normalization import normalize
 from secretariat.meetings.live_meeting.rules import Elector
 from secretariat.ui.live_meeting.voter_search_index import MAX_NUMBERED_RESULTS, VoterSearchIndex
@@ -131,7 +131,7 @@ def test_who_is_there_already_comes_after_the_others() -> None:
     assert [voter.party_id for voter in finder.find("martin", keep={1}.__contains__)] == [1]
 
 
-CODES = CodeReader(key="k", on=date(2027, 6, 17), meetings=frozenset({"2027-AGO-01"}))
+CODES = ScannedCodeVerifier(key="k", on=date(2027, 6, 17), meetings=frozenset({"2027-AGO-01"}))
 
 
 @pytest.mark.parametrize(

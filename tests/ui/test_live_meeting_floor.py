@@ -15,8 +15,8 @@ from secretariat.meetings.voting.commands import SaveCandidate, SaveElection, Sa
 from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
 from secretariat.meetings.voting.rules.enums import ElectionKind, VotingMethod
 from secretariat.meetings.voting.service.base_and_state_checks import InvalidVoteTimeError, VoteStateError
+from secretariat.ui.live_meeting.attendance_and_results_text import format_arrival_advance_warning
 from secretariat.ui.live_meeting.officer_name_completion import find_incomplete_names
-from secretariat.ui.live_meeting.quorum_attendance_tally_text import format_arrival_advance_warning
 from secretariat.ui.meetings.minutes_generic_fact_dialog import FactDialog
 from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
 from tests.helpers.ui.live_meeting_election import count, plain

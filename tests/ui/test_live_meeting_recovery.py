@@ -17,7 +17,7 @@ from secretariat.meetings.rules import Ballot
 from secretariat.meetings.voting.commands import RecordRound
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.meetings.voting.service.election_rounds import LotRequiredError
-from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
+from secretariat.ui.meetings.election_setup_dialog import ElectionSetupDialog
 from secretariat.ui.meetings.minutes_generic_fact_dialog import FactDialog
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.live_meeting import Held, check_in_people, held, notice_texts  # noqa: F401  (fixtures)
@@ -34,11 +34,11 @@ def is_in_sight(widget: QWidget) -> bool:
     return widget.visibleRegion().boundingRect() == widget.rect()
 
 
-def list_of_three(held: Held, hands: SimulatedUser, seats: str = "") -> CandidatesDialog:
+def list_of_three(held: Held, hands: SimulatedUser, seats: str = "") -> ElectionSetupDialog:
     """Open the candidates dialog for a new bureau, add two names and type a third without adding it."""
     sit(held, hands, size=SMALL)
     choose_voting_method(hands, 4)
-    asked = dialog(CandidatesDialog)
+    asked = dialog(ElectionSetupDialog)
     asked.form.restore_draft({"body_id": CommitteeKind.BUREAU} | ({"seats": seats} if seats else {}))
     for name in ("Basile", "Clémence"):
         asked.person.setText(name)
@@ -71,7 +71,7 @@ def test_a_list_that_is_too_long_leads_back_to_its_seats(held: Held, hands: Simu
         choose_voting_method(hands, 4)
     else:
         hands.click(held.page.vote.card.candidates_button)
-    form = dialog(CandidatesDialog).form
+    form = dialog(ElectionSetupDialog).form
     assert (form.value("seats"), form.fields["seats"].state) == ("2", "warning")
     form.restore_draft({"seats": "3"})
     hands.press("Ctrl+Return")

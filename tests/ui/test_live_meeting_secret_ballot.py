@@ -6,7 +6,7 @@ import pytest
 from PySide6.QtCore import Qt
 
 from secretariat.meetings.voting.rules.enums import VoteProcedure
-from secretariat.ui.live_meeting.recusal_secrecy_panels import build_vote_method_menu, format_secret_ballot_rule
+from secretariat.ui.live_meeting.recusal_and_secret_ballot import build_vote_method_menu, format_secret_ballot_rule
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)

@@ -22,10 +22,10 @@ from secretariat.meetings.voting.rules.enums import (
     VoteChannel,
     VoteProcedure,
 )
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.ui.live_meeting.data_loader import load_live_meeting_data
 from secretariat.ui.live_meeting.projector_window import ProjectorWindow
-from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
+from secretariat.ui.meetings.election_setup_dialog import ElectionSetupDialog
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.live_assembly import assembly, check_in_members, enable_colleges  # noqa: F401  (a fixture)
 from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
@@ -252,7 +252,7 @@ def test_the_first_election_of_an_association_makes_its_body(
     else:
         choose_voting_method(hands, 3)
     shown = (widget for widget in QApplication.topLevelWidgets() if widget.isVisible())
-    dialog = next(widget for widget in shown if isinstance(widget, CandidatesDialog))
+    dialog = next(widget for widget in shown if isinstance(widget, ElectionSetupDialog))
     dialog.form.restore_draft({"term_months": 24})
     for name in ("Claire Aubert", "Quelqu’un d’autre"):
         dialog.person.setText(name)

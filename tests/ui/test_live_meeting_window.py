@@ -20,7 +20,7 @@ from secretariat.meetings.rules import MeetingState
 from secretariat.overview.routes import LiveMeetingRoute
 from secretariat.ui.live_meeting.page import LiveMeetingPage
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.second_meeting_dialog import SecondCallDialog
+from secretariat.ui.meetings.second_meeting_dialog import SecondMeetingDialog
 from tests.helpers.services.meetings_sample import prepare
 from tests.helpers.services.voting_sample import set_rule
 from tests.helpers.ui.live_assembly import PARIS, evening
@@ -89,7 +89,7 @@ def test_a_sitting_without_a_quorum_leads_to_a_second_convocation_with_the_same_
     dialog = next(
         widget
         for widget in QApplication.topLevelWidgets()
-        if isinstance(widget, SecondCallDialog) and widget.isVisible()
+        if isinstance(widget, SecondMeetingDialog) and widget.isVisible()
     )
     assert dialog.form.value("held_on") == date(2027, 6, 28)  # ten clear days after the first, by the statutes
     dialog.call.click()

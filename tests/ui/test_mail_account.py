@@ -12,7 +12,7 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application.mail_sender import MailSender
 from secretariat.core import credentials
-from secretariat.formats import imap
+from secretariat.formats import imap_mailbox_reader
 from secretariat.mailing.accounts import Encryption, MailProvider, load_mail_accounts, save_mail_account
 from secretariat.ui.mailing import account_dialog as account_module
 from secretariat.ui.mailing.account_dialog import MailAccountDialog
@@ -211,7 +211,7 @@ def test_refusals_are_read_where_the_tick_allows_it_a_minute_after_the_e_mails_l
     server, app, notice, box = serve(), get_app(opened), opened.overlay.notice, FakeMailbox()
     save_mail_account(opened.settings, account(server), PASSWORD)
     with mailbox_server(box) as mailbox:
-        monkeypatch.setattr(imap, "PORT", mailbox.port)
+        monkeypatch.setattr(imap_mailbox_reader, "PORT", mailbox.port)
         dialog = open_account_dialog(opened, hands)
         hands.click(dialog.read_bounces)
         hands.click(dialog.test)  # the password is known

@@ -17,7 +17,7 @@ from secretariat.committees.rules import CommitteeKind
 from secretariat.core.clock import FixedClock
 from secretariat.meetings.commands import SaveDocument
 from secretariat.meetings.rules import Ballot, MeetingState
-from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.members.models import Category
 from secretariat.overview.routes import MeetingStep
 from secretariat.ui.meetings.page import MeetingsPage
@@ -61,7 +61,7 @@ def test_a_letter_to_who_joined_since_is_judged_by_its_own_day(
     )
 
 
-@pytest.mark.parametrize("part", ["roll", "attendance", "register", "proxies", "decisions", "seals"])
+@pytest.mark.parametrize("part", ["roll", "attendance", "register", "proxies", "decisions", "minute_book"])
 def test_no_part_of_a_meeting_exports_the_list_of_meetings(page: MeetingsPage, settle: Settle, part: str) -> None:
     """MEETINGS-15: also while the part has nothing to show."""
     meetings = page.get_exportable_list().title

@@ -16,10 +16,10 @@ from secretariat.core.locale_formatting import format_phone
 from secretariat.members.commands import AddMember, EditMember
 from secretariat.notes.commands import AddNote, SaveTask
 from secretariat.overview.routes import HomeRoute, LogCallRoute, MemberJournalRoute, MembersRoute, NewTaskRoute
-from secretariat.overview.rows import JournalLine
+from secretariat.overview.rows import MemberTimelineEntry
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members.page import MembersPage
-from secretariat.ui.notes.timeline_view import PAGE_SIZE, JournalView
+from secretariat.ui.notes.timeline_view import PAGE_SIZE, MemberTimelineView
 from secretariat.ui.widgets.inspector_items import FactButton
 from tests.helpers.services.duplicates_sample import merge
 from tests.helpers.ui.forms import get_members_page
@@ -255,8 +255,10 @@ def test_my_tasks_are_typed_and_ticked_on_the_first_page(opened: MainWindow, han
 
 
 def test_a_long_journal_comes_by_pages_and_a_new_line_moves_nothing(qtbot: Any, page: MembersPage) -> None:
-    today, view = page.setting.today, JournalView()
-    lines = [JournalLine(str(at), None, "note", "neutral", "Note", "", today - timedelta(at)) for at in range(5_000)]
+    today, view = page.setting.today, MemberTimelineView()
+    lines = [
+        MemberTimelineEntry(str(at), None, "note", "neutral", "Note", "", today - timedelta(at)) for at in range(5_000)
+    ]
     qtbot.addWidget(view)
     view.set_lines(lines, today, is_same=False)
     view.show()

@@ -19,17 +19,17 @@ from secretariat.dues.commands import CallDues, RecordPayment
 from secretariat.overview.rules import MemberStatus
 from secretariat.pdf.address_labels import AddressLabel, write_labels
 from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS
-from secretariat.ui.members.address_labels_dialog import LabelsDialog
+from secretariat.ui.members.address_labels_dialog import AddressLabelsDialog
 from secretariat.ui.members.label_printing_dialog_base import LabelSheetDialog
 from secretariat.ui.members.membership_cards_dialog import MembershipCardsDialog
 from secretariat.ui.members.page import MembersPage
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from tests.helpers.ui.members_sample import app, page, settle  # noqa: F401
 
 pytestmark = pytest.mark.smoke
 
 OPEN: dict[str, Callable[[MembersPage], LabelSheetDialog]] = {
-    "labels": lambda page: LabelsDialog(page, page.view.shown_rows()[:30]).begin(),
+    "labels": lambda page: AddressLabelsDialog(page, page.view.shown_rows()[:30]).begin(),
     "cards": lambda page: MembershipCardsDialog(page, page.context).begin(),
 }
 

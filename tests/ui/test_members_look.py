@@ -10,7 +10,7 @@ import pytest
 from PySide6.QtCore import Qt
 from PySide6.QtWidgets import QWidget
 
-from secretariat.ui.members.address_labels_dialog import LabelsDialog
+from secretariat.ui.members.address_labels_dialog import AddressLabelsDialog
 from secretariat.ui.members.bulk_edit_dialog import BulkEditDialog
 from secretariat.ui.members.contact_dialog import open_contact_dialog
 from secretariat.ui.members.membership_cards_dialog import MembershipCardsDialog
@@ -80,7 +80,7 @@ def test_the_dialogs_are_whole(page: MembersPage, qtbot: Any) -> None:
         lambda: BulkEditDialog(page, rows, "category_id").begin(),
         lambda: open_contact_dialog(page, row.id, row.name, None),
         lambda: open_state_change_dialog(page, row),
-        lambda: LabelsDialog(page, rows).begin(),
+        lambda: AddressLabelsDialog(page, rows).begin(),
         lambda: MembershipCardsDialog(page, page.context, [row.id for row in rows]).begin(),
     ):
         dialog = make()

@@ -13,7 +13,7 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.ui.meetings.page import MeetingsPage
-from secretariat.ui.printing import PrintPreview
+from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from tests.helpers.minute_book import forge_minute_book, seal_minutes
 from tests.helpers.services.minute_book import change
 from tests.helpers.ui.closed_board_meeting import (  # noqa: F401
@@ -45,10 +45,10 @@ def preview() -> PrintPreview:
 def test_an_empty_register_says_how_it_fills(page: MeetingsPage, settle: Settle) -> None:
     page.list.minute_book_button.click()
     settle()
-    assert page.seals.isVisible()
-    assert not page.seals.print_button.isEnabled()
-    assert_accessible(page.seals)
-    assert_no_cut_text(page.seals, allow_elided=True)
+    assert page.minute_book.isVisible()
+    assert not page.minute_book.print_button.isEnabled()
+    assert_accessible(page.minute_book)
+    assert_no_cut_text(page.minute_book, allow_elided=True)
 
 
 def test_the_register_lists_what_is_sealed_and_says_no_more_than_it_knows(
@@ -58,7 +58,7 @@ def test_the_register_lists_what_is_sealed_and_says_no_more_than_it_knows(
     app.minute_book.add_erratum(meeting, "Lire « 15 voix ».")
     page.show_minute_book()
     settle()
-    view = page.seals
+    view = page.minute_book
     assert [line.number for line in view.model.shown_rows()] == [1, 2]
     view.verify()
     settle()
@@ -75,12 +75,12 @@ def test_a_changed_text_is_said_in_one_sentence_and_its_line_is_chosen(
     change(app, "UPDATE minutes SET body = body || ' Ajout.' WHERE meeting_id = :meeting", meeting=meeting)
     page.show_minute_book()
     settle()
-    page.seals.verify()
+    page.minute_book.verify()
     settle()
-    result_text = page.seals.result.text.text()
+    result_text = page.minute_book.result.text.text()
     assert "1" in result_text
     assert "le texte du procès-verbal a été modifié" in result_text
-    line = page.seals.table.current_row()
+    line = page.minute_book.table.current_row()
     assert line is not None
     assert line.number == 1
 
@@ -94,7 +94,7 @@ def test_a_paper_or_a_typed_fingerprint_is_compared_and_a_seat_forgets_on_reques
     page.context.ask_open = lambda *_args: pdf_path
     page.show_minute_book()
     settle()
-    view = page.seals
+    view = page.minute_book
 
     def answer(ask: Callable[[], object]) -> str:
         ask()
@@ -121,15 +121,15 @@ def test_the_archived_pdf_and_the_printed_register_open_in_the_program(
     sealed(app, meeting)
     page.show_minute_book()
     settle()
-    table = page.seals.table
+    table = page.minute_book.table
     table.setFocus()
-    table.select_id(page.seals.model.shown_rows()[0].id)
+    table.select_id(page.minute_book.model.shown_rows()[0].id)
     QTest.keyClick(table, Qt.Key.Key_Return)
     settle()
     shown = preview()
     qtbot.waitUntil(lambda: shown.preview.page_count > 0)
     shown.close()
-    page.seals.print_button.click()
+    page.minute_book.print_button.click()
     settle()
     shown = preview()
     qtbot.waitUntil(lambda: shown.preview.page_count == 1)

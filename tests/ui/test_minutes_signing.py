@@ -26,7 +26,7 @@ from secretariat.ui.meetings.prefecture_pack_dialog import PrefecturePackDialog
 from secretariat.ui.meetings.print_actions import ExtractDialog
 from secretariat.ui.meetings.sign_approve_erratum_dialogs import ApproveDialog, ErratumDialog, SignDialog
 from secretariat.ui.meetings.signed_minutes_panel import SignedMinutesPanel
-from secretariat.ui.printing import PrintPreview
+from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from tests.helpers.services.after_the_assembly import held
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.decisions import board

@@ -24,7 +24,7 @@ from secretariat.ui.mailing import composer_sending
 from secretariat.ui.newsletter.block_list import BlockFrame
 from secretariat.ui.newsletter.page import NewsletterPage
 from secretariat.ui.newsletter.readers_dialog import NewsletterReadersDialog
-from secretariat.ui.printing import PrintPreview
+from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from secretariat.ui.theme import Theme
 from tests.helpers.services.newsletter import event, tender
 from tests.helpers.services.newsletter_sample import MAN, SAFETY, WEB, WOMAN, add_newsletter_readers

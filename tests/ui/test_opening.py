@@ -26,10 +26,10 @@ from secretariat.db.errors import WrongPasswordError
 from secretariat.members.commands import SaveCollege
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.home.missing_file_recovery import report_missing_file
+from secretariat.ui.home.missing_database_recovery import report_missing_file
 from secretariat.ui.home.new_association_wizard import NewAssociationWizard
 from secretariat.ui.home.unsafe_database_location_banner import UnsafeLocationBanner
-from secretariat.ui.home.welcome import WelcomePage
+from secretariat.ui.home.welcome_page import WelcomePage
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.settings.association_identity import IdentitySection
 from secretariat.ui.settings.dialog import open_settings

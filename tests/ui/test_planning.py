@@ -15,7 +15,7 @@ from PySide6.QtWidgets import QApplication, QLabel, QMenu
 
 from secretariat.application import Application
 from secretariat.association.commands import SetStatute
-from secretariat.association.rules import MajorityBase, MeetingKind, YearKind, compute_membership_period
+from secretariat.association.rules import MajorityBase, MeetingKind, MembershipYearKind, compute_membership_period
 from secretariat.committees.commands import SaveCommittee
 from secretariat.committees.rules import CommitteeKind
 from secretariat.core.clock import FixedClock
@@ -25,9 +25,9 @@ from secretariat.meetings.rules import Ballot, MeetingState
 from secretariat.overview.dashboard import DashboardContext, MemberFigures, Urgency
 from secretariat.overview.dashboard.todo_list import build_todo_list
 from secretariat.overview.routes import DecisionsRoute
-from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
+from secretariat.ui.meetings.election_setup_dialog import ElectionSetupDialog
 from secretariat.ui.meetings.page import MeetingsPage
-from secretariat.ui.meetings.second_meeting_dialog import SecondCallDialog
+from secretariat.ui.meetings.second_meeting_dialog import SecondMeetingDialog
 from tests.helpers.services.meetings_sample import MeetingSample
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.meetings import Settle, app, context, notice_texts, page, sample, settle  # noqa: F401  (fixtures)
@@ -44,7 +44,7 @@ def facts(app: Application) -> DashboardContext:
     now = datetime(2027, 6, 1, 12, 0, tzinfo=ZoneInfo("Europe/Paris"))
     return DashboardContext(
         now=now,
-        period=compute_membership_period(YearKind.CIVIL, 1, TODAY),
+        period=compute_membership_period(MembershipYearKind.CIVIL, 1, TODAY),
         members=MemberFigures(count=9),
         recipient_counts={},
         plans=app.planning.plans(),
@@ -107,7 +107,7 @@ def test_a_second_meeting_is_called_from_the_page(page: MeetingsPage, app: Appli
     assert page.view.main.text() == "Convoquer une seconde réunion"
     page.view.main.click()
     settle()
-    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, SecondCallDialog) and w.isVisible())
+    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, SecondMeetingDialog) and w.isVisible())
     assert_accessible(dialog)
     assert dialog.form.value("held_on") == date(2027, 7, 3)
     dialog.form.set_values({"held_on": None})
@@ -207,7 +207,7 @@ def test_candidates_of_an_election_are_entered_from_the_agenda(
     settle()
     page.record_actions.edit_election(detail.agenda[0])
     settle()
-    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, CandidatesDialog) and w.isVisible())
+    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, ElectionSetupDialog) and w.isVisible())
     assert_accessible(dialog)
     dialog.form.set_values({"seats": ""})
     dialog.save()
@@ -232,7 +232,7 @@ def test_candidates_of_an_election_are_entered_from_the_agenda(
     settle()
     (election,) = app.voting.elections(detail.id)
     assert (election.seats, len(election.candidates)) == (4, 3)
-    assert not any(isinstance(w, CandidatesDialog) and w.isVisible() for w in QApplication.topLevelWidgets())
+    assert not any(isinstance(w, ElectionSetupDialog) and w.isVisible() for w in QApplication.topLevelWidgets())
 
 
 def test_an_election_created_by_mistake_is_deleted_and_its_agenda_item_stays(
@@ -242,7 +242,7 @@ def test_an_election_created_by_mistake_is_deleted_and_its_agenda_item_stays(
     assert detail is not None
     page.record_actions.edit_election(detail.agenda[0])
     settle()
-    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, CandidatesDialog) and w.isVisible())
+    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, ElectionSetupDialog) and w.isVisible())
     assert not dialog.delete_button.isVisible()
     dialog.person.setText("Claire Aubert")
     dialog.add_candidate()
@@ -269,7 +269,7 @@ def test_a_candidate_without_the_seniority_is_refused_in_the_editor_where_the_st
     settle()
     page.record_actions.edit_election(detail.agenda[0])
     settle()
-    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, CandidatesDialog) and w.isVisible())
+    dialog = next(w for w in QApplication.topLevelWidgets() if isinstance(w, ElectionSetupDialog) and w.isVisible())
     for _twice in range(2):
         dialog.person.setText("abeille")
         dialog.add_candidate()

@@ -8,9 +8,9 @@ import pytest
 from PySide6.QtWidgets import QMenu
 
 from secretariat.core.locale_formatting import NOTHING
-from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.overview.routes import HomeRoute, MeetingRoute, YearReportRoute
-from secretariat.reports.commands import SaveSentence
+from secretariat.reports.commands import SaveReportSentence
 from secretariat.reports.rules import ReportCard
 from secretariat.ui.events.page import EventsPage
 from secretariat.ui.mailing.composer import MailComposerPage
@@ -92,7 +92,7 @@ def test_a_sentence_is_typed_kept_given_up_and_proposed_again(page: ReportPage, 
     assert page.detail.report.sentences[ReportCard.KINDS] == ("Oui !", True)
     card.sentence.start_editing()
     hands.type("!")
-    theirs = SaveSentence(year=page.detail.report.year, card=ReportCard.KINDS, text="De Basile")
+    theirs = SaveReportSentence(year=page.detail.report.year, card=ReportCard.KINDS, text="De Basile")
     page.context.opened.reports.save_sentence(theirs)
     hands.press("Return")
     hands.click(page.cards.tiles["jobs"])

@@ -11,15 +11,15 @@ from PySide6.QtCore import QPoint
 from PySide6.QtWidgets import QApplication, QLabel
 
 from secretariat.association.models import Association
-from secretariat.association.rules import YearKind
+from secretariat.association.rules import MembershipYearKind
 from secretariat.dues.commands import RecordHeadcounts, SaveScale
 from secretariat.dues.models import Campaign
 from secretariat.meetings.voting.rules.enums import ResolutionState
-from secretariat.overview.routes import DuesRoute, HeadcountsRoute, ScalesRoute
+from secretariat.overview.routes import DuesRoute, DuesScalesRoute, HeadcountsRoute
 from secretariat.ui.dues.page import DuesPage
-from secretariat.ui.dues.request_dues_dialog import CallYearDialog
+from secretariat.ui.dues.request_dues_dialog import RequestAnnualDuesDialog
 from secretariat.ui.dues.scale_editor import ScaleView
-from secretariat.ui.dues.scale_forecast import ScaleComparisonDialog
+from secretariat.ui.dues.scale_income_forecast import ScaleComparisonDialog
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members.page import MembersPage
 from tests.helpers.pdf.pdf_samples import flat
@@ -34,7 +34,7 @@ pytestmark = pytest.mark.leaves_home
 
 
 def scales(window: MainWindow, hands: SimulatedUser) -> ScaleView:
-    window.go_to(ScalesRoute())
+    window.go_to(DuesScalesRoute())
     hands.wait()
     page = window.current_page()
     assert isinstance(page, DuesPage)
@@ -44,7 +44,7 @@ def scales(window: MainWindow, hands: SimulatedUser) -> ScaleView:
 @pytest.fixture
 def view(screen: Screen, hands: SimulatedUser) -> ScaleView:  # noqa: F811
     """Start a new scale from the existing one (300, 600, 900 and 1 200 €; no member in the third bracket)."""
-    screen.page.go_to(ScalesRoute())
+    screen.page.go_to(DuesScalesRoute())
     screen.page.activateWindow()
     hands.wait()
     screen.page.scale.new_record()
@@ -170,9 +170,9 @@ def test_a_new_scale_begins_with_the_year_of_the_association(qtbot, app_theme, a
     prepare(app)
     with app.store.write("Sample") as unit:
         association = unit.get(Association, 1)
-        association.year_kind, association.year_start_month = YearKind.FIXED, 9
+        association.year_kind, association.year_start_month = MembershipYearKind.FIXED, 9
     shown = Screen(qtbot, app_theme, app)
-    shown.page.go_to(ScalesRoute())
+    shown.page.go_to(DuesScalesRoute())
     shown.settle()
     view = shown.page.scale
     assert (view.name.text(), view.effective_on.value()) == ("Barème 2026-2027", date(2026, 9, 1))
@@ -205,7 +205,7 @@ def test_the_next_year_is_offered_from_the_latest_one_only_once_it_has_begun(
     assert is_offered()
     page.campaign.card.build_years_menu().actions()[-1].trigger()
     hands.wait(200)
-    (dialog,) = opened.findChildren(CallYearDialog)
+    (dialog,) = opened.findChildren(RequestAnnualDuesDialog)
     assert dialog.early_call_note.isVisible()
     dialog.reject()
     page.campaign.card.year_chosen.emit(before.year)
@@ -263,7 +263,7 @@ def test_francs_have_no_decimals_anywhere(qtbot, app_theme, app, hands: Simulate
     party_id = prepare_with_dues(app, currency="XPF")["Brume"]
     app.dues.record_headcounts(RecordHeadcounts(counts={party_id: 30}))
     shown = Screen(qtbot, app_theme, app)
-    for route in (HeadcountsRoute(), ScalesRoute()):
+    for route in (HeadcountsRoute(), DuesScalesRoute()):
         shown.page.go_to(route)
         hands.wait()
         shown.page.new_record()
@@ -287,7 +287,7 @@ def test_calling_by_a_scale_that_waits_for_its_vote_says_so(opened: MainWindow, 
     lines = dues.scale_detail().scales[0].lines
     dues.save_scale(SaveScale(name="Après", effective_on=next_on.replace(day=1), lines=lines))
     draft = dues.campaign_draft(next_on.year + 1)
-    dialog = CallYearDialog(opened, opened.context, draft)
+    dialog = RequestAnnualDuesDialog(opened, opened.context, draft)
     dialog.show()
     hands.wait()
     assert "pas encore voté" in dialog.vote.text()

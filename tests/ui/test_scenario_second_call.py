@@ -11,7 +11,7 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.association.commands import CreateAssociation
 from secretariat.overview.routes import MeetingStep
-from secretariat.ui.meetings.second_meeting_dialog import SecondCallDialog
+from secretariat.ui.meetings.second_meeting_dialog import SecondMeetingDialog
 from tests.helpers.ui.assembly_driver import AssemblyDriver, find_missing_facts, open_assembly_driver
 from tests.helpers.ui.signing_steps import dialog, visible_text
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -116,7 +116,7 @@ def test_an_assembly_without_its_quorum_meets_again_with_a_reduced_one(
     office.advance_to(19, 0)
     office.open_sitting("Odile Bastide", "Marc Bastide")
     hands.press("Return")
-    again = dialog(SecondCallDialog)
+    again = dialog(SecondMeetingDialog)
     assert "à partir du samedi 10 avril 2027 (art. 19)" in visible_text(again)  # 15 clear days: 26 March to 9 April
     office.fill(again.form, held_on="15/04/2027")
     office.click(again.call)

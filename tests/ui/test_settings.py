@@ -25,7 +25,7 @@ from secretariat.meetings.text.letter_templates import MERGE_FIELDS
 from secretariat.members.commands import EditMember, SaveCollege
 from secretariat.overview.rows import MembershipCounts
 from secretariat.ui.home.delete_demo import delete_demonstration
-from secretariat.ui.home.welcome import WelcomePage
+from secretariat.ui.home.welcome_page import WelcomePage
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.settings.advanced_statute_rules import StatuteRuleCard, StatutesSection
 from secretariat.ui.settings.association_identity import IdentitySection

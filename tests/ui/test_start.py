@@ -15,7 +15,7 @@ from pytestqt.qtbot import QtBot
 from secretariat import bootstrap
 from secretariat.core.workstation_settings import Settings
 from secretariat.ui import app as start
-from secretariat.ui.home.welcome import WelcomePage
+from secretariat.ui.home.welcome_page import WelcomePage
 from secretariat.ui.loading_page import LoadingPage
 from secretariat.ui.main_window import MainWindow
 from tests.helpers.ui.windows import settle

@@ -20,7 +20,7 @@ from secretariat.overview.routes import StatutesRoute
 from secretariat.ui import theme
 from secretariat.ui.home.dashboard_page import DashboardLoader
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.printing import PrintPreview
+from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from secretariat.ui.statutes.questionnaire_dialog import StatutesDialog
 from tests.helpers.real_statutes import SINCE, TEXTS, parse_answers
 from tests.helpers.statutes_pdf import statutes_pdf

@@ -178,7 +178,7 @@ def test_bold_and_copied_tiles_are_kept(letter_editor: LetterTemplateEditor, han
 def test_the_other_case_of_a_passage_is_changed_beside_the_one_shown(
     letter_editor: LetterTemplateEditor, hands: SimulatedUser
 ) -> None:
-    from secretariat.ui.template_editor.conditional_popup import ConditionalCasesPopup
+    from secretariat.ui.template_editor.conditional_passage_popup import ConditionalCasesPopup
 
     text = _at(letter_editor, ", et à distance", after=True)
     text.case_requested.emit(text.textCursor().position() - 1)
@@ -257,7 +257,7 @@ def test_taking_back_a_cut_leaves_the_cursor_where_it_was_cut(
 def test_a_click_beside_the_words_only_puts_the_cursor_there(
     letter_editor: LetterTemplateEditor, hands: SimulatedUser
 ) -> None:
-    from secretariat.ui.template_editor.conditional_popup import ConditionalCasesPopup
+    from secretariat.ui.template_editor.conditional_passage_popup import ConditionalCasesPopup
 
     text = _at(letter_editor, "consultables au siège")
     letter_editor.ensureWidgetVisible(text)

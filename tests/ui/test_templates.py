@@ -14,7 +14,7 @@ from secretariat.ui.mailing.composer_text_editor import ComposerTextEditor
 from secretariat.ui.mailing.page import MailPage
 from secretariat.ui.mailing.template_list import TemplateList
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.template_editor.conditional_popup import ConditionalCasesPopup
+from secretariat.ui.template_editor.conditional_passage_popup import ConditionalCasesPopup
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.simulated_user import SimulatedUser
 

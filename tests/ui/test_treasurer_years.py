@@ -24,7 +24,7 @@ from secretariat.association.models import Association
 from secretariat.core.clock import FixedClock
 from secretariat.db.store import Store
 from secretariat.members.models import Category, Party
-from secretariat.ui.dues.request_dues_dialog import CallDuesDialog
+from secretariat.ui.dues.request_dues_dialog import RequestDuesDialog
 from secretariat.ui.main_window import MainWindow
 from tests.helpers.services.dues_sample import COMPANIES, HONORARY, SCHOOLS, add_member
 from tests.helpers.ui.simulated_user import SimulatedUser
@@ -70,7 +70,7 @@ def silent(count: int, year: int) -> str:
 def call(she: Treasurer) -> str:
     """Go through with the call that is open; what it announced."""
     dialog = QApplication.activeModalWidget()
-    assert isinstance(dialog, CallDuesDialog)
+    assert isinstance(dialog, RequestDuesDialog)
     summary = texts(dialog.figure, dialog.sentence)
     she.click(dialog.call_button)
     return summary

@@ -35,9 +35,9 @@ from secretariat.ui.live_meeting.page import LiveMeetingPage
 from secretariat.ui.mailing import composer_sending
 from secretariat.ui.mailing.composer import MailComposerPage
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
+from secretariat.ui.meetings.election_setup_dialog import ElectionSetupDialog
 from secretariat.ui.meetings.page import MeetingsPage
-from secretariat.ui.printing import PrintPreview
+from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from tests.helpers.minute_book import sealed_pdf
 from tests.helpers.services.assembly_sample import AssemblySample, create_assembly_sample
 from tests.helpers.services.whole_assembly import extract_pdf_text
@@ -228,8 +228,8 @@ class Secretary:
         item = next(row for row in self.app.meetings.detail(self.meeting).agenda if "lection" in row.title)
         self.page.view.agenda.items.election_requested.emit(item)
         self.settle()
-        dialog = self.dialog(CandidatesDialog)
-        assert isinstance(dialog, CandidatesDialog)
+        dialog = self.dialog(ElectionSetupDialog)
+        assert isinstance(dialog, ElectionSetupDialog)
         self.fill(dialog.form.fields["seats"].control, "2")
         for name in names:
             self.fill(dialog.person, name)

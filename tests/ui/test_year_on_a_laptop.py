@@ -12,7 +12,7 @@ from secretariat.overview.routes import ChartersRoute, CommitteesRoute, GrantsRo
 from secretariat.ui.grants.summary_cards import GrantDossierCard
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, StepsRail
+from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, ProgressStepper
 from tests.helpers.ui.windows import settle, until
 
 pytestmark = pytest.mark.leaves_home
@@ -67,7 +67,7 @@ def test_the_hours_take_the_room_of_the_meetings_in_a_narrow_window_only(opened:
 @pytest.mark.usefixtures("window")
 def test_a_narrow_rail_still_tells_of_the_current_step() -> None:
     def below(first: str, second: str) -> Any:
-        rail = StepsRail(
+        rail = ProgressStepper(
             [
                 ProgressStep(key="a", name="A", detail=first, state="done"),
                 ProgressStep(key="b", name="B", detail=second, state="current"),

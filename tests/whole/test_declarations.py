@@ -14,7 +14,7 @@ from secretariat.db.migrate import get_migrations_folder
 from secretariat.db.model_base import Base
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.members.importing.importable_fields import FIELDS
-from secretariat.ui.menus import ACTIONS
+from secretariat.ui.main_window_menus import ACTIONS
 from tests.helpers.discovery import (
     find_calls,
     parse_module,

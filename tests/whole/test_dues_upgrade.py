@@ -17,7 +17,7 @@ from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
 from secretariat.db.undo import NothingToUndoError
 from secretariat.dues.models import Due
-from secretariat.dues.queries.balance_sql import Ledger, is_due_active
+from secretariat.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from tests.helpers.revisions import create_at_revision
 
 BEFORE = "0016"
@@ -51,7 +51,7 @@ def figures_now(app: Application) -> tuple[Figures, dict[str, int]]:
     """Compute the same values as ``figures`` through the current application."""
     result: Figures = {}
     for day in DAYS:
-        ledger = Ledger(day)
+        ledger = DuesBalanceSql(day)
         with app.store.read() as unit:
             query = ledger.select_dues(Due.reference, ledger.amount, ledger.paid).where(
                 is_due_active(day), Due.called_on <= day

@@ -13,7 +13,7 @@ from sqlalchemy import select
 
 from secretariat.accounting.commands import UnlockAccounts
 from secretariat.accounting.models import AccountantExport
-from secretariat.accounting.rows import AccountingDocument
+from secretariat.accounting.rows import AccountingDocumentKind
 from secretariat.application import Application
 from secretariat.db.attachments import load_attachment_content
 from secretariat.db.store import Store
@@ -97,7 +97,7 @@ def _archive(app: Application) -> Path:
 
 
 def _hand_over(app: Application) -> None:
-    app.accounting.export_archive(_archive(app), YEAR, [AccountingDocument.JOURNAL])
+    app.accounting.export_archive(_archive(app), YEAR, [AccountingDocumentKind.JOURNAL])
 
 
 def _handed_over(app: Application) -> object:

@@ -43,7 +43,7 @@ import secretariat.meetings.minute_book.queries.workstation_fingerprint_log
 import secretariat.meetings.minute_book.service.printing_and_prefecture_filing
 import secretariat.meetings.voting.exporting
 import secretariat.pdf.atomic_output
-import secretariat.pdf.concatenation_and_reading
+import secretariat.pdf.merge_and_sanitize
 import secretariat.pdf.xmp_and_embedded_files
 import secretariat.privacy.service.access_requests
 import secretariat.search.rules.query_parser
@@ -61,7 +61,7 @@ import secretariat.ui.mailing.composer_sending
 import secretariat.ui.mailing.sent_message_dialog
 import secretariat.ui.meetings.meeting_actions
 import secretariat.ui.members.note_and_attachment_actions
-import secretariat.ui.printing
+import secretariat.ui.pdf_preview_and_printing
 import secretariat.ui.search.open_document
 import secretariat.ui.theme
 from secretariat.application import Application
@@ -78,7 +78,7 @@ from secretariat.db.verified_copy import copy_database
 from secretariat.demo.build import remove_old_demo
 from secretariat.formats.table_reader import read_table
 from secretariat.members.models import Category
-from secretariat.ui.mailing.composer_rendering import read_mail_attachment
+from secretariat.ui.mailing.composer_preview_rendering import read_mail_attachment
 from tests.helpers.discovery import (
     read_sources,
 )
@@ -99,7 +99,7 @@ OPENERS = {
     secretariat.core.workstation_settings: "the settings of the seat",
     secretariat.accounting.documents: "workbooks that were just written",
     secretariat.accounting.service: "a new file, made by replacing",
-    secretariat.pdf.concatenation_and_reading: "letters that were just printed",
+    secretariat.pdf.merge_and_sanitize: "letters that were just printed",
     secretariat.pdf.xmp_and_embedded_files: "the colours of the program",
     secretariat.pdf.atomic_output: "a new file, made by replacing",
     secretariat.dues.service.letters: "a paper that was sent, written anew",
@@ -132,7 +132,7 @@ OPENERS = {
     secretariat.ui.members.note_and_attachment_actions: "a new copy of a file of a record",
     secretariat.ui.evoting.export_import_dialog: "a new copy of a file of votes",
     secretariat.ui.charters.menu_actions: "a new copy of a proof or a document",
-    secretariat.ui.printing: "a PDF that was just written",
+    secretariat.ui.pdf_preview_and_printing: "a PDF that was just written",
     secretariat.ui.search.open_document: "a new copy of a document",
     secretariat.ui.design_tokens_and_stylesheet: "the colours and the style of the program",
     secretariat.ui.grants.attachments: "a new copy of a paper of a subsidy",

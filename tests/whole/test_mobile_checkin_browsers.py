@@ -24,7 +24,7 @@ from secretariat.events.commands import BulkEvent, BulkRegistration
 from secretariat.events.rules import RegistrationState
 from secretariat.events.service.registration_and_check_in import ParticipantAlreadyPresentError
 from secretariat.formats.local_web_server import HttpResponse
-from secretariat.pdf.badges import write_badges
+from secretariat.pdf.event_name_badges import write_badges
 from tests.helpers import browser
 from tests.helpers.browser import Browser
 from tests.helpers.pdf.pdf_samples import render_grey_page

@@ -17,7 +17,7 @@ from secretariat.accounting.documents.export_tables import (
     build_accounting_tables,
     iter_fec_lines,
 )
-from secretariat.accounting.rows import AccountingDocument, PeriodAccounts
+from secretariat.accounting.rows import AccountingDocumentKind, PeriodAccounts
 from secretariat.accounting.text import (
     format_accounting_period,
     format_balance_term,
@@ -36,7 +36,7 @@ from secretariat.formats.table_writer import write_table
 from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.printed_list import Align, PdfColumn, PrintedList, write_listing
-from secretariat.pdf.sectioned_summary import Summary, SummarySection, write_summary
+from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection, write_summary
 
 _RULES = (
     N_(
@@ -59,12 +59,14 @@ _RULES = (
 _LANDSCAPE_FROM = 7
 
 
-def get_export_extension(accounts: PeriodAccounts, piece: AccountingDocument, table: AccountingTable) -> str:
+def get_export_extension(accounts: PeriodAccounts, piece: AccountingDocumentKind, table: AccountingTable) -> str:
     """Return an export document's file extension: ``.txt`` (FEC), ``.pdf`` or ``.xlsx``."""
-    return ".txt" if piece is AccountingDocument.JOURNAL and accounts.has_fec else ".pdf" if table.is_pdf else ".xlsx"
+    return (
+        ".txt" if piece is AccountingDocumentKind.JOURNAL and accounts.has_fec else ".pdf" if table.is_pdf else ".xlsx"
+    )
 
 
-def get_export_file_name(accounts: PeriodAccounts, piece: AccountingDocument, table: AccountingTable) -> str:
+def get_export_file_name(accounts: PeriodAccounts, piece: AccountingDocumentKind, table: AccountingTable) -> str:
     """Return an export document's file name within the archive."""
     extension = get_export_extension(accounts, piece, table)
     if extension == ".txt":
@@ -103,7 +105,7 @@ class AccountantArchive:
     def __init__(
         self,
         accounts: PeriodAccounts,
-        pieces: Collection[AccountingDocument],
+        pieces: Collection[AccountingDocumentKind],
         head: Letterhead,
         originals: Iterable[tuple[str, bytes]],
     ) -> None:
@@ -162,7 +164,7 @@ class AccountantArchive:
             return (folder / name).read_bytes()
         return pdf.getvalue()
 
-    def _build_cover_page(self) -> Summary:
+    def _build_cover_page(self) -> SectionedSummaryContent:
         accounts, code = self._accounts, self._accounts.association.currency
         amount = PdfColumn(title=_("Total"), width=2.2, align=Align.RIGHT)
         sums = []
@@ -201,7 +203,7 @@ class AccountantArchive:
                 texts=(*map(_, _RULES), *filter(None, [format_gift_declaration_reminder(accounts)])),
             ),
         )
-        return Summary(
+        return SectionedSummaryContent(
             letterhead=self._head, title=_("File for the accountant"), notes=_build_header_notes(accounts), parts=parts
         )
 

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from secretariat.accounting.rows import AccountingDocument, ClosingIssueKind, PeriodAccounts
+from secretariat.accounting.rows import AccountingDocumentKind, ClosingIssueKind, PeriodAccounts
 from secretariat.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
@@ -48,7 +48,7 @@ class AccountingTable:
         return sum((cell for row in self.rows if isinstance(cell := row[index], Decimal)), ZERO)
 
 
-def build_accounting_tables(accounts: PeriodAccounts) -> dict[AccountingDocument, AccountingTable]:
+def build_accounting_tables(accounts: PeriodAccounts) -> dict[AccountingDocumentKind, AccountingTable]:
     """Build the non-empty tables of the accountant's export, in order."""
     return {piece: table for piece, build in _BUILDERS.items() if (table := build(accounts)).rows}
 
@@ -388,14 +388,14 @@ def _get_member_number(accounts: PeriodAccounts, party_id: int | None) -> str:
     return accounts.members[party_id][0] if party_id else ""
 
 
-_BUILDERS: dict[AccountingDocument, Callable[[PeriodAccounts], AccountingTable]] = {
-    AccountingDocument.JOURNAL: _build_journal_table,
-    AccountingDocument.PAYMENTS: _build_payments_table,
-    AccountingDocument.DUES: _build_dues_table,
-    AccountingDocument.OWED: _build_owed_table,
-    AccountingDocument.INVOICES: _build_invoices_table,
-    AccountingDocument.SLIPS: _build_deposit_slips_table,
-    AccountingDocument.LINES: _build_bank_lines_table,
-    AccountingDocument.PLACES: _build_tickets_table,
-    AccountingDocument.HOURS: _build_hours_table,
+_BUILDERS: dict[AccountingDocumentKind, Callable[[PeriodAccounts], AccountingTable]] = {
+    AccountingDocumentKind.JOURNAL: _build_journal_table,
+    AccountingDocumentKind.PAYMENTS: _build_payments_table,
+    AccountingDocumentKind.DUES: _build_dues_table,
+    AccountingDocumentKind.OWED: _build_owed_table,
+    AccountingDocumentKind.INVOICES: _build_invoices_table,
+    AccountingDocumentKind.SLIPS: _build_deposit_slips_table,
+    AccountingDocumentKind.LINES: _build_bank_lines_table,
+    AccountingDocumentKind.PLACES: _build_tickets_table,
+    AccountingDocumentKind.HOURS: _build_hours_table,
 }

@@ -17,7 +17,7 @@ from secretariat.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.accounting.rules.journal_entries import AccountingEntry
 from secretariat.accounting.rules.periods import DAY, AccountingPeriod
 from secretariat.bank import queries as bank
-from secretariat.bank.queries.matched_and_unmatched_lines import find_already_recorded_lines
+from secretariat.bank.queries.reconciliation_lines import find_already_recorded_lines
 from secretariat.bank.rules import FindingKind
 from secretariat.bank.rules.line_text_parsing import BOUNCE_PATTERN
 from secretariat.bank.rules.match_kinds_and_categories import MatchKind

@@ -10,12 +10,12 @@ from sqlalchemy.orm import Session
 
 from secretariat.accounting.rules.chart_of_accounts import LedgerAccount
 from secretariat.accounting.rules.journal_entries import (
-    Banking,
     BankLineHistory,
     DatedAllocation,
     DueAmountChange,
     DueHistory,
     DueInvoiceEvent,
+    FundsArrival,
     PaymentHistory,
     RecordedMovement,
     RefundOutflow,
@@ -111,7 +111,7 @@ class MoneyHistory:
             held_in=LedgerAccount.CHEQUES
             if row.deposit_from
             else _ACCOUNT_BY_METHOD.get(row.method, LedgerAccount.BANK),
-            banking=Banking(deposit_slip.deposited_on, deposit_slip.number, LedgerAccount.BANK)
+            banking=FundsArrival(deposit_slip.deposited_on, deposit_slip.number, LedgerAccount.BANK)
             if deposit_slip
             else None,
         )
@@ -213,7 +213,7 @@ class MoneyHistory:
             if match.kind is MatchKind.PAYMENT:
                 payment = self.payments[match.payment_id]
                 if payment.banking is None or matched_on < payment.banking.on:
-                    payment.banking = Banking(matched_on, format_statement_voucher(on), account)
+                    payment.banking = FundsArrival(matched_on, format_statement_voucher(on), account)
         categorised_parts = [
             # HelloAsso exports have no payout line, so credit the account that received its payments.
             (

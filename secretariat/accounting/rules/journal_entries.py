@@ -115,7 +115,7 @@ class DueInvoiceEvent(NamedTuple):
     tax: Decimal | None
 
 
-class Banking(NamedTuple):
+class FundsArrival(NamedTuple):
     """Record when received money reached an account, through a deposit slip or a bank line."""
 
     on: date
@@ -178,7 +178,7 @@ class PaymentHistory:
     name: str
     amount: Decimal
     held_in: LedgerAccount
-    banking: Banking | None = None
+    banking: FundsArrival | None = None
     shares: list[DatedAllocation] = field(default_factory=list)
     party_id: int | None = None
     refunds: list[RefundOutflow] = field(default_factory=list)
@@ -187,6 +187,7 @@ class PaymentHistory:
 
     @property
     def received_on(self) -> date | None:
+        """Return the earliest date on which part of the payment was allocated or refunded, if any."""
         begun = (share.begins_on for share in (*self.shares, self.same_day_share) if share is not None)
         return min((*begun, *(refund.on for refund in self.refunds)), default=None)
 
@@ -386,7 +387,7 @@ def _get_sub_account(share: DatedAllocation) -> SubAccount:
 
 def _iter_deposit_entries(payments: Iterable[PaymentHistory]) -> Iterator[AccountingEntry]:
     """Yield one entry for all the cheques of a deposit slip, like the bank's single line."""
-    amounts_by_banking: dict[Banking, list[tuple[SubAccount, Decimal]]] = {}
+    amounts_by_banking: dict[FundsArrival, list[tuple[SubAccount, Decimal]]] = {}
     for payment in payments:
         if (banking := payment.banking) is not None:
             amount = payment.deposit_amount_on(banking.on)

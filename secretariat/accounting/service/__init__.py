@@ -20,13 +20,13 @@ from secretariat.accounting.models import AccountantExport, AccountNumber
 from secretariat.accounting.queries.closing_checks import build_ticket_issues
 from secretariat.accounting.rows import (
     AccountantExportResult,
-    AccountingDocument,
+    AccountingDocumentKind,
     PeriodAccounts,
     PeriodTicketRow,
     VolunteerPeriodRow,
 )
 from secretariat.accounting.rules.periods import AccountingPeriod
-from secretariat.accounting.service.period_locks import LockActions
+from secretariat.accounting.service.period_locks import PeriodLockActions
 from secretariat.accounting.text import format_accounting_period
 from secretariat.association.base_service import query_method
 from secretariat.association.documents import build_letterhead
@@ -46,7 +46,7 @@ class EmptyPeriodError(UserError):
     """Raised when exporting a period that has no activity."""
 
 
-class AccountingService(LockActions):
+class AccountingService(PeriodLockActions):
     """Derive the accounts, export them for the accountant and lock periods."""
 
     account_numbers = query_method(queries.load_account_numbers)
@@ -101,7 +101,7 @@ class AccountingService(LockActions):
         self,
         target: Path,
         span: AccountingPeriod,
-        pieces: Collection[AccountingDocument] = tuple(AccountingDocument),
+        pieces: Collection[AccountingDocumentKind] = tuple(AccountingDocumentKind),
         progress: Progress | None = None,
     ) -> AccountantExportResult:
         """Write the accountant's ZIP archive atomically and store a copy. Does not lock the period.
@@ -116,7 +116,7 @@ class AccountingService(LockActions):
                     N_("Nothing happened {span}: choose another period."), span=format_accounting_period(span)
                 )
             originals = (
-                queries.load_original_statements(unit.session, span) if AccountingDocument.LINES in pieces else ()
+                queries.load_original_statements(unit.session, span) if AccountingDocumentKind.LINES in pieces else ()
             )
             archive = AccountantArchive(
                 accounts, pieces, build_letterhead(accounts.association, load_logo(unit.session)), originals

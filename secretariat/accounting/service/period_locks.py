@@ -22,7 +22,7 @@ class InvalidLockDateError(UserError):
     """Raised when locking a date that is not past or is already locked, or unlocking one that is not locked."""
 
 
-class LockActions(BaseService):
+class PeriodLockActions(BaseService):
     """Lock and unlock the accounts. Neither action can be undone, and both stay in the history."""
 
     locked_until = query_method(load_locked_until)

@@ -13,7 +13,7 @@ from secretariat.core.errors import InfrastructureError, NotFoundError, StaleRec
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_money, format_time
-from secretariat.db.idempotency import Operation
+from secretariat.db.idempotency import RetryableOperation
 from secretariat.events.commands import RegisterParticipant
 from secretariat.events.rows import EventCheckInResult, EventDetail, PromotedParticipant
 from secretariat.events.service.registration_and_check_in import (
@@ -70,10 +70,10 @@ class PhoneActionHandler:
         if action.id not in self._results:
             if len(self._results) >= _MAX_CACHED_RESULTS:
                 del self._results[next(iter(self._results))]
-            self._results[action.id] = self._try_apply(action, Operation(action.id, device=device), now)
+            self._results[action.id] = self._try_apply(action, RetryableOperation(action.id, device=device), now)
         return self._results[action.id]
 
-    def _try_apply(self, action: PhoneAction, operation: Operation, now: datetime) -> PhoneActionResult:
+    def _try_apply(self, action: PhoneAction, operation: RetryableOperation, now: datetime) -> PhoneActionResult:
         try:
             if self._app.store.has_recorded(operation):  # recorded before the server was restarted
                 return PhoneActionResult("ok", _("Recorded already"))

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from fractions import Fraction
 
-from secretariat.association.rules.settings_and_statute_enums import NoticeMode, Territory, YearKind
+from secretariat.association.rules.settings_and_statute_enums import MembershipYearKind, NoticeMode, Territory
 from secretariat.core.date_parsing_and_holidays import add_months, previous_working_day
 
 
@@ -32,17 +32,19 @@ def clamp_quorum(threshold: int, base: int, floor: int | None, cap: int | None, 
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class SendingDate:
+class ConvocationSendingDeadline:
     """Hold the deadline for sending a convocation: as counted, and rolled back to a working day."""
 
     raw: date
     rolled: date
 
 
-def compute_sending_deadline(held_on: date, days: int, mode: NoticeMode, territory: Territory) -> SendingDate:
+def compute_sending_deadline(
+    held_on: date, days: int, mode: NoticeMode, territory: Territory
+) -> ConvocationSendingDeadline:
     """Compute the last date for sending a convocation, given the days of notice (AG-8, TV-AG-01)."""
     raw = held_on - timedelta(days=days + (mode is NoticeMode.CLEAR))
-    return SendingDate(raw=raw, rolled=previous_working_day(raw, territory.value))
+    return ConvocationSendingDeadline(raw=raw, rolled=previous_working_day(raw, territory.value))
 
 
 def compute_earliest_second_meeting_date(held_on: date, gap_days: int, mode: NoticeMode) -> date:
@@ -61,14 +63,14 @@ class MembershipPeriod:
 
 
 def compute_membership_period(
-    kind: YearKind, start_month: int, on: date, joined_on: date | None = None
+    kind: MembershipYearKind, start_month: int, on: date, joined_on: date | None = None
 ) -> MembershipPeriod:
     """Compute the membership year that contains a date (COT-3, TV-COT-01).
 
     A rolling year starts on ``joined_on``, and earlier dates belong to the first year. Without ``joined_on`` (for the
     association as a whole), the calendar year is used.
     """
-    if kind is YearKind.ROLLING and joined_on is not None:
+    if kind is MembershipYearKind.ROLLING and joined_on is not None:
         elapsed_months = (on.year - joined_on.year) * 12 + on.month - joined_on.month
         elapsed_years = max(elapsed_months // 12, 0)
         # The anniversary of a 29 February falls on the 28th, so the count of months alone may be one year off.
@@ -77,7 +79,7 @@ def compute_membership_period(
         starts_on = add_months(joined_on, 12 * elapsed_years)
         ends_on = add_months(joined_on, 12 * (elapsed_years + 1)) - timedelta(days=1)
     else:
-        month = start_month if kind is YearKind.FIXED else 1
+        month = start_month if kind is MembershipYearKind.FIXED else 1
         starts_on = date(on.year if on.month >= month else on.year - 1, month, 1)
         ends_on = add_months(starts_on, 12) - timedelta(days=1)
     is_one_year = starts_on.year == ends_on.year

@@ -14,7 +14,7 @@ class Territory(enum.StrEnum):
     CALEDONIE = "caledonie"
 
 
-class YearKind(TextChoices):
+class MembershipYearKind(TextChoices):
     """List the ways of defining the membership year (COT-3)."""
 
     CIVIL = "civil", N_("Calendar year")
@@ -40,7 +40,7 @@ class NoticeMode(TextChoices):
     CLEAR = "clear", N_("Clear days")
 
 
-class ReferenceDay(TextChoices):
+class VotingRightsCutoff(TextChoices):
     """List the dates on which dues may be checked for the right to vote (AG-12)."""
 
     CONVOCATION = "convocation", N_("Day of the convocation")
@@ -57,7 +57,7 @@ class QuorumBase(TextChoices):
     VOTES = "votes", N_("Votes of the roll")
 
 
-class BlankProxies(TextChoices):
+class BlankProxyPolicy(TextChoices):
     """List the ways of handling proxies that name no holder (AG-17)."""
 
     VOID = "void", N_("Void")
@@ -110,7 +110,7 @@ class EmptyCollegePolicy(TextChoices):
     REDISTRIBUTED = "redistributed", N_("Its weight goes to the other colleges")
 
 
-class RuleGroup(TextChoices):
+class StatuteRuleGroup(TextChoices):
     """List the groups in which statute rules are presented."""
 
     NOTICE = "notice", N_("Convening")
@@ -127,18 +127,18 @@ TERRITORY_LABELS = {
     Territory.METROPOLE: N_("Metropolitan and overseas France"),
     Territory.CALEDONIE: N_("New Caledonia"),
 }
-YEAR_KIND_LABELS = get_choice_labels(YearKind)
+YEAR_KIND_LABELS = get_choice_labels(MembershipYearKind)
 MEETING_KIND_LABELS = get_choice_labels(MeetingKind)
 NOTICE_MODE_LABELS = get_choice_labels(NoticeMode)
-REFERENCE_DAY_LABELS = get_choice_labels(ReferenceDay)
+REFERENCE_DAY_LABELS = get_choice_labels(VotingRightsCutoff)
 QUORUM_BASE_LABELS = get_choice_labels(QuorumBase)
-BLANK_PROXIES_LABELS = get_choice_labels(BlankProxies)
+BLANK_PROXIES_LABELS = get_choice_labels(BlankProxyPolicy)
 CONVENING_ORGAN_LABELS = get_choice_labels(ConveningOrgan)
 HOLDER_LEAVES_LABELS = get_choice_labels(HolderDeparturePolicy)
 MAJORITY_BASE_LABELS = get_choice_labels(MajorityBase)
 TIE_BREAK_LABELS = get_choice_labels(TieBreak)
 EMPTY_COLLEGE_LABELS = get_choice_labels(EmptyCollegePolicy)
-RULE_GROUP_LABELS = get_choice_labels(RuleGroup)
+RULE_GROUP_LABELS = get_choice_labels(StatuteRuleGroup)
 
 ASSEMBLIES = frozenset({MeetingKind.ORDINARY, MeetingKind.EXTRAORDINARY, MeetingKind.MIXED})
 ALL_KINDS = frozenset(MeetingKind)

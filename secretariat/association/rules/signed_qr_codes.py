@@ -80,7 +80,7 @@ class PrintedCode:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class CodeReader:
+class ScannedCodeVerifier:
     """Verify scanned codes with the association's ``key`` on the date ``on``. Without a key, none is genuine.
 
     ``meetings`` are the references of the meetings whose proxies are accepted, and ``event_id`` is the event whose

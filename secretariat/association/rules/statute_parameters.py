@@ -20,7 +20,7 @@ from secretariat.association.rules.settings_and_statute_enums import (
     QUORUM_BASE_LABELS,
     REFERENCE_DAY_LABELS,
     TIE_BREAK_LABELS,
-    BlankProxies,
+    BlankProxyPolicy,
     ConveningOrgan,
     EmptyCollegePolicy,
     HolderDeparturePolicy,
@@ -28,9 +28,9 @@ from secretariat.association.rules.settings_and_statute_enums import (
     MeetingKind,
     NoticeMode,
     QuorumBase,
-    ReferenceDay,
-    RuleGroup,
+    StatuteRuleGroup,
     TieBreak,
+    VotingRightsCutoff,
 )
 from secretariat.core.i18n import N_
 
@@ -58,7 +58,7 @@ class StatuteParameterSpec:
     name: str
     label: str
     type: ParameterType
-    group: RuleGroup
+    group: StatuteRuleGroup
     default: Any
     defaults: Mapping[MeetingKind, Any] = field(default_factory=dict)
     kinds: frozenset[MeetingKind] = ALL_KINDS
@@ -88,7 +88,7 @@ _BOARD_AND_BUREAU = frozenset({MeetingKind.BOARD, MeetingKind.BUREAU})
 _Rule = tuple[ParameterType, str, str, Any, dict[str, Any]]
 
 
-def _build_group(group: RuleGroup, *rules: _Rule) -> tuple[StatuteParameterSpec, ...]:
+def _build_group(group: StatuteRuleGroup, *rules: _Rule) -> tuple[StatuteParameterSpec, ...]:
     return tuple(
         StatuteParameterSpec(name=name, label=label, type=type_, group=group, default=default, **options)
         for type_, name, label, default, options in rules
@@ -125,7 +125,7 @@ _SECOND_MEETING_OPTIONS: dict[str, Any] = {"kinds": ASSEMBLIES, "goes_with": "se
 
 PARAMETERS: tuple[StatuteParameterSpec, ...] = (
     *_build_group(
-        RuleGroup.NOTICE,
+        StatuteRuleGroup.NOTICE,
         _count("notice_days", N_("Days of notice"), 15, defaults=_small_meeting_defaults(8)),
         _count("notice_months", N_("Months of notice"), 0, kinds=ASSEMBLIES, goes_with="notice_days", most=12),
         _choice("notice_mode", N_("How days are counted"), NoticeMode.CLEAR, NOTICE_MODE_LABELS),
@@ -160,12 +160,12 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
         (ParameterType.TEXT, "own_clause", N_("Clause printed as it is"), "", {"kinds": ASSEMBLIES}),
     ),
     *_build_group(
-        RuleGroup.VOTERS,
+        StatuteRuleGroup.VOTERS,
         _yes_no("requires_up_to_date", N_("Dues must be paid to vote"), False),
         _choice(
             "reference_day",
             N_("Day on which dues are looked at"),
-            ReferenceDay.MEETING,
+            VotingRightsCutoff.MEETING,
             REFERENCE_DAY_LABELS,
             kinds=ASSEMBLIES,
         ),
@@ -183,7 +183,7 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
         ),
     ),
     *_build_group(
-        RuleGroup.QUORUM,
+        StatuteRuleGroup.QUORUM,
         _fraction("quorum", N_("Quorum"), None),
         _yes_no("quorum_is_strict", N_("More than this fraction"), False, goes_with="quorum"),
         _yes_no("quorum_plus_one", _PLUS_ONE, False, goes_with="quorum"),
@@ -208,7 +208,7 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
         _yes_no("dissolution_quorum_plus_one", _PLUS_ONE, False, kinds=ASSEMBLIES),
     ),
     *_build_group(
-        RuleGroup.PROXIES,
+        StatuteRuleGroup.PROXIES,
         _yes_no("proxies_allowed", N_("Proxies allowed"), True),
         _limit("max_proxies", N_("Proxies per person at most"), None),
         _yes_no("president_is_capped", N_("This limit holds for the president too"), True),
@@ -216,7 +216,11 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
         _yes_no("proxies_carry_over", N_("Proxies at a second assembly"), False, kinds=ASSEMBLIES),
         _yes_no("proxies_pass_on", N_("A represented holder may pass a proxy on"), False),
         _choice(
-            "blank_proxies", N_("Proxies without a holder"), BlankProxies.VOID, BLANK_PROXIES_LABELS, kinds=ASSEMBLIES
+            "blank_proxies",
+            N_("Proxies without a holder"),
+            BlankProxyPolicy.VOID,
+            BLANK_PROXIES_LABELS,
+            kinds=ASSEMBLIES,
         ),
         _choice(
             "holder_leaves",
@@ -226,7 +230,7 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
         ),
     ),
     *_build_group(
-        RuleGroup.MAJORITY,
+        StatuteRuleGroup.MAJORITY,
         _choice("majority_base", N_("Base of the majority"), MajorityBase.EXPRESSED, MAJORITY_BASE_LABELS),
         _fraction("majority", N_("Majority"), Fraction(1, 2)),
         _yes_no("majority_is_strict", N_("More than this fraction of the votes"), True, goes_with="majority"),
@@ -254,7 +258,7 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
         _yes_no("minutes_approved", N_("Minutes are approved by the next meeting"), True),
     ),
     *_build_group(
-        RuleGroup.ELECTIONS,
+        StatuteRuleGroup.ELECTIONS,
         _yes_no("elections_are_secret", N_("Elections are held by secret ballot"), False),
         _yes_no("candidates_approved", N_("Each candidate is voted on by yes or no"), False),
         _yes_no("first_round_is_absolute", N_("The first round needs more than half of the votes cast"), False),
@@ -271,7 +275,7 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
         ),
     ),
     *_build_group(
-        RuleGroup.DISTANCE,
+        StatuteRuleGroup.DISTANCE,
         _yes_no("remote_allowed", N_("Taking part by video"), False, defaults=_small_meeting_defaults(True)),
         _yes_no("electronic_vote_allowed", N_("Electronic voting"), False),
         _yes_no("postal_vote_allowed", N_("Voting by post"), False),
@@ -279,7 +283,7 @@ PARAMETERS: tuple[StatuteParameterSpec, ...] = (
         _yes_no("advance_vote_prevails", N_("A vote cast in advance prevails over a proxy"), True),
     ),
     *_build_group(
-        RuleGroup.GUARD,
+        StatuteRuleGroup.GUARD,
         _yes_no("admissions_by_board", N_("Admissions are decided by the board"), False, kinds=ASSEMBLIES),
         _limit("seats_per_organisation", N_("Seats per organisation at most"), None, kinds=_BOARD_AND_BUREAU),
         _limit("seats_per_group", N_("Seats per group of companies at most"), None, kinds=_BOARD_AND_BUREAU),

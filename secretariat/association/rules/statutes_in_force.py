@@ -15,7 +15,7 @@ from typing import Any, Protocol, TypeVar
 from secretariat.association.rules.quorum_and_statutory_dates import compute_quorum_threshold
 from secretariat.association.rules.settings_and_statute_enums import (
     ASSEMBLIES,
-    BlankProxies,
+    BlankProxyPolicy,
     ConveningOrgan,
     EmptyCollegePolicy,
     HolderDeparturePolicy,
@@ -23,8 +23,8 @@ from secretariat.association.rules.settings_and_statute_enums import (
     MeetingKind,
     NoticeMode,
     QuorumBase,
-    ReferenceDay,
     TieBreak,
+    VotingRightsCutoff,
 )
 from secretariat.association.rules.statute_parameters import PARAMETERS, PARAMETERS_BY_NAME
 from secretariat.core.date_parsing_and_holidays import add_months
@@ -67,7 +67,7 @@ class Statutes:
     proxies_days: int = 0
     own_clause: str = ""
     requires_up_to_date: bool = False
-    reference_day: ReferenceDay = ReferenceDay.MEETING
+    reference_day: VotingRightsCutoff = VotingRightsCutoff.MEETING
     voting_seniority_months: int = 0
     organisations_vote: bool = True
     requires_attendance: bool = False
@@ -97,7 +97,7 @@ class Statutes:
     proxies_members_only: bool = False
     proxies_carry_over: bool = False
     proxies_pass_on: bool = False
-    blank_proxies: BlankProxies = BlankProxies.VOID
+    blank_proxies: BlankProxyPolicy = BlankProxyPolicy.VOID
     holder_leaves: HolderDeparturePolicy = HolderDeparturePolicy.SUSPEND
     majority_base: MajorityBase = MajorityBase.EXPRESSED
     majority: Fraction | None = Fraction(1, 2)

@@ -32,7 +32,7 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.dues.models import Allocation, Campaign, DepositSlip, Due, Invoice, Payment, Refund
 from secretariat.dues.queries.balance_sql import (
     LATEST,
-    Ledger,
+    DuesBalanceSql,
     is_allocation_active,
     is_due_active,
     load_instalment_plans,
@@ -143,7 +143,7 @@ def _iter_dues(session: Session) -> Iterator[MatchableDue]:
     invoices, instalment_plans, ledger = (
         dict(session.execute(valid_invoices).all()),
         load_instalment_plans(session, LATEST),
-        Ledger(),
+        DuesBalanceSql(),
     )
     query = ledger.select_dues(
         Due.id, Due.party_id, Due.reference, Campaign.year, Due.called_on, ledger.amount, ledger.paid

@@ -54,6 +54,7 @@ class MemberCandidate:
 
     @property
     def clues(self) -> tuple[Clue, ...]:
+        """List the payer and name evidence for or against this member being behind the bank line."""
         clues = []
         if self.is_chosen:
             clues.append(Clue(ClueTopic.PAYER, "for", N_("chosen by you")))

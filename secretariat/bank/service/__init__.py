@@ -11,9 +11,9 @@ from secretariat.association.base_service import query_method
 from secretariat.bank import queries
 from secretariat.bank.importing import StatementImporter, UnansweredImportQuestionError
 from secretariat.bank.models import BankStatement
-from secretariat.bank.queries.matched_and_unmatched_lines import load_unmatched_dates
+from secretariat.bank.queries.reconciliation_lines import load_unmatched_dates
 from secretariat.bank.rows import AccountFinding, BankImportResult
-from secretariat.bank.service.reconciliation import MatchActions
+from secretariat.bank.service.reconciliation import ReconciliationActions
 from secretariat.bank.service.statement_removal import check_no_shared_lines, delete_statement
 from secretariat.core.errors import OperationCancelledError
 from secretariat.core.i18n import N_
@@ -28,7 +28,7 @@ class _DryRunRollbackError(OperationCancelledError):
     """Raised to roll back the transaction of a dry run."""
 
 
-class BankService(MatchActions):
+class BankService(ReconciliationActions):
     """Import bank statements and HelloAsso payments without duplicates, and match their lines."""
 
     accounts = query_method(queries.load_bank_accounts)

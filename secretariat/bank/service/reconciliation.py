@@ -14,9 +14,9 @@ from secretariat.association.models import Association
 from secretariat.association.queries import load_first_unlocked_date
 from secretariat.bank.commands import MatchLine
 from secretariat.bank.models import BankLine, BankMatch
-from secretariat.bank.queries import matched_and_unmatched_lines
+from secretariat.bank.queries import reconciliation_lines
 from secretariat.bank.queries.matching_context import TicketLoader
-from secretariat.bank.rows import BankDetail, MatchRow
+from secretariat.bank.rows import BankOverview, ReconciliationLineRow
 from secretariat.bank.rules.match_kinds_and_categories import MatchKind
 from secretariat.bank.rules.match_proposal_types import BankMatchProposal
 from secretariat.bank.service.match_recording import BankMatchRecorder, EndPayment, GiveBack, RaiseDues, RecordPayments
@@ -46,7 +46,7 @@ class PaymentReversedError(UserError):
     """Raised when unmatching a line whose payment was reversed by another line."""
 
 
-class MatchActions(BaseService):
+class ReconciliationActions(BaseService):
     """Match and unmatch bank lines. The callbacks are operations of the dues and events features."""
 
     def __init__(
@@ -68,26 +68,26 @@ class MatchActions(BaseService):
         """Register the undo of matches. Their payments are numbered, so they are cancelled rather than deleted."""
         log.register(_COUNTER, self._undo_matches)
 
-    def detail(self) -> BankDetail:
+    def detail(self) -> BankOverview:
         """Return the data of the bank page: each account with its statements, lines and issues."""
         with self._store.read() as unit:
-            return matched_and_unmatched_lines.load_bank_detail(unit.session, self._today(unit), self._tickets)
+            return reconciliation_lines.load_bank_detail(unit.session, self._today(unit), self._tickets)
 
-    def unmatched_lines(self) -> tuple[MatchRow, ...]:
+    def unmatched_lines(self) -> tuple[ReconciliationLineRow, ...]:
         """Return the unmatched bank lines with their proposals, oldest first."""
         with self._store.read() as unit:
-            return matched_and_unmatched_lines.load_unmatched_lines(unit.session, self._today(unit), self._tickets)
+            return reconciliation_lines.load_unmatched_lines(unit.session, self._today(unit), self._tickets)
 
     def proposals_for(self, line_id: int, party_id: int) -> tuple[BankMatchProposal, ...]:
         """Return the match proposals for a bank line that the user attributed to a member."""
         with self._store.read() as unit:
-            return matched_and_unmatched_lines.load_member_proposals(unit.session, self._today(unit), line_id, party_id)
+            return reconciliation_lines.load_member_proposals(unit.session, self._today(unit), line_id, party_id)
 
-    def matched_lines(self, year: int | None = None) -> tuple[MatchRow, ...]:
+    def matched_lines(self, year: int | None = None) -> tuple[ReconciliationLineRow, ...]:
         """Return the matched, categorised or ignored bank lines, optionally for one year."""
         conditions = () if year is None else (BankLine.booked_on.between(date(year, 1, 1), date(year, 12, 31)),)
         with self._store.read() as unit:
-            return matched_and_unmatched_lines.load_matched_lines(unit.session, *conditions)
+            return reconciliation_lines.load_matched_lines(unit.session, *conditions)
 
     def match(self, commands: Sequence[MatchLine]) -> Decimal:
         """Match bank lines in one action, all or none, and return their total amount.

@@ -10,7 +10,7 @@ from secretariat.committees.rows import OfficerRow, OfficersDiff
 from secretariat.committees.rules.mandate_terms_and_deadlines import compute_declaration_deadline
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date
-from secretariat.pdf.officers_list import OfficersList, OfficersSection, PdfColumn
+from secretariat.pdf.prefecture_officers_list import OfficersList, OfficersSection, PdfColumn
 from secretariat.pdf.signature_blocks import DocumentSignatory
 
 

@@ -9,7 +9,7 @@ from datetime import date
 from secretariat.accounting.rows import VolunteerPeriodRow
 from secretariat.association.documents import build_letterhead
 from secretariat.association.rows import Stationery
-from secretariat.committees.rows import HoursRow, HoursYear
+from secretariat.committees.rows import AnnualVolunteerHours, HoursRow
 from secretariat.committees.rules.volunteer_valuation import minutes_to_workdays, sum_volunteer_hours
 from secretariat.committees.text import format_hours, format_hours_purpose, format_rate_warning
 from secretariat.core.i18n import _, ngettext, pgettext
@@ -22,14 +22,14 @@ from secretariat.core.locale_formatting import (
     format_short_date,
 )
 from secretariat.core.text_normalization import sort_name
-from secretariat.pdf.sectioned_summary import Summary, SummarySection
+from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.table_layout import Align, PdfColumn
 
 _LINES_ON_A_PAGE = 22
 
 
-def group_entries_by_person(year: HoursYear) -> list[list[HoursRow]]:
+def group_entries_by_person(year: AnnualVolunteerHours) -> list[list[HoursRow]]:
     """Group a year's entries by person, with people sorted by name and entries by date."""
     groups = defaultdict(list)
     for entry in reversed(year.entries):
@@ -37,7 +37,7 @@ def group_entries_by_person(year: HoursYear) -> list[list[HoursRow]]:
     return sorted(groups.values(), key=lambda entries: sort_name(entries[0].person))
 
 
-def build_timesheet(entries: Sequence[HoursRow], year: int, stationery: Stationery) -> Summary:
+def build_timesheet(entries: Sequence[HoursRow], year: int, stationery: Stationery) -> SectionedSummaryContent:
     """Build one person's timesheet, to be signed by the volunteer and the association (domain 10.2).
 
     Entries are grouped by month if they would not fit on one page.
@@ -63,7 +63,7 @@ def build_timesheet(entries: Sequence[HoursRow], year: int, stationery: Statione
         time=format_hours(minutes),
         **_format_period(entries, year, stationery.on),
     )
-    return Summary(
+    return SectionedSummaryContent(
         letterhead=build_letterhead(stationery.association, stationery.logo),
         title=_("Sheet of hours given in {year}", year=str(year)),
         notes=(" · ".join((person, *firms)),),
@@ -76,7 +76,9 @@ def build_timesheet(entries: Sequence[HoursRow], year: int, stationery: Statione
     )
 
 
-def build_volunteer_certificate(entries: Sequence[HoursRow], year: int, stationery: Stationery) -> Summary:
+def build_volunteer_certificate(
+    entries: Sequence[HoursRow], year: int, stationery: Stationery
+) -> SectionedSummaryContent:
     """Build the certificate of one person's volunteer hours for a year, without monetary value."""
     association, lines = stationery.association, defaultdict[str, int](int)
     for entry in entries:
@@ -94,7 +96,7 @@ def build_volunteer_certificate(entries: Sequence[HoursRow], year: int, statione
         rows=[(what, format_duration(time)) for what, time in sorted(lines.items(), key=lambda line: -line[1])],
     )
     dated = _("{city}, {date}", city=association.city, date=format_date(stationery.on))
-    return Summary(
+    return SectionedSummaryContent(
         letterhead=build_letterhead(association, stationery.logo),
         title=_("Attestation of volunteering, {year}", year=str(year)),
         notes=(entries[0].person,),
@@ -105,8 +107,8 @@ def build_volunteer_certificate(entries: Sequence[HoursRow], year: int, statione
 
 
 def build_volunteering_annex(
-    year: HoursYear, label: str, periods: Sequence[VolunteerPeriodRow], stationery: Stationery
-) -> Summary:
+    year: AnnualVolunteerHours, label: str, periods: Sequence[VolunteerPeriodRow], stationery: Stationery
+) -> SectionedSummaryContent:
     """Build the annex to the accounts on contributions in kind, without names (ANC 2018-06, NET-51)."""
     totals, code = sum_volunteer_hours(year.entries), year.currency
     worth, people = format_money(totals.worth, code), len({entry.person_id for entry in year.entries})
@@ -179,7 +181,7 @@ def build_volunteering_annex(
         days=format_number(minutes_to_workdays(totals.minutes)),
         fte=format_number(totals.fte),
     )
-    return Summary(
+    return SectionedSummaryContent(
         letterhead=build_letterhead(stationery.association, stationery.logo),
         parts=parts,
         title=_("Annex of the accounts: volunteering in {year}", year=label),
@@ -187,7 +189,7 @@ def build_volunteering_annex(
     )
 
 
-def _describe_valuation(year: HoursYear) -> str:
+def _describe_valuation(year: AnnualVolunteerHours) -> str:
     kinds = {entry.rate.is_own for entry in year.entries if entry.rate}
     sentences = (
         _("One rate for all, that of the day on which the time was given.") if kinds else "",

@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.accounting.rows import VolunteerPeriodRow
 from secretariat.committees.models import Committee, HourRate, VolunteerHours
-from secretariat.committees.rows import HoursRow, HoursSum, HoursYear
+from secretariat.committees.rows import AnnualVolunteerHours, HoursRow, MemberVolunteerTotal
 from secretariat.committees.rules.volunteer_valuation import (
     VolunteerRate,
     build_rate_history,
@@ -69,7 +69,7 @@ def load_hours_between(session: Session, first_on: date, last_on: date) -> tuple
     )
 
 
-def load_hours_by_member(session: Session, year: int) -> tuple[HoursSum, ...]:
+def load_hours_by_member(session: Session, year: int) -> tuple[MemberVolunteerTotal, ...]:
     """Load a year's volunteer minutes per member, highest first.
 
     Time given on behalf of an organisation counts for the organisation.
@@ -77,18 +77,18 @@ def load_hours_by_member(session: Session, year: int) -> tuple[HoursSum, ...]:
     return load_hours_year(session, year).sums
 
 
-def load_hours_year(session: Session, year: int) -> HoursYear:
+def load_hours_year(session: Session, year: int) -> AnnualVolunteerHours:
     """Load a calendar year's volunteer hours with the totals per member and the hourly rates."""
     entries, sums = load_hours_rows(session, year), Counter[int]()
     for row in entries:
         sums[row.organisation_id or row.person_id] += row.minutes
     names = select(Party.id, Party.name, Party.sort_key).where(Party.id.in_(sums))
     member_totals = [
-        HoursSum(party_id=row.id, name=row.name, sort_key=row.sort_key, minutes=sums[row.id])
+        MemberVolunteerTotal(party_id=row.id, name=row.name, sort_key=row.sort_key, minutes=sums[row.id])
         for row in (session.execute(names) if sums else ())
     ]
     member_totals.sort(key=lambda member_total: (-member_total.minutes, member_total.sort_key))
-    return HoursYear(
+    return AnnualVolunteerHours(
         year=year,
         currency=load_currency(session).code,
         entries=entries,

@@ -18,7 +18,7 @@ from secretariat.committees.service.mandate_validation import (
     load_predecessor,
     resolve_planned_end,
 )
-from secretariat.committees.service.volunteer_hours import HoursActions
+from secretariat.committees.service.volunteer_hours import VolunteerHoursActions
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.locale_formatting import format_short_date
@@ -26,7 +26,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.errors import UndoDependencyError
 from secretariat.members.models import Party
-from secretariat.pdf.officers_list import write_officers
+from secretariat.pdf.prefecture_officers_list import write_officers
 
 
 class CommitteeNameTakenError(UserError):
@@ -45,7 +45,7 @@ class MandateDateOrderError(UserError):
     """Raised when a mandate would end or be ratified before it starts."""
 
 
-class CommitteesService(HoursActions):
+class CommitteesService(VolunteerHoursActions):
     """Provide one method per action on committees, mandates, declarations and volunteer hours."""
 
     person_choices = query_method(queries.load_person_choices)

@@ -32,7 +32,7 @@ class NoHoursError(UserError):
         super().__init__(N_("No hours are noted for {year}: note some first."), year=str(year))
 
 
-class HoursActions(BaseService):
+class VolunteerHoursActions(BaseService):
     """Record, total and print volunteer hours."""
 
     hours = query_method(queries.load_hours_rows)

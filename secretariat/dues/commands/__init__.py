@@ -11,7 +11,7 @@ from decimal import Decimal
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
-from secretariat.dues.commands.scales_and_headcounts import CorrectCalls as CorrectCalls
+from secretariat.dues.commands.scales_and_headcounts import AdjustDuesToHeadcounts as AdjustDuesToHeadcounts
 from secretariat.dues.commands.scales_and_headcounts import DeleteScale as DeleteScale
 from secretariat.dues.commands.scales_and_headcounts import LinkScaleResolution as LinkScaleResolution
 from secretariat.dues.commands.scales_and_headcounts import RecordHeadcounts as RecordHeadcounts
@@ -136,7 +136,7 @@ class AssignPayment:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class BankCheque:
+class RecordChequeDeposit:
     """Record that a cheque was deposited without a deposit slip from this program."""
 
     id: int

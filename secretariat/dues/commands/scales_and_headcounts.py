@@ -88,7 +88,7 @@ class RecordHeadcounts:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class CorrectCalls:
+class AdjustDuesToHeadcounts:
     """Move dues to the bracket of the declared headcount; ``changes`` are the previewed differences by due id."""
 
     changes: Mapping[int, Decimal]

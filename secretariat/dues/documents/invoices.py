@@ -14,7 +14,7 @@ from secretariat.dues.documents import build_payment_instructions
 from secretariat.dues.rows import DueRow
 from secretariat.dues.rows.invoices import InvoiceRow
 from secretariat.dues.text.letter_template_types import INVOICE_LINES, PARTIES, PAYMENT_INSTRUCTIONS
-from secretariat.formats.facturx import FacturXInvoice, FacturXParty, build_facturx_xml
+from secretariat.formats.facturx_xml_writer import FacturXInvoice, FacturXParty, build_facturx_xml
 from secretariat.mailing.documents import LETTER, LetterCorrespondence
 from secretariat.mailing.rows import Addressee
 from secretariat.mailing.text.template_engine import Placeholder
@@ -29,6 +29,7 @@ class InvoiceLetters(LetterCorrespondence):
     dues: Mapping[int, DueRow]
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Build the template values for the invoice's number, amounts, deadline and credit note details."""
         invoice = self.invoices[addressee.party_id]
         day, paid = invoice.cancelled_issue_on, self.dues[addressee.party_id].paid
         return {
@@ -104,6 +105,7 @@ class InvoiceLetters(LetterCorrespondence):
             self._prerendered[addressee.party_id] = file.getvalue()
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
+        """Build the parties block, the amounts table or, if money is owed, the payment instructions."""
         invoice = self.invoices[addressee.party_id]
         due = self.dues[addressee.party_id]
         if placeholder == PAYMENT_INSTRUCTIONS and invoice.total > due.paid:

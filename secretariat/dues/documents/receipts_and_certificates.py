@@ -26,11 +26,13 @@ class ReceiptLetters(LetterCorrespondence):
     payers: Mapping[int, Payer]
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
+        """Build the table of the addressee's payments; return None for other placeholders."""
         if placeholder == PAYMENTS:
             return build_payments_table(self.payers[addressee.party_id].payments, self._currency)
         return None
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Build the template values for the total paid, the dues, the credit and the balance owed."""
         payer = self.payers[addressee.party_id]
         return {
             "payments": format_payments_total(payer.payments, self._currency),
@@ -55,6 +57,7 @@ class DuesCertificateLetters(ReceiptLetters):
     year: int
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Build the template values for the due's year, period, amount and payment dates."""
         due = self._get_due(addressee)
         return {
             "year": due.label,

@@ -20,7 +20,7 @@ from secretariat.dues.rows import DueRow
 from secretariat.dues.rows.reminder_debtors import Debtor
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.headcount_corrections import HeadcountOutcome, get_headcount_date
-from secretariat.dues.rules.reminders import REMINDER_GRACE_PERIOD, ReminderLevel, list_reminder_dates
+from secretariat.dues.rules.reminder_schedule import REMINDER_GRACE_PERIOD, ReminderLevel, list_reminder_dates
 from secretariat.dues.text import (
     format_due_period,
     format_dues_phrase,
@@ -42,10 +42,12 @@ class DebtLetters(LetterCorrespondence):
     debtors: Mapping[int, Debtor]
 
     def format_status(self, addressees: Collection[Addressee]) -> tuple[str, str]:
+        """Return a message giving the total that the addressees owe, and its neutral tone."""
         owed = sum((self.debtors[addressee.party_id].owed for addressee in addressees), ZERO)
         return _("{amount} to ask for", amount=self._format_money(owed)), "neutral"
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
+        """Build the debtor's dues table or payment instructions; return None for other placeholders."""
         debtor = self.debtors[addressee.party_id]
         if placeholder == DUES_TABLE:
             return build_dues_table(debtor.dues, self.stationery.association.currency)
@@ -56,6 +58,7 @@ class DebtLetters(LetterCorrespondence):
         return None
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Build the template values for the debtor's dues and the total owed."""
         debtor = self.debtors[addressee.party_id]
         return {**self._build_dues_values(debtor, debtor.dues), "owed": self._format_money(debtor.owed)}
 
@@ -80,12 +83,14 @@ class DuesCallLetters(DebtLetters):
     year: int
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
+        """Build the headcount coupon for a due with a bracket, or else the inherited block."""
         due = self._get_due(addressee)
         if placeholder == COUPON and due.bracket:
             return build_headcount_coupon(self.stationery.association, self.debtors[addressee.party_id], due)
         return super().build_placeholder_part(placeholder, addressee)
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Add the due's year, amount, period, headcount, reduction and arrears to the template values."""
         debtor, due = self.debtors[addressee.party_id], self._get_due(addressee)
         count = due.headcount if due.bracket else 0
         return {
@@ -111,6 +116,7 @@ class HeadcountRequestLetters(DuesCallLetters):
         return LetterCorrespondence.format_status(self, addressees)
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Add the date on which employees are counted to the template values."""
         due = self._get_due(addressee)
         return {
             **super().build_extra_values(addressee),
@@ -125,12 +131,14 @@ class CorrectionLetters(DuesCallLetters):
     credits: Mapping[int, Decimal]
 
     def format_variant_name(self, addressee: Addressee) -> str:
+        """Name the letter's variant after the corrected due's state: late, to come, in credit or paid."""
         due = self._get_due(addressee)
         if due.balance:
             return pgettext("dues", "Late") if due.overdue else pgettext("dues", "To come")
         return _(HeadcountOutcome.CREDIT.label) if addressee.party_id in self.credits else pgettext("dues", "Paid")
 
     def build_placeholder_part(self, placeholder: Placeholder, addressee: Addressee) -> LetterPart | None:
+        """Build the inherited block, omitting the payment instructions if the due is settled."""
         return (
             None
             if placeholder == PAYMENT_INSTRUCTIONS and not self._get_due(addressee).balance
@@ -138,6 +146,7 @@ class CorrectionLetters(DuesCallLetters):
         )
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Add the amount before correction, the balance, credit and lateness to the template values."""
         due, credit = self._get_due(addressee), self.credits.get(addressee.party_id)
         last = due.corrections[-1]
         change = sum(line.amount for line in due.corrections if line.reason == last.reason)  # tax included
@@ -166,6 +175,7 @@ class ReminderLetters(DebtLetters):
         return self.format_variant_name(addressee)
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Add reminder history, bounced payment, reply deadline and assembly date to the template values."""
         return {
             **super().build_extra_values(addressee),
             "bounced": self._format_bounced_payment(addressee),
@@ -204,6 +214,7 @@ class FormalNoticeLetters(ReminderLetters):
         return ""
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Add the days allowed to pay and the statute article on striking off to the template values."""
         return {
             **super().build_extra_values(addressee),
             "days_to_pay": ngettext("{count} day", "{count} days", self.days_to_pay),

@@ -11,10 +11,10 @@ from secretariat.core.locale_formatting import NOTHING, format_date, format_mone
 from secretariat.core.money import Currency, round_half_up
 from secretariat.dues.commands import SaveScale
 from secretariat.dues.rules import Prorata, prorate_dues
+from secretariat.dues.rules.income_forecast import Forecast
 from secretariat.dues.rules.reductions import ReductionKind, apply_discount
 from secretariat.dues.rules.scale_brackets import ScaleLineRow, format_bracket
-from secretariat.dues.rules.scale_forecast import Forecast
-from secretariat.dues.text.scale_forecast import (
+from secretariat.dues.text.income_forecast import (
     PRORATA_LABELS,
     build_forecast_table,
     format_amount_change,

@@ -11,7 +11,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.text_normalization import name_key, normalize, search_key
 from secretariat.dues.rows import PayerRow
-from secretariat.dues.rows.headcounts import DueHeadcountRow, HeadcountAnswers
+from secretariat.dues.rows.declared_headcounts import DueHeadcountRow, HeadcountAnswers
 from secretariat.dues.rules.headcount_corrections import HeadcountOutcome
 from secretariat.formats.table_types import ParsedTable
 from secretariat.members.importing import cell_parsers

@@ -51,7 +51,7 @@ def load_instalment_plans(
     return plans
 
 
-class Ledger:
+class DuesBalanceSql:
     """Provide SQL columns for the ``amount`` and ``paid`` total, as of a date, of the dues matching conditions."""
 
     def __init__(self, on: date = LATEST, *conditions: ColumnElement[bool]) -> None:

@@ -12,7 +12,7 @@ from sqlalchemy import ColumnElement, case, select
 from sqlalchemy.orm import Session
 
 from secretariat.association.models import Association
-from secretariat.association.rules import YearKind, compute_membership_period
+from secretariat.association.rules import MembershipYearKind, compute_membership_period
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.dues.queries.dues_status import is_uncalled
@@ -107,7 +107,7 @@ def plan_calls(session: Session, terms: CallTerms) -> CallPlan:
     """
     lines = group_lines_by_category(load_scale_lines(session, terms.scale_id).get(terms.scale_id, ()))
     currency = load_currency(session)
-    is_rolling = session.scalar(select(Association.year_kind)) is YearKind.ROLLING
+    is_rolling = session.scalar(select(Association.year_kind)) is MembershipYearKind.ROLLING
     rules = [rule for rule in load_scale_reductions(session).get(terms.scale_id, ()) if rule.is_applied]
     criteria = load_reduction_criteria(session) if rules else {}
 
@@ -115,7 +115,7 @@ def plan_calls(session: Session, terms: CallTerms) -> CallPlan:
         membership_id, party_id, _number, joined_on, category_id, _name, category, _is_honorary, headcount = member
         starts_on, ends_on, prorata = terms.starts_on, terms.ends_on, terms.prorata
         if is_rolling and joined_on is not None:
-            period = compute_membership_period(YearKind.ROLLING, 1, terms.ends_on, joined_on)
+            period = compute_membership_period(MembershipYearKind.ROLLING, 1, terms.ends_on, joined_on)
             starts_on, ends_on, prorata = period.starts_on, period.ends_on, Prorata.NONE
         amount = owed = prorate_dues(line.amount, prorata, joined_on, starts_on, ends_on, currency)
         if rule := rules and find_best_reduction(rules, criteria[party_id], starts_on, line.amount):

@@ -22,7 +22,12 @@ from secretariat.dues.rows import PaymentRow
 from secretariat.dues.rows.debt_collection import DebtRow, DebtsDetail
 from secretariat.dues.rows.reminder_debtors import Debtor
 from secretariat.dues.rules import ZERO
-from secretariat.dues.rules.reminders import ReminderHold, ReminderHoldReason, ReminderLevel, list_reminder_dates
+from secretariat.dues.rules.reminder_schedule import (
+    ReminderHold,
+    ReminderHoldReason,
+    ReminderLevel,
+    list_reminder_dates,
+)
 from secretariat.mailing.queries import load_bounced_addresses
 from secretariat.members.rules.member_fields import TEMPLATE_FACTS
 

@@ -14,7 +14,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.dues.models import Allocation, Campaign, DepositSlip, Due, Payment
-from secretariat.dues.queries.balance_sql import LATEST, Ledger, is_allocation_held
+from secretariat.dues.queries.balance_sql import LATEST, DuesBalanceSql, is_allocation_held
 from secretariat.dues.queries.payments_and_credits import load_bank_names, load_open_charges
 from secretariat.dues.queries.scales import load_currency
 from secretariat.dues.rows.deposit_slips_and_batches import (
@@ -119,7 +119,7 @@ def load_held_cheques(session: Session) -> tuple[HeldCheque, ...]:
 def load_batch_lines(session: Session, on: date, *conditions: ColumnElement[bool]) -> tuple[PaymentBatchLine, ...]:
     """Load the payments matching SQL conditions with their allocations, in order of entry."""
     allocation_filter = (Allocation.payment_id.in_(select(Payment.id).where(*conditions)), Allocation.ends_on.is_(None))
-    ledger = Ledger(LATEST, Due.id.in_(select(Allocation.due_id).where(*allocation_filter).correlate(None)))
+    ledger = DuesBalanceSql(LATEST, Due.id.in_(select(Allocation.due_id).where(*allocation_filter).correlate(None)))
     parts = (
         ledger.select_dues(
             Allocation.payment_id,

@@ -15,7 +15,7 @@ from secretariat.core.text_normalization import name_key_from_normalized, normal
 from secretariat.db.statement_cache import alias, cache_statement
 from secretariat.dues.models import Allocation, Campaign, Due, DueLine, Instalment, Invoice, Payment
 from secretariat.dues.queries.balance_sql import (
-    Ledger,
+    DuesBalanceSql,
     is_allocation_active,
     is_allocation_held,
     is_due_active,
@@ -25,7 +25,7 @@ from secretariat.dues.queries.invoices import is_credited
 from secretariat.dues.rows import DueChange, DueRow
 from secretariat.dues.rules import ZERO, DuesStatus, compute_single_due_status
 from secretariat.dues.rules.instalments import compute_overdue_amount, find_next_due_date
-from secretariat.dues.rules.reminders import NOTICE, REMINDER
+from secretariat.dues.rules.reminder_schedule import NOTICE, REMINDER
 from secretariat.dues.rules.scale_brackets import format_bracket
 from secretariat.mailing.models import Mailing, Message
 from secretariat.members.models import Category, Membership, Party
@@ -42,7 +42,7 @@ def load_unpaid_dues(session: Session, on: date, *conditions: ColumnElement[bool
 
 def count_debtors(session: Session, on: date) -> int:
     """Count the parties with unpaid dues as of a date."""
-    ledger = Ledger(on)
+    ledger = DuesBalanceSql(on)
     return (
         session.scalar(
             ledger.select_dues(func.count(Due.party_id.distinct())).where(*_build_unpaid_conditions(ledger, on))
@@ -51,7 +51,7 @@ def count_debtors(session: Session, on: date) -> int:
     )
 
 
-def _build_unpaid_conditions(ledger: Ledger, on: date) -> tuple[ColumnElement[bool], ...]:
+def _build_unpaid_conditions(ledger: DuesBalanceSql, on: date) -> tuple[ColumnElement[bool], ...]:
     return is_due_active(on), Due.called_on <= on, ledger.amount > ledger.paid
 
 
@@ -83,7 +83,7 @@ def load_due_rows(
 
     With ``is_owed``, only dues unpaid on that date are returned.
     """
-    ledger = Ledger(on, *conditions)
+    ledger = DuesBalanceSql(on, *conditions)
     reminded, held_until, has_membership, invoiced = _build_due_subqueries()
     query = (
         ledger.select_dues(

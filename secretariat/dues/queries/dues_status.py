@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.db.statement_cache import Query, cache_statement
 from secretariat.dues.models import Campaign, Due, Instalment, Scale, ScaleLine
-from secretariat.dues.queries.balance_sql import Ledger, is_due_active, load_instalment_plans
+from secretariat.dues.queries.balance_sql import DuesBalanceSql, is_due_active, load_instalment_plans
 from secretariat.dues.rules import Charge, DuesStatusResult, compute_dues_status
 from secretariat.dues.rules.instalments import find_next_due_date
 from secretariat.members.models import Category, Membership
@@ -128,7 +128,7 @@ def _select_exempt_categories(on: date) -> Query:
 
 
 def _select_relevant_dues(on: date, *conditions: ColumnElement[bool]) -> Select[Any]:
-    ledger = Ledger(on, *conditions)
+    ledger = DuesBalanceSql(on, *conditions)
     return (
         ledger.select_dues(
             Due.party_id,

@@ -20,7 +20,7 @@ from secretariat.dues.queries.payments_and_credits import load_payment_rows
 from secretariat.dues.rows import DueRow, Payer
 from secretariat.dues.rows.reminder_debtors import BouncedPayment, Debtor
 from secretariat.dues.rules import PaymentReversal
-from secretariat.dues.rules.reminders import CALL, NOTICE, REMINDER, PastReminder, ReminderSchedule
+from secretariat.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER, PastReminder, ReminderSchedule
 from secretariat.mailing.models import Mailing, Message
 from secretariat.mailing.queries import PendingMessage, has_changed_since_mailing
 from secretariat.mailing.rules import SENT_STATES, UNDELIVERED_STATES, MessageState

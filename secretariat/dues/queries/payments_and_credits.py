@@ -20,7 +20,7 @@ from secretariat.db.column_types import Cents
 from secretariat.dues.models import Allocation, Campaign, DepositSlip, Due, Payment, Refund
 from secretariat.dues.queries.balance_sql import (
     LATEST,
-    Ledger,
+    DuesBalanceSql,
     is_allocation_active,
     is_allocation_held,
     is_due_active,
@@ -70,7 +70,7 @@ def load_open_charges(
         settled: Ids of dues to include even if fully paid.
     """
     conditions = () if party_ids is None else (Due.party_id.in_(party_ids) | Due.id.in_(due_ids),)
-    ledger = Ledger(LATEST, *conditions)
+    ledger = DuesBalanceSql(LATEST, *conditions)
     query = (
         ledger.select_dues(
             Due.party_id,
@@ -340,7 +340,7 @@ def load_called_dues(session: Session, years: Collection[int]) -> dict[tuple[int
     Each row has ``id``, ``amount``, ``received`` and ``ever``, the total received including payments cancelled since.
     """
     ever = select(func.coalesce(func.sum(Allocation.amount), 0, type_=Cents)).where(Allocation.due_id == Due.id)
-    ledger = Ledger()
+    ledger = DuesBalanceSql()
     query = ledger.select_dues(
         Due.party_id,
         Campaign.year,

@@ -6,7 +6,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.association.models import Association
-from secretariat.association.rules import YearKind
+from secretariat.association.rules import MembershipYearKind
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.money import EUR, Currency, get_currency
 from secretariat.dues.models import Campaign, Due, Payment, Scale, ScaleLine, ScaleReduction
@@ -82,7 +82,7 @@ def load_scale_detail(session: Session) -> ScaleDetail:
         select(Category.id, Category.name, Category.is_honorary, active).order_by(Category.position, Category.id)
     )
     year = session.execute(select(Association.year_kind, Association.year_start_month)).first()
-    kind, month = year or (YearKind.CIVIL, 1)
+    kind, month = year or (MembershipYearKind.CIVIL, 1)
     return ScaleDetail(
         year_kind=kind,
         year_start_month=month,

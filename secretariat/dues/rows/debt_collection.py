@@ -9,7 +9,7 @@ from decimal import Decimal
 
 from secretariat.dues.rows import DueRow, DuesTotal
 from secretariat.dues.rules import ZERO
-from secretariat.dues.rules.reminders import ReminderHold, ReminderLevel
+from secretariat.dues.rules.reminder_schedule import ReminderHold, ReminderLevel
 
 
 class CollectionStatus(enum.StrEnum):
@@ -50,6 +50,7 @@ class DebtRow:
 
     @property
     def collection_status(self) -> CollectionStatus:
+        """Return whether the debt is not late yet, held back from reminders, or to be reminded."""
         return (
             CollectionStatus.TO_COME
             if not self.late

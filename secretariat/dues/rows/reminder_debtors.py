@@ -8,7 +8,7 @@ from decimal import Decimal
 
 from secretariat.dues.rows import DueRow
 from secretariat.dues.rules import ZERO, PaymentMethod
-from secretariat.dues.rules.reminders import (
+from secretariat.dues.rules.reminder_schedule import (
     REMINDER_GRACE_PERIOD,
     PastReminder,
     ReminderHold,

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 
-from secretariat.association.rules import MembershipPeriod, YearKind, compute_membership_period
+from secretariat.association.rules import MembershipPeriod, MembershipYearKind, compute_membership_period
 from secretariat.dues.rows import ScaleRow
-from secretariat.dues.rules.scale_forecast import Forecast
+from secretariat.dues.rules.income_forecast import Forecast
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -28,7 +28,7 @@ class ScaleDetail:
     scales: tuple[ScaleRow, ...]
     categories: tuple[CategoryChoice, ...]
     currency: str
-    year_kind: YearKind
+    year_kind: MembershipYearKind
     year_start_month: int
 
     def get_membership_year(self, on: date) -> MembershipPeriod:

@@ -3,7 +3,7 @@
 from secretariat.db.undo import UndoLog
 from secretariat.dues.service.adjustments_and_debts import DueActions
 from secretariat.dues.service.campaigns import CampaignActions
-from secretariat.dues.service.headcounts import HeadcountActions
+from secretariat.dues.service.declared_headcounts import HeadcountActions
 from secretariat.dues.service.invoices import INVOICES_COUNTER, InvoiceActions, check_invoices_preserved
 from secretariat.dues.service.payer_reassignment import PaymentAssignmentActions
 from secretariat.dues.service.refunds import RefundActions

@@ -25,7 +25,7 @@ from secretariat.dues.commands import (
     SetDueFollowUp,
 )
 from secretariat.dues.models import Due, DueLine, Instalment
-from secretariat.dues.queries.balance_sql import LATEST, Ledger
+from secretariat.dues.queries.balance_sql import LATEST, DuesBalanceSql
 from secretariat.dues.queries.debt_collection import load_debtor_summary, load_debts_detail, load_member_payments
 from secretariat.dues.queries.letter_recipients_and_staleness import PendingBankPaymentsLoader
 from secretariat.dues.queries.scales import load_currency
@@ -229,7 +229,7 @@ def _cancel(unit: WriteUnit, due: Due, on: date, reason: str) -> None:
 
 def load_amount_and_paid(unit: WriteUnit, due: Due) -> tuple[Decimal, Decimal]:
     """Return a due's current amount and the total paid on it."""
-    ledger = Ledger(LATEST, Due.id == due.id)
+    ledger = DuesBalanceSql(LATEST, Due.id == due.id)
     amount, paid = unit.session.execute(ledger.select_dues(ledger.amount, ledger.paid)).one()
     return amount, paid
 

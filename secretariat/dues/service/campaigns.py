@@ -10,7 +10,7 @@ from sqlalchemy import select
 from secretariat.association.base_service import BaseService, query_method
 from secretariat.association.models import Association
 from secretariat.association.queries import load_time_zone
-from secretariat.association.rules import YearKind, compute_membership_period
+from secretariat.association.rules import MembershipYearKind, compute_membership_period
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import copy_fields
@@ -20,14 +20,14 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.dues import queries
 from secretariat.dues.commands import CallDues, CallMissingDues, CloseCampaign, MarkCallsSent
 from secretariat.dues.models import Campaign, Due, DueLine, Scale
-from secretariat.dues.queries.balance_sql import LATEST, Ledger, is_due_active
+from secretariat.dues.queries.balance_sql import LATEST, DuesBalanceSql, is_due_active
 from secretariat.dues.queries.campaign_billing_plan import CallPlan, CallTerms
 from secretariat.dues.queries.letter_recipients_and_staleness import load_reminders_stamp
 from secretariat.dues.queries.payments_and_credits import load_credits
 from secretariat.dues.queries.scales import load_currency
 from secretariat.dues.rows import CampaignDetail, CampaignDraft, CampaignPreview
 from secretariat.dues.rules import MIN_PAYMENT_TERM, DueLineKind, Prorata
-from secretariat.dues.rules.reminders import CALL, NOTICE, REMINDER
+from secretariat.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
 from secretariat.dues.service.payments import apply_credit
 from secretariat.mailing.models import Mailing, Message
 
@@ -70,7 +70,7 @@ class CampaignActions(BaseService):
             campaigns = queries.load_campaign_rows(session)
             scales = queries.load_scale_rows(session)
             kind, month = session.execute(select(Association.year_kind, Association.year_start_month)).first() or (
-                YearKind.CIVIL,
+                MembershipYearKind.CIVIL,
                 1,
             )
             now = self._today(unit)
@@ -215,7 +215,7 @@ def on_calls_sent(unit: WriteUnit, mailing: Mailing) -> None:
         .where(Mailing.kind == CALL, Mailing.about_id == campaign.id)
     )
     sent_dates = {party_id: sent_on for party_id, sent_on in unit.session.execute(messages) if sent_on is not None}
-    ledger = Ledger(LATEST, Due.campaign_id == campaign.id)
+    ledger = DuesBalanceSql(LATEST, Due.campaign_id == campaign.id)
     debtor_ids = ledger.select_dues(Due.party_id).where(is_due_active(), ledger.amount > ledger.paid)
     if not sent_dates:
         return

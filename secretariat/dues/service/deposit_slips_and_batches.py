@@ -17,7 +17,7 @@ from secretariat.db.store import Store
 from secretariat.db.undo import UndoLog
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.dues import queries
-from secretariat.dues.commands import BankCheque, CorrectPayment
+from secretariat.dues.commands import CorrectPayment, RecordChequeDeposit
 from secretariat.dues.models import Allocation, DepositSlip, Due, Payment
 from secretariat.dues.queries import deposit_slips_and_batches
 from secretariat.dues.queries.balance_sql import is_allocation_held
@@ -188,7 +188,7 @@ class DepositSlipActions(PaymentActions):
             unit.label(N_("Slip {number} undone"), number=unit.get(DepositSlip, slip_id).number)
             self._cancel_deposit_slip(unit, {"id": slip_id})
 
-    def mark_cheque_deposited(self, command: BankCheque) -> None:
+    def mark_cheque_deposited(self, command: RecordChequeDeposit) -> None:
         """Record that a cheque was deposited without a slip; a held cheque counts as received from then on.
 
         Raises ``ValidationError`` for an impossible date, and otherwise like :meth:`create_deposit_slip`.

@@ -29,7 +29,7 @@ from secretariat.dues.rows import DueRow
 from secretariat.dues.rules import ZERO, DueLineKind
 from secretariat.dues.rules.invoice_tax import Taxation, TaxMismatchError, compute_net_amounts
 from secretariat.dues.text import format_due_period
-from secretariat.formats.facturx import FacturXParty
+from secretariat.formats.facturx_xml_writer import FacturXParty
 from secretariat.members.models import Party
 from secretariat.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
 from secretariat.members.rows import MemberAddressee

@@ -33,7 +33,7 @@ from secretariat.dues.documents.request_and_reminder_letters import (
 )
 from secretariat.dues.models import Allocation, Campaign, Due, DueLine, Payment
 from secretariat.dues.queries.balance_sql import is_allocation_active
-from secretariat.dues.queries.headcounts import load_headcount_detail
+from secretariat.dues.queries.declared_headcounts import load_headcount_detail
 from secretariat.dues.queries.letter_recipients_and_staleness import (
     PendingBankPaymentsLoader,
     find_acknowledged_payers,

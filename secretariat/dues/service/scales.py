@@ -12,7 +12,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.dues import queries
 from secretariat.dues.commands import DeleteScale, LinkScaleResolution, SaveScale, SimulateScale
 from secretariat.dues.models import Campaign, Scale, ScaleLine, ScaleReduction
-from secretariat.dues.queries.scale_forecast import load_forecast_detail
+from secretariat.dues.queries.income_forecast import load_forecast_detail
 from secretariat.dues.queries.scales import load_currency
 from secretariat.dues.rows.scales import ForecastDetail
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from secretariat.core.i18n import N_
 from secretariat.dues.rules.headcount_corrections import CORRECTION, REQUEST
 from secretariat.dues.rules.invoice_tax import CREDIT_NOTE, INVOICE
-from secretariat.dues.rules.reminders import CALL, NOTICE, REMINDER
+from secretariat.dues.rules.reminder_schedule import CALL, NOTICE, REMINDER
 from secretariat.mailing.text.merge_fields import add_common_fields
 from secretariat.mailing.text.template_engine import MergeField, MergeFieldOrigin, Placeholder, TemplateType
 

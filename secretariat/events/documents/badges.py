@@ -11,7 +11,7 @@ from secretariat.events.documents import last_name_sort_key
 from secretariat.events.rows import EventDetail, RegistrationRow
 from secretariat.events.rules import OCCUPYING_STATES
 from secretariat.members.rules.name_parsing import split_full_name
-from secretariat.pdf.badges import Badge, EventBadges
+from secretariat.pdf.event_name_badges import Badge, EventBadges
 from secretariat.pdf.membership_card import CardIssuer
 
 

@@ -15,7 +15,7 @@ from secretariat.db.statement_cache import alias
 from secretariat.events.models import Registration
 from secretariat.members.models import Party
 from secretariat.members.queries.addressees import build_addressee
-from secretariat.members.queries.email_addresses import MemberEmailResolver
+from secretariat.members.queries.preferred_email_address import MemberEmailResolver
 from secretariat.members.rows import MemberAddressee
 from secretariat.members.rules import Channel
 from secretariat.members.rules.name_parsing import split_full_name

@@ -41,7 +41,7 @@ from secretariat.events.rules.participant_import.text_parser import (
 from secretariat.events.rules.ticket_prices_and_balances import (
     ZERO,
     EventPrices,
-    PricingStatus,
+    ParticipantPriceCategory,
     find_manual_payments,
     sum_ticket_payments,
 )
@@ -101,7 +101,7 @@ def load_participant_import_context(
     for match in matches:
         for candidate in match.choices:
             ids_by_date[context.get_order_date(match.line)] |= {candidate.person_id, candidate.organisation_id}
-    statuses: dict[tuple[int | None, date], PricingStatus] = {
+    statuses: dict[tuple[int | None, date], ParticipantPriceCategory] = {
         (id_, day): footing
         for day, ids in ids_by_date.items()
         for id_, footing in load_price_categories(session, ids, day, prices).items()

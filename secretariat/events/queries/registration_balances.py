@@ -15,7 +15,7 @@ from secretariat.dues.queries.scales import load_currency
 from secretariat.dues.rules import PaymentMethod
 from secretariat.events.models import Event, Registration, RegistrationPayment
 from secretariat.events.queries.ticket_prices_and_payments import load_registration_payments
-from secretariat.events.rows.registration_payments import RegistrationBalanceRow
+from secretariat.events.rows.registration_balances import RegistrationBalanceRow
 from secretariat.events.rules import CHARGED_STATES, EventState
 from secretariat.events.rules.ticket_prices_and_balances import (
     ZERO,

@@ -21,7 +21,7 @@ from secretariat.events.models import Event, EventOption, Registration, Registra
 from secretariat.events.rules.ticket_prices_and_balances import (
     ZERO,
     EventPrices,
-    PricingStatus,
+    ParticipantPriceCategory,
     TicketPaymentEntry,
     TicketType,
     find_unbanked_payments,
@@ -47,30 +47,32 @@ def late_pay_as_guests(session: Session) -> bool:
 
 def load_price_categories(
     session: Session, party_ids: Collection[int | None], on: date, prices: EventPrices
-) -> dict[int, PricingStatus]:
+) -> dict[int, ParticipantPriceCategory]:
     """Return by party id whether each active member is in good standing or late on a date.
 
     Non-members are omitted. Dues are checked only if they affect the price.
     """
-    ids, categories = sorted(filter(None, party_ids)), dict[int, PricingStatus]()
+    ids, categories = sorted(filter(None, party_ids)), dict[int, ParticipantPriceCategory]()
     checks_dues = prices.member != prices.guest and late_pay_as_guests(session)
     for start in range(0, len(ids), _CHUNK):
         active = (Membership.party_id.in_(ids[start : start + _CHUNK]), Membership.state == State.ACTIVE)
         members = list(session.scalars(select(Membership.party_id).where(*active)))
-        categories |= dict.fromkeys(members, PricingStatus.MEMBER)
+        categories |= dict.fromkeys(members, ParticipantPriceCategory.MEMBER)
         if checks_dues and members:
             from secretariat.dues.queries.dues_status import load_dues_statuses  # few events need it
 
             statuses = load_dues_statuses(session, on, members)
             categories |= {
-                id_: PricingStatus.LATE for id_, result in statuses.items() if not result.standing.is_up_to_date
+                id_: ParticipantPriceCategory.LATE
+                for id_, result in statuses.items()
+                if not result.standing.is_up_to_date
             }
     return categories
 
 
 def load_registration_price_category(
     session: Session, row: Registration, event: Event, prices: EventPrices
-) -> PricingStatus:
+) -> ParticipantPriceCategory:
     """Return the best price category (member, late or guest) of a participant or their organisation.
 
     Dues are checked as of the registration date.
@@ -78,7 +80,7 @@ def load_registration_price_category(
     on = row.registered_at.astimezone(ZoneInfo(event.time_zone)).date()
     return max(
         load_price_categories(session, (row.organisation_id, row.person_id), on, prices).values(),
-        default=PricingStatus.GUEST,
+        default=ParticipantPriceCategory.GUEST,
     )
 
 

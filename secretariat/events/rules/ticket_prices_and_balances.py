@@ -28,7 +28,7 @@ class RegistrationChannel(TextChoices):
     FILE = "file", N_("Imported file")
 
 
-class PricingStatus(enum.IntEnum):
+class ParticipantPriceCategory(enum.IntEnum):
     """Rank a participant's membership on a date; the higher of two wins. ``LATE`` pays as a guest."""
 
     GUEST = 0
@@ -64,14 +64,14 @@ class EventPrices:
         """Return the tariff with this name, ignoring case and accents, or None."""
         return next((tariff for tariff in self.tariffs if name_key(tariff.name) == name_key(name)), None)
 
-    def get_base_price(self, pricing_status: PricingStatus, tariff: str = "") -> Decimal:
+    def get_base_price(self, pricing_status: ParticipantPriceCategory, tariff: str = "") -> Decimal:
         """Return the price without options: the tariff's if it exists, else the member or guest price."""
         event_tariff = self.find_tariff(tariff)
         return (
             event_tariff.price
             if event_tariff
             else self.member
-            if pricing_status is PricingStatus.MEMBER
+            if pricing_status is ParticipantPriceCategory.MEMBER
             else self.guest
         )
 

@@ -22,8 +22,8 @@ from secretariat.events import documents, import_export, queries
 from secretariat.events.commands import BulkEvent, CreateEvent, EditEvent, EventFields, PostponeEvent
 from secretariat.events.models import Event, Registration, RegistrationPayment
 from secretariat.events.queries.check_in_card_lookup import find_card_holder
+from secretariat.events.queries.event_duplication import load_event_child_records
 from secretariat.events.queries.half_days import load_half_days_to_sign
-from secretariat.events.queries.records_to_copy import load_event_child_records
 from secretariat.events.rows import (
     EventCardHolder,
     EventDefaults,

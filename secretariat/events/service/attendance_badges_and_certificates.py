@@ -25,7 +25,7 @@ from secretariat.events.rows.half_days import HalfDaysDetail
 from secretariat.events.rules import EventState, RegistrationState
 from secretariat.events.rules.half_days import HalfDayHours, count_event_days
 from secretariat.events.service.half_day_check_in import persist_half_days
-from secretariat.pdf.badges import EventBadges
+from secretariat.pdf.event_name_badges import EventBadges
 from secretariat.pdf.training_certificate import write_certificates
 
 _HALF_DAY_GONE_MESSAGE = N_("This half-day was changed or removed meanwhile: look at the list again.")

@@ -25,7 +25,7 @@ from secretariat.mailing.rows import Enclosure, MailAttachment, build_addressee,
 from secretariat.mailing.service.letter_service_base import LetterServiceBase
 from secretariat.mailing.text.template_engine import TemplateType
 from secretariat.members.queries.addressees import load_addressees
-from secretariat.members.queries.email_addresses import LETTER_RECIPIENT_ROLES
+from secretariat.members.queries.preferred_email_address import LETTER_RECIPIENT_ROLES
 from secretariat.members.rules import ContactRoleKind
 
 _WAITING, _PRESENT_STATES = RegistrationState.WAITING, frozenset({RegistrationState.PRESENT})

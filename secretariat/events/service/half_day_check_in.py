@@ -32,6 +32,7 @@ class HalfDayCheckIn:
         self._unit.add(HalfDayAttendance(registration_id=person.id, half_day_id=self._id))
 
     def unmark_present(self, person: Registration) -> None:
+        """Delete the participant's attendance record for this half-day."""
         for presence in (
             self._unit.session.query(HalfDayAttendance).filter_by(registration_id=person.id, half_day_id=self._id).all()
         ):

@@ -30,7 +30,7 @@ from secretariat.events.rules import (
     can_promote_waiting,
     count_free_places,
 )
-from secretariat.events.rules.ticket_prices_and_balances import ZERO, PricingStatus, sum_ticket_payments
+from secretariat.events.rules.ticket_prices_and_balances import ZERO, ParticipantPriceCategory, sum_ticket_payments
 from secretariat.events.service.half_day_check_in import start_half_day_check_in
 from secretariat.members.models import Party
 from secretariat.members.rules import Gender, infer_gender
@@ -80,7 +80,7 @@ class RegistrationActions(BaseService):
                 unit.label(N_("{name} registered for “{title}”"), name=row.name, title=event.title)
             return replace(
                 _build_registration_result(unit, row, ()),
-                is_late=_get_pricing_status(unit, event, row) is PricingStatus.LATE,
+                is_late=_get_pricing_status(unit, event, row) is ParticipantPriceCategory.LATE,
             )
 
     def add_walk_in(self, command: RegisterParticipant, at: datetime | None = None) -> EventCheckInResult:
@@ -274,7 +274,7 @@ def _build_registration(unit: WriteUnit, event: Event, command: RegisterParticip
     return row
 
 
-def _get_pricing_status(unit: WriteUnit, event: Event, row: Registration) -> PricingStatus:
+def _get_pricing_status(unit: WriteUnit, event: Event, row: Registration) -> ParticipantPriceCategory:
     return load_registration_price_category(unit.session, row, event, load_event_prices(unit.session, event))
 
 

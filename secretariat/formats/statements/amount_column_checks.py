@@ -8,7 +8,7 @@ from datetime import date
 from itertools import pairwise
 from typing import NamedTuple
 
-from secretariat.formats.statements.cell_parsing import parse_amount_cell
+from secretariat.formats.statements.date_and_amount_parsing import parse_amount_cell
 
 
 class AmountColumn(NamedTuple):

@@ -20,7 +20,7 @@ from secretariat.formats.statements.amount_column_checks import (
     score_running_balance,
     sum_amount_columns,
 )
-from secretariat.formats.statements.cell_parsing import (
+from secretariat.formats.statements.date_and_amount_parsing import (
     DAY_FIRST,
     MONTH_FIRST,
     detect_date_order,
@@ -29,14 +29,14 @@ from secretariat.formats.statements.cell_parsing import (
     parse_amount_cell,
     parse_date_cell,
 )
-from secretariat.formats.statements.row_filter import (
+from secretariat.formats.statements.statement_types import AmbiguousStatementError, StatementQuestion
+from secretariat.formats.statements.ticket_order_amounts import OrderAmountColumns, detect_order_columns
+from secretariat.formats.statements.transaction_row_filter import (
     CURRENCY,
     StatementHeaderInfo,
     StatementRowFilter,
     build_row_filter,
 )
-from secretariat.formats.statements.statement_types import AmbiguousStatementError, StatementQuestion
-from secretariat.formats.statements.ticket_order_amounts import OrderAmountColumns, detect_order_columns
 from secretariat.formats.table_types import Row, UnreadableFileError
 
 _EMAIL = re.compile(r"[^@\s]+@[^@\s]+\.\w+")

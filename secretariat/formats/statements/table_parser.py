@@ -9,7 +9,8 @@ from datetime import date
 from secretariat.core.text_normalization import normalize
 from secretariat.formats.statements import bank_keywords
 from secretariat.formats.statements.amount_column_checks import sum_amount_columns
-from secretariat.formats.statements.cell_parsing import (
+from secretariat.formats.statements.column_detection import StatementColumns
+from secretariat.formats.statements.date_and_amount_parsing import (
     detect_decimal_mark,
     get_cell,
     is_date_cell,
@@ -17,8 +18,6 @@ from secretariat.formats.statements.cell_parsing import (
     parse_amount_cell,
     parse_date_cell,
 )
-from secretariat.formats.statements.column_detection import StatementColumns
-from secretariat.formats.statements.row_filter import find_account_number
 from secretariat.formats.statements.statement_types import (
     ParsedTransaction,
     SkippedStatementLine,
@@ -26,6 +25,7 @@ from secretariat.formats.statements.statement_types import (
     StatementEvent,
     StatementStart,
 )
+from secretariat.formats.statements.transaction_row_filter import find_account_number
 from secretariat.formats.table_types import Row
 
 _MAX_CONTEXT_ROWS = 40

@@ -13,13 +13,13 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.money import EUR
 from secretariat.grants import text as grants_text
-from secretariat.grants.queries.dossier_document_availability import get_dossier_form_number
+from secretariat.grants.queries.dossier_readiness import get_dossier_form_number
 from secretariat.grants.rows import GrantExpenseRow, sum_optional_amounts
 from secretariat.grants.rows.dossier import GrantDossier
 from secretariat.grants.rules import AidType, ExpenseCategory, GrantStepKind, shares_and_funding_limits
 from secretariat.grants.rules.dossier_requirements import GAP_KEY_PREFIX, QUESTIONS, GrantDocumentKind
 from secretariat.grants.rules.shares_and_funding_limits import ZERO
-from secretariat.pdf.sectioned_summary import Summary, SummarySection, write_summary
+from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection, write_summary
 from secretariat.pdf.table_layout import Align, PdfColumn
 
 _BLANK = "…" * 12
@@ -76,7 +76,9 @@ class DossierPdfWriter:
 
     def _render_pdf(self, title: str, parts: Sequence[SummarySection], *notes: str) -> bytes:
         buffer = BytesIO()
-        write_summary(buffer, Summary(letterhead=self._letterhead, title=title, notes=notes, parts=tuple(parts)))
+        write_summary(
+            buffer, SectionedSummaryContent(letterhead=self._letterhead, title=title, notes=notes, parts=tuple(parts))
+        )
         return buffer.getvalue()
 
     def _format_amount(self, amount: Decimal) -> str:

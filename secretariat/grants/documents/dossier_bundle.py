@@ -18,7 +18,7 @@ from secretariat.grants.text.dossier_checklist import (
     format_warning_line,
     list_dossier_warnings,
 )
-from secretariat.pdf.concatenation_and_reading import concatenate_pdfs
+from secretariat.pdf.merge_and_sanitize import concatenate_pdfs
 
 _MAX_STEM_LENGTH = 50
 

@@ -27,7 +27,7 @@ from secretariat.db.store import Store
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.grants.commands import SaveGrantAnswers
 from secretariat.grants.models import Expense, Funder, Grant, GrantFile
-from secretariat.grants.queries import dossier_document_availability, grant_details, load_financial_year
+from secretariat.grants.queries import dossier_readiness, grant_details, load_financial_year
 from secretariat.grants.rows import YearActivitySummary
 from secretariat.grants.rows.dossier import DossierFile, GrantDossier
 from secretariat.grants.rules import GrantStepKind
@@ -39,7 +39,7 @@ from secretariat.grants.rules.dossier_requirements import (
     STORY_KEY,
     GrantDocumentKind,
 )
-from secretariat.grants.service.actions_base_class import GrantActions
+from secretariat.grants.service.base_service import GrantServiceBase
 from secretariat.grants.text import draft_grant_narrative
 from secretariat.members.queries import count_active_members
 
@@ -51,7 +51,7 @@ YearFiguresLoader = Callable[[Session, int, datetime], tuple[bool, Mapping[str, 
 FrozenReportLoader = Callable[[Session, int], tuple[str, bytes] | None]
 
 
-class GrantDossierActions(GrantActions):
+class GrantDossierActions(GrantServiceBase):
     """Manage grant dossiers. The annual report is a higher layer, so its loaders are injected."""
 
     def __init__(self, store: Store, *, figures: YearFiguresLoader, load_frozen_report: FrozenReportLoader) -> None:
@@ -72,7 +72,7 @@ class GrantDossierActions(GrantActions):
         """Load the document checklist of a grant's application or report; by default the current one."""
         with self._store.read() as unit:
             detail = grant_details.load_grant_detail(unit.session, subsidy_id, self._today(unit))
-            return dossier_document_availability.load_grant_dossier(
+            return dossier_readiness.load_grant_dossier(
                 unit.session, detail, step or detail.row.dossier_step, self._load_activity
             )
 
@@ -116,7 +116,7 @@ class GrantDossierActions(GrantActions):
 
         Raises ``UserError`` or ``InfrastructureError``, and can be cancelled.
         """
-        from secretariat.pdf.concatenation_and_reading import is_pdf, sanitize_pdf
+        from secretariat.pdf.merge_and_sanitize import is_pdf, sanitize_pdf
 
         files = [(path.name, read_attachment_file(path, progress)) for path in paths]
         for name, content in files:
@@ -216,7 +216,7 @@ class GrantDossierActions(GrantActions):
 
         Can be cancelled through ``progress``.
         """
-        from secretariat.pdf.concatenation_and_reading import count_pdf_pages, is_pdf, sanitize_pdf
+        from secretariat.pdf.merge_and_sanitize import count_pdf_pages, is_pdf, sanitize_pdf
 
         sources: list[tuple[GrantDocumentKind, str, bytes, bool]] = []
         with self._store.read() as unit:

@@ -17,13 +17,13 @@ from secretariat.grants.commands import SaveGrantExpense
 from secretariat.grants.models import Expense, ExpenseShare, Grant, GrantFile
 from secretariat.grants.mutations import check_amounts, copy_expense_shares, get_or_create_by_name
 from secretariat.grants.rules import ExpenseCategory
-from secretariat.grants.service.actions_base_class import GrantActions
+from secretariat.grants.service.base_service import GrantServiceBase
 from secretariat.objectives.models import Action
 
 _MAX_LISTED = 3
 
 
-class ExpenseActions(GrantActions):
+class ExpenseActions(GrantServiceBase):
     """Manage expenses. Each is recorded once for all actions, so that double claims can be detected."""
 
     def save_expense(self, command: SaveGrantExpense) -> int:

@@ -2,7 +2,7 @@
 
 from secretariat.mailing.service.delivery_tracking import DeliveryTrackingActions
 from secretariat.mailing.service.enqueue_pause_and_withdraw import EnqueueActions
-from secretariat.mailing.service.send_claims_and_outcomes import SendQueueActions
+from secretariat.mailing.service.send_attempts import SendQueueActions
 
 
 class OutboxService(EnqueueActions, DeliveryTrackingActions, SendQueueActions):

@@ -28,8 +28,8 @@ from secretariat.mailing.rules import (
     MessageState,
     StaleReason,
 )
-from secretariat.mailing.rules.smtp_replies import TOO_LARGE_REPLY
-from secretariat.mailing.service.outbox_base_class import OutboxBase, build_message_columns, format_recipient_names
+from secretariat.mailing.rules.smtp_reply_classification import TOO_LARGE_REPLY
+from secretariat.mailing.service.outbox_service_base import OutboxBase, build_message_columns, format_recipient_names
 from secretariat.members.rules import Channel
 
 _MAX_STALE_CHECKS = 200

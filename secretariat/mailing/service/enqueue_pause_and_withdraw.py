@@ -34,8 +34,8 @@ from secretariat.mailing.queries import (
 )
 from secretariat.mailing.rows import MailAttachment, OutgoingMessage
 from secretariat.mailing.rules import COPY_MAILING_KIND, MANUAL_SEND_STATES, UNSENT_STATES, MessageState, StaleReason
-from secretariat.mailing.rules.smtp_replies import BAD_ADDRESS_REPLY, TOO_LARGE_REPLY, classify_bounce
-from secretariat.mailing.service.outbox_base_class import OutboxBase, build_message_columns, format_recipient_names
+from secretariat.mailing.rules.smtp_reply_classification import BAD_ADDRESS_REPLY, TOO_LARGE_REPLY, classify_bounce
+from secretariat.mailing.service.outbox_service_base import OutboxBase, build_message_columns, format_recipient_names
 from secretariat.members.rules import Channel
 
 _WITHDRAW_ACTION = "mailing.take_back"

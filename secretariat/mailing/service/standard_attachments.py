@@ -17,7 +17,7 @@ from secretariat.mailing.queries import load_personal_document
 from secretariat.mailing.rows import Enclosure, MailAttachment
 from secretariat.members.queries.membership_cards import format_card_year, load_cards_draft
 from secretariat.members.rows import CardRow, CardsDraft
-from secretariat.pdf.letter import build_letter_pdfs
+from secretariat.pdf.bulk_letter_writer import build_letter_pdfs
 from secretariat.pdf.letter_content import Letter, PaymentInstructions
 
 

@@ -13,8 +13,8 @@ from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_date, format_phone
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.mailing.text.template_engine import MergeField, MergeFieldOrigin
+from secretariat.members.importing.existing_member_values import format_field_value
 from secretariat.members.importing.importable_fields import BY_KEY
-from secretariat.members.importing.stored_values_and_edits import format_field_value
 from secretariat.members.rules import Gender, format_civility_salutation, infer_gender
 from secretariat.members.rules.member_fields import TEMPLATE_FACTS
 

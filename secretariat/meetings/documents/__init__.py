@@ -10,7 +10,7 @@ from functools import cached_property
 from typing import Any
 
 from secretariat.association.documents import build_letterhead
-from secretariat.association.rules import ASSEMBLIES, BlankProxies, QuorumBase, Statutes
+from secretariat.association.rules import ASSEMBLIES, BlankProxyPolicy, QuorumBase, Statutes
 from secretariat.association.rules.signed_qr_codes import build_proxy_code
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fraction, format_long_date, format_time
@@ -23,7 +23,7 @@ from secretariat.meetings.documents.convocation_voting_text import (
 )
 from secretariat.meetings.rows import AgendaRow, ConvocationDraft, MeetingDetail, RecipientRow
 from secretariat.meetings.rules import AssemblyPart, DocumentState, compute_proxy_due_date
-from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, omit_standard_text
+from secretariat.meetings.rules.agenda_subjects import AgendaSubject, omit_standard_text
 from secretariat.meetings.text import (
     TO_MEETING,
     capitalise_first,
@@ -51,9 +51,9 @@ _QUORUM_BASE_LABELS = {
     QuorumBase.VOTES: N_("votes of the roll"),
 }
 _BLANK_PROXY_TEXTS = {
-    BlankProxies.VOID: N_("A proxy form without the name of a holder is not counted."),
-    BlankProxies.TO_PRESIDENT: N_("A proxy form without the name of a holder is given to the president."),
-    BlankProxies.SHARED: N_("Proxy forms without the name of a holder are shared among those present."),
+    BlankProxyPolicy.VOID: N_("A proxy form without the name of a holder is not counted."),
+    BlankProxyPolicy.TO_PRESIDENT: N_("A proxy form without the name of a holder is given to the president."),
+    BlankProxyPolicy.SHARED: N_("Proxy forms without the name of a holder are shared among those present."),
 }
 
 

@@ -44,6 +44,7 @@ class ConvocationLetters(Correspondence):
     documents: Mapping[str, MailAttachment] = field(default_factory=dict)
 
     def with_body(self, body: str) -> Self:
+        """Return a copy that uses ``body`` as the template of this kind of convocation."""
         draft = replace(self.draft, templates={**self.draft.templates, self.kind: body})
         updated = replace(self, body=body, draft=draft)
         # Compile now, so that an invalid template is rejected at once.
@@ -58,6 +59,7 @@ class ConvocationLetters(Correspondence):
         return replace(self, draft=replace(self.draft, signatories=signers))
 
     def format_status(self, addressees: Collection[Addressee]) -> tuple[str, str]:
+        """Return a label and a tone saying whether the convocation meets the notice period."""
         days = (self.draft.issued_on - self.draft.meeting.sending.last_on).days
         if days <= 0:
             return _("In time"), "ok"
@@ -66,6 +68,7 @@ class ConvocationLetters(Correspondence):
         return ngettext("Too late by {count} day", "Too late by {count} days", days), "warn"
 
     def format_variant_name(self, addressee: Addressee) -> str:
+        """Label the addressee as a voter or non-voter for an assembly; return "" for other meetings."""
         if self.draft.meeting.kind not in ASSEMBLIES:
             return ""
         return _("Voters") if self._rows[addressee.party_id].may_vote else _("Without a vote")
@@ -77,6 +80,7 @@ class ConvocationLetters(Correspondence):
         return self._get_builder(by_email=False).shared_content.title
 
     def build_letter(self, addressee: Addressee, *, by_email: bool) -> Letter:
+        """Build one convocation; the e-mail version gets its own subject and any video link."""
         letters, meeting = self._get_builder(by_email=by_email), self.draft.meeting
         shared = letters.shared_content
         letter = build_convocation_letter(shared, letters.build_letter(self._rows[addressee.party_id]))
@@ -95,6 +99,7 @@ class ConvocationLetters(Correspondence):
         return replace(letter, subject=subject, parts=(opening, *link, *others), sender_lines=sender_lines)
 
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
+        """Return the selected attachments: the personal convocation PDF, then the meeting's documents."""
         personal_files: tuple[MailAttachment, ...] = ()
         if _CONVOCATION_KEY in keys:
             if addressee.party_id not in self._prerendered:
@@ -105,6 +110,7 @@ class ConvocationLetters(Correspondence):
         return (*personal_files, *(file for key, file in self.documents.items() if key in keys))
 
     def prerender_attachments(self, addressees: Sequence[Addressee], keys: Collection[str]) -> None:
+        """Render and cache the convocation PDFs in one batch, if ``keys`` selects the convocation."""
         if _CONVOCATION_KEY in keys:
             letters = self._get_builder(by_email=False)
             recipients = [
@@ -122,7 +128,7 @@ class ConvocationLetters(Correspondence):
         The documents follow the last letter of each envelope. Hand-delivered letters come last, with the list of
         receipts to sign (AG-9).
         """
-        from secretariat.pdf.concatenation_and_reading import is_pdf, write_with_enclosures
+        from secretariat.pdf.merge_and_sanitize import is_pdf, write_with_enclosures
 
         letters, on_recto = self._get_builder(by_email=False), self.draft.association.letters_on_recto
         by_hand = {addressee.party_id: addressee.channel is Channel.HAND for addressee in addressees}

@@ -8,7 +8,7 @@ from fractions import Fraction
 from typing import Any
 
 from secretariat.association.rows import AssociationDetail
-from secretariat.association.rules import MeetingKind, Statutes, Territory, YearKind
+from secretariat.association.rules import MeetingKind, MembershipYearKind, Statutes, Territory
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.meetings.documents import ConvocationOptions, build_common_values, build_member_values
 from secretariat.meetings.rows import ConvocationDraft, DocumentRow, MeetingDetail, MinutesRow, RecipientRow
@@ -60,7 +60,7 @@ _ASSOCIATION = AssociationDetail(
     iban="",
     bic="",
     account_holder="",
-    year_kind=YearKind.CIVIL,
+    year_kind=MembershipYearKind.CIVIL,
     year_start_month=1,
     card_key="",
     departements=(),

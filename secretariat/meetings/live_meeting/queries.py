@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.association import queries as association_queries
 from secretariat.association.rules import ASSEMBLIES
-from secretariat.association.rules.signed_qr_codes import CodeReader
+from secretariat.association.rules.signed_qr_codes import ScannedCodeVerifier
 from secretariat.committees.queries import load_mandate_rows
 from secretariat.committees.rules import MandateFunction
 from secretariat.core.field_copying_and_validation import copy_fields
@@ -107,7 +107,7 @@ def load_live_meeting_detail(
         president_id=find_president_id(session, meeting, live_meeting),
         proxies_due_at=proxy_queries.compute_proxy_deadline(meeting, statutes),
         now=now,
-        codes=load_meeting_code_reader(session, meeting, today) if reads_codes else CodeReader(),
+        codes=load_meeting_code_reader(session, meeting, today) if reads_codes else ScannedCodeVerifier(),
     )
 
 
@@ -123,7 +123,7 @@ def _load_premarked_attendees(
     )
 
 
-def load_meeting_code_reader(session: Session, meeting: Meeting, today: date) -> CodeReader:
+def load_meeting_code_reader(session: Session, meeting: Meeting, today: date) -> ScannedCodeVerifier:
     """Build the reader of membership cards and proxy forms, including forms for the first call."""
     references, first = [meeting.reference], meeting.first_meeting_id
     while first is not None:

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 
 from secretariat.association.rules import Statutes
-from secretariat.association.rules.signed_qr_codes import CodeReader
+from secretariat.association.rules.signed_qr_codes import ScannedCodeVerifier
 from secretariat.meetings.live_meeting.rules import (
     Elector,
     MeetingOfficers,
@@ -91,7 +91,7 @@ class LiveMeetingDetail:
     president_id: int | None
     proxies_due_at: datetime | None
     now: datetime
-    codes: CodeReader
+    codes: ScannedCodeVerifier
     premarked: tuple[tuple[int, ParticipationMode, str], ...] = ()
     advance: frozenset[int] = frozenset()
     non_voter_ids: frozenset[int] = frozenset()

@@ -8,11 +8,11 @@ from secretariat.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.meetings.minutes.rules.completeness_checks import MinutesCheckContext
 from secretariat.meetings.minutes.rules.fact_placeholders import MinutesEntry
 from secretariat.meetings.minutes.rules.meeting_facts import MeetingFacts
-from secretariat.meetings.minutes.rules.speaker_completion import SpeakerIndex
+from secretariat.meetings.minutes.rules.speaker_autocomplete import SpeakerIndex
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class MinutesPage:
+class MinutesEditorData:
     """Hold a meeting's facts, their generated entries, the possible speakers and the live meeting detail."""
 
     facts: MeetingFacts

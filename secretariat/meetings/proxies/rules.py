@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
 
-from secretariat.association.rules import BlankProxies, HolderDeparturePolicy, Statutes
+from secretariat.association.rules import BlankProxyPolicy, HolderDeparturePolicy, Statutes
 from secretariat.core.i18n import N_, TextChoices, get_choice_labels
 
 
@@ -148,7 +148,7 @@ def evaluate_proxies(
 
 def _find_holder(proxy: ReceivedProxy, context: ProxyContext, at: datetime) -> int | None:
     named = proxy.holder_at(at)
-    if named is None and context.statutes.blank_proxies is BlankProxies.TO_PRESIDENT:
+    if named is None and context.statutes.blank_proxies is BlankProxyPolicy.TO_PRESIDENT:
         return context.president_id
     return named
 
@@ -165,7 +165,7 @@ def _compute_initial_statuses(
             continue
         holder = holders[proxy.id]
         if holder is None:
-            shared = context.statutes.blank_proxies is BlankProxies.SHARED
+            shared = context.statutes.blank_proxies is BlankProxyPolicy.SHARED
             statuses[proxy.id] = ProxyStatus.IN_POT if shared else ProxyStatus.BLANK_VOID
         elif holder == proxy.giver_id or (context.statutes.proxies_members_only and holder not in context.voter_ids):
             statuses[proxy.id] = ProxyStatus.HOLDER_REFUSED

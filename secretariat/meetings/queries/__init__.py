@@ -41,7 +41,7 @@ from secretariat.meetings.rules import (
     compute_convocation_deadline,
     find_convocation_gaps,
 )
-from secretariat.meetings.rules.subjects_and_standard_resolutions import SPECIAL_RULE_SUBJECTS, adapt_opening_quorum
+from secretariat.meetings.rules.agenda_subjects import SPECIAL_RULE_SUBJECTS, adapt_opening_quorum
 from secretariat.members.rules import Channel
 
 _HELD_STATES = frozenset({MeetingState.CLOSED, MeetingState.QUORUM_FAILED})
@@ -127,6 +127,7 @@ def load_document_records(session: Session, meeting_id: int) -> list[MeetingDocu
 
 
 def load_document_rows(session: Session, meeting_id: int) -> tuple[DocumentRow, ...]:
+    """Load a meeting's documents in order, with their positions renumbered from 1."""
     return tuple(
         copy_fields(DocumentRow, document, position=rank)
         for rank, document in enumerate(load_document_records(session, meeting_id), start=1)
@@ -281,6 +282,7 @@ def load_attendance_records(session: Session, meeting_id: int) -> list[Attendanc
 
 
 def find_committee_by_kind(session: Session, kind: CommitteeKind) -> Committee | None:
+    """Return the first committee of this kind in display order, or None."""
     return session.scalar(
         select(Committee).where(Committee.kind == kind).order_by(Committee.position, Committee.id).limit(1)
     )

@@ -27,7 +27,7 @@ from secretariat.meetings.rows import RecipientRow, RollDetail
 from secretariat.meetings.rules import Reason, RollEntry
 from secretariat.members.models import Membership, Party, PartyAddress
 from secretariat.members.queries.addressees import ContactInfo, build_addressee, load_role_holders
-from secretariat.members.queries.email_addresses import MemberEmailResolver
+from secretariat.members.queries.preferred_email_address import MemberEmailResolver
 from secretariat.members.rules import AddressKind, Channel, PartyKind, State
 
 

@@ -12,9 +12,9 @@ from secretariat.association.rules import (
     MeetingKind,
     NoticeMode,
     QuorumBase,
-    ReferenceDay,
     Statutes,
     Territory,
+    VotingRightsCutoff,
     clamp_quorum,
     compute_quorum_threshold,
     compute_sending_deadline,
@@ -229,11 +229,11 @@ def compute_roll_reference_date(
 
     A meeting not yet convened is treated as convened today.
     """
-    if statutes.reference_day == ReferenceDay.MEETING:
+    if statutes.reference_day == VotingRightsCutoff.MEETING:
         return held_on
-    if statutes.reference_day == ReferenceDay.MONTH_BEFORE:
+    if statutes.reference_day == VotingRightsCutoff.MONTH_BEFORE:
         return add_months(held_on, -1) - timedelta(days=1)
-    if statutes.reference_day == ReferenceDay.FIXED:
+    if statutes.reference_day == VotingRightsCutoff.FIXED:
         return fixed_on or held_on
     return min(convened_on or today, held_on)
 

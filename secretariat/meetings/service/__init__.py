@@ -28,7 +28,7 @@ from secretariat.meetings.rules import (
     awaits_closing,
     format_meeting_reference,
 )
-from secretariat.meetings.rules.takeover_warnings import find_takeover_warnings
+from secretariat.meetings.rules.hostile_takeover_warnings import find_takeover_warnings
 from secretariat.meetings.service.agenda_and_documents import AgendaActions
 from secretariat.meetings.service.base_and_state_checks import check_meeting_editable, check_meeting_not_ended
 from secretariat.meetings.service.convocations import ConvocationActions, mark_convened, withdraw_convocations

@@ -15,7 +15,7 @@ from secretariat.association.rules import (
     ASSEMBLIES,
     PARAMETERS_BY_NAME,
     MeetingKind,
-    RuleGroup,
+    StatuteRuleGroup,
     Statutes,
     resolve_statutes,
 )
@@ -27,7 +27,7 @@ from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.queries.applicable_statutes import load_statutes_for_part
 from secretariat.meetings.queries.electoral_roll import load_roll_detail
 from secretariat.meetings.rules import AssemblyPart, MeetingState, RollEntry
-from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.meetings.statutes.commands import AnswerQuestion
 from secretariat.meetings.statutes.rows import (
     StatuteEffect,
@@ -47,7 +47,9 @@ from secretariat.meetings.voting.rules.enums import ResolutionState
 _KINDS = (MeetingKind.ORDINARY, MeetingKind.EXTRAORDINARY, MeetingKind.BOARD)
 _ASSUMED_DELAY = timedelta(days=45)  # time until the next assembly if none is planned
 _ROLL_RULE_NAMES = tuple(
-    name for name, parameter in PARAMETERS_BY_NAME.items() if parameter.group in (RuleGroup.VOTERS, RuleGroup.GUARD)
+    name
+    for name, parameter in PARAMETERS_BY_NAME.items()
+    if parameter.group in (StatuteRuleGroup.VOTERS, StatuteRuleGroup.GUARD)
 )
 
 

@@ -30,9 +30,9 @@ from secretariat.meetings.statutes.rules.questions import INTERVIEW_RULE_KEYS, Q
 from secretariat.meetings.voting import queries as voting_queries
 from secretariat.meetings.voting.models import Resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
-from secretariat.meetings.voting.rules.majority import MajorityRule
+from secretariat.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.meetings.voting.service.resolution_setup import set_majority_rule
-from secretariat.pdf.concatenation_and_reading import extract_page_texts, sanitize_pdf
+from secretariat.pdf.merge_and_sanitize import extract_page_texts, sanitize_pdf
 
 
 class EffectiveDateConflictError(UserError):

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
-from secretariat.association.rules import BlankProxies, Statutes, Territory, compute_quorum_threshold
+from secretariat.association.rules import BlankProxyPolicy, Statutes, Territory, compute_quorum_threshold
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import NO_BREAK, format_list, format_long_date
 from secretariat.meetings.planning.rules import compute_earliest_second_meeting
@@ -149,7 +149,7 @@ def _describe_proxies(rules: Statutes) -> StatuteEffect:
         return _build_effect("proxies", _("Proxies"), _("none"), "", rules, "proxies_allowed")
     count = rules.max_proxies
     value = _("without limit") if count is None else _("{count} at most", count=count)
-    allows_blank = rules.blank_proxies is not BlankProxies.VOID
+    allows_blank = rules.blank_proxies is not BlankProxyPolicy.VOID
     blank_rule = BLANK_PROXY.blanks["what"].format_value((rules.blank_proxies,))
     detail = _("without a name: {what}", what=blank_rule) if allows_blank else ""
     return _build_effect("proxies", _("Proxies"), value, detail, rules, "max_proxies")

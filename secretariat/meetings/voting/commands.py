@@ -17,7 +17,7 @@ from secretariat.meetings.rules import AssemblyPart
 from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
 from secretariat.meetings.voting.rules.enums import BallotChoice, ElectionKind, VoteChannel, VoteProcedure
 from secretariat.meetings.voting.rules.evoting.import_preview import VoteImportOptions
-from secretariat.meetings.voting.rules.majority import MajorityRule
+from secretariat.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 
 

@@ -18,7 +18,7 @@ from secretariat.meetings.voting.rules.enums import (
     VoteChannel,
     VoteProcedure,
 )
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 
 
 class Resolution(Record):

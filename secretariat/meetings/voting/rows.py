@@ -21,7 +21,7 @@ from secretariat.meetings.voting.rules.enums import (
     VoteProcedure,
     VotingMethod,
 )
-from secretariat.meetings.voting.rules.majority import MajorityRule, VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import MajorityRule, VoteTally
 from secretariat.meetings.voting.rules.resolution_outcome import CountingRules
 from secretariat.meetings.voting.rules.result_snapshots import ChannelTurnout, GroupTally, VoteDecision, VoteFigures
 from secretariat.members.rules import Gender

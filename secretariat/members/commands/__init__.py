@@ -2,7 +2,7 @@
 
 from secretariat.members.commands.add_edit_member import AddMember, EditMember, NewMemberData, SetHeadcount
 from secretariat.members.commands.contact_inputs_and_validation import NewAddress, NewConsent, NewContact
-from secretariat.members.commands.contacts_categories_fields_lists import (
+from secretariat.members.commands.contacts_and_member_settings import (
     AddConsent,
     AddContact,
     EditContact,

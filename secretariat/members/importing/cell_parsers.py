@@ -84,6 +84,7 @@ def parse_domain_list(cell: str) -> tuple[str, ...]:
 
 
 def parse_headcount(cell: str) -> int | None:
+    """Parse a whole number of jobs, ignoring thousands separators; reject decimals and huge values."""
     match = _COUNT.fullmatch(cell)
     digits = re.sub(r"[\s.]", "", match[1]) if match else ""
     if not digits or int(digits) > _LARGEST_HEADCOUNT or re.fullmatch(r"\d+\.\d{1,2}", cell.strip()):
@@ -143,6 +144,7 @@ def swap_month_and_day(cell: str) -> str:
 
 
 def parse_website(cell: str) -> str:
+    """Return the cell's first word as a web address, rejecting it if it has no dot."""
     if "." not in (address := cell.split()[0]):
         raise InvalidMemberCellError(N_("“{text}” is not the address of a web site."), text=cell)
     return address

@@ -11,12 +11,12 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import is_named_in, is_same_name, name_key, normalize, split_words
 from secretariat.members.commands import NewContact
+from secretariat.members.importing.existing_member_values import format_field_value
 from secretariat.members.importing.importable_fields import BY_KEY
 from secretariat.members.importing.imported_value_hashes import CONTACT_VALUE_KEYS
 from secretariat.members.importing.member_builder import CONTACT_DETAIL_KEYS, MOBILE_PREFIXES
 from secretariat.members.importing.repeated_lines import is_same_value
 from secretariat.members.importing.rows import Difference
-from secretariat.members.importing.stored_values_and_edits import format_field_value
 from secretariat.members.importing.updates_keeping_manual_edits import MemberImportUpdate
 from secretariat.members.rows import ContactRow
 from secretariat.members.rules import (

@@ -12,6 +12,7 @@ from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import name_key, normalize, town_key
 from secretariat.members.importing.exact_matching import MemberIdentity, build_member_candidate, match_existing_members
+from secretariat.members.importing.existing_member_values import ManualEditsByParty
 from secretariat.members.importing.member_draft import MemberImportDraft
 from secretariat.members.importing.repeated_lines import (
     MemberImportMatches,
@@ -21,7 +22,6 @@ from secretariat.members.importing.repeated_lines import (
     has_conflicting_values,
     is_shortened_name,
 )
-from secretariat.members.importing.stored_values_and_edits import ManualEditsByParty
 from secretariat.members.rules import PartyKind
 from secretariat.members.rules.name_parsing import LEGAL_FORMS, is_first_name
 

@@ -13,6 +13,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import name_key
+from secretariat.members.importing.existing_member_values import ManualEditsByParty
 from secretariat.members.importing.member_builder import CONTACT_DETAIL_KEYS, MOBILE_PREFIXES
 from secretariat.members.importing.member_draft import MemberImportDraft
 from secretariat.members.importing.repeated_lines import (
@@ -24,7 +25,6 @@ from secretariat.members.importing.repeated_lines import (
     strip_leading_zeros,
 )
 from secretariat.members.importing.rows import ImportDuplicateCandidate
-from secretariat.members.importing.stored_values_and_edits import ManualEditsByParty
 from secretariat.members.models import ImportMapping, Membership, Party
 from secretariat.members.queries import load_former_names, load_former_numbers, select_current_memberships
 from secretariat.members.rules import PartyKind

@@ -8,7 +8,7 @@ from dataclasses import replace
 from secretariat.core.i18n import _
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.statements import bank_keywords
-from secretariat.formats.statements.cell_parsing import is_date_cell
+from secretariat.formats.statements.date_and_amount_parsing import is_date_cell
 from secretariat.formats.table_types import Row
 from secretariat.members.importing import column_mapping as mappings
 from secretariat.members.importing.importable_fields import KEPT_AS_EXTRA

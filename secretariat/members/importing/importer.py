@@ -15,7 +15,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.association.models import Association
 from secretariat.association.rules import Territory
-from secretariat.core.disk_backed_map import Spool
+from secretariat.core.disk_backed_map import DiskBackedMap
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_list
 from secretariat.core.progress import Progress
@@ -45,6 +45,11 @@ from secretariat.members.importing.exact_matching import (
     load_previous_matches,
     redirect_merged_numbers,
 )
+from secretariat.members.importing.existing_member_values import (
+    MAX_IDS_IN_QUERY,
+    load_existing_members,
+    load_manual_edits,
+)
 from secretariat.members.importing.importable_fields import KEPT_AS_EXTRA, get_export_header
 from secretariat.members.importing.imported_value_hashes import hash_draft_values, load_imported_hashes
 from secretariat.members.importing.member_builder import has_contact_detail_columns
@@ -71,13 +76,8 @@ from secretariat.members.importing.rows import (
     MemberImportAction,
     MemberImportSource,
 )
-from secretariat.members.importing.stored_values_and_edits import (
-    MAX_IDS_IN_QUERY,
-    load_existing_members,
-    load_manual_edits,
-)
 from secretariat.members.importing.updates_keeping_manual_edits import MemberImportUpdate
-from secretariat.members.importing.wrong_list_checks import (
+from secretariat.members.importing.wrong_file_detection import (
     build_no_name_error,
     check_is_member_list,
     drop_foreign_numbers,
@@ -158,8 +158,8 @@ class MemberImporter:
         for index, first in self._repeats.items():
             with self._drafts[first].edit_values():
                 merge_repeated_draft(self._drafts[first], self._drafts[index].with_all_values())
-        self._changes: dict[int, MemberImportUpdate] | Spool[MemberImportUpdate] = (
-            Spool() if source.table.is_spooled else {}
+        self._changes: dict[int, MemberImportUpdate] | DiskBackedMap[MemberImportUpdate] = (
+            DiskBackedMap() if source.table.is_spooled else {}
         )
         # new values of changed members, without the large ones
         self._changed: dict[int, dict[str, Any]] = {}
@@ -197,7 +197,7 @@ class MemberImporter:
         """Yield the drafts, parsing columns named like a custom field as that field's type."""
         titles = {normalize(field.title) for field in fields} if KEPT_AS_EXTRA in self._mapping.keys else ()
         is_custom = cache(lambda title: normalize(title) in titles)
-        spool: Spool[dict[str, Any]] | None = Spool() if self._source.table.is_spooled else None
+        spool: DiskBackedMap[dict[str, Any]] | None = DiskBackedMap() if self._source.table.is_spooled else None
         for draft in reader.iter_drafts(self._progress):
             if titles and any(map(is_custom, draft.values.get(KEPT_AS_EXTRA, ()))):
                 draft.values[KEPT_AS_EXTRA], warnings = parse_extra_values(

@@ -16,17 +16,17 @@ from secretariat.members.importing.contact_comparison import (
     move_details_to_contact,
     report_representative_change,
 )
-from secretariat.members.importing.importable_fields import ADDRESS, BY_KEY
-from secretariat.members.importing.member_draft import MemberImportDraft
-from secretariat.members.importing.repeated_lines import is_same_value
-from secretariat.members.importing.rows import Difference
-from secretariat.members.importing.stored_values_and_edits import (
+from secretariat.members.importing.existing_member_values import (
     MEMBERSHIP_FIELDS,
     ExistingMember,
     ManualEdits,
     ManualEditsByParty,
     format_field_value,
 )
+from secretariat.members.importing.importable_fields import ADDRESS, BY_KEY
+from secretariat.members.importing.member_draft import MemberImportDraft
+from secretariat.members.importing.repeated_lines import is_same_value
+from secretariat.members.importing.rows import Difference
 from secretariat.members.importing.updates_keeping_manual_edits import (
     APPEND_ONLY_KEYS,
     GROUP_KEYS,

@@ -8,7 +8,7 @@ from copy import copy
 from operator import getitem
 from typing import Any
 
-from secretariat.core.disk_backed_map import Spool
+from secretariat.core.disk_backed_map import DiskBackedMap
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import compute_name_keys, name_key_from_normalized, normalize
@@ -50,7 +50,7 @@ class MemberImportDraft:
     def __init__(self, line: int, values: dict[str, Any]) -> None:
         self.line = line
         self.values = values
-        self._aside: tuple[Spool[dict[str, Any]], int] | None = None
+        self._aside: tuple[DiskBackedMap[dict[str, Any]], int] | None = None
         self.kind = PartyKind.ORGANISATION
         self.warnings: tuple[str, ...] = ()
         self.reasons: tuple[str, ...] = ()
@@ -122,7 +122,7 @@ class MemberImportDraft:
         self.values |= {"first_name": first, "last_name": last}
         self.set_name(f"{first} {last}")
 
-    def spool_large_values(self, spool: Spool[dict[str, Any]]) -> None:
+    def spool_large_values(self, spool: DiskBackedMap[dict[str, Any]]) -> None:
         """Move the notes and extra values to disk. Only :meth:`with_all_values` and :meth:`edit_values` see them."""
         self._aside = self._aside or (spool, len(spool))
         spool[self._aside[1]] = {key: self.values.pop(key) for key in LARGE_VALUE_KEYS if key in self.values}

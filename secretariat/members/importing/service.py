@@ -30,7 +30,7 @@ from secretariat.members.importing.rows import (
     MemberImportAction,
     MemberImportSource,
 )
-from secretariat.members.importing.vcard_table import build_vcard_table
+from secretariat.members.importing.vcard_to_table import build_vcard_table
 from secretariat.members.models import ImportMapping
 from secretariat.members.queries.custom_fields import load_extra_fields
 from secretariat.members.rules.errors import TicketListError
@@ -38,7 +38,7 @@ from secretariat.members.rules.errors import TicketListError
 _MAX_SAVED_DIGESTS = 60  # files per layout that are recognized when imported again
 
 
-class ImportsService:
+class MemberImportService:
     """Read files of members and import them atomically, as one step."""
 
     def __init__(self, store: Store, *, dues: DuesReader, are_of_tickets: Callable[[Sequence[str]], bool]) -> None:

@@ -9,16 +9,16 @@ from secretariat.core.i18n import _
 from secretariat.core.text_normalization import group_key, name_key, normalize, split_words
 from secretariat.db.change_journal import to_journal_value
 from secretariat.members.commands import NewContact
-from secretariat.members.importing.importable_fields import BY_KEY, KEPT_AS_EXTRA
-from secretariat.members.importing.imported_value_hashes import hash_imported_value
-from secretariat.members.importing.repeated_lines import is_same_value, is_shortened_name
-from secretariat.members.importing.rows import Difference
-from secretariat.members.importing.stored_values_and_edits import (
+from secretariat.members.importing.existing_member_values import (
     ExistingMember,
     ManualEdits,
     ManualEditsByParty,
     format_field_value,
 )
+from secretariat.members.importing.importable_fields import BY_KEY, KEPT_AS_EXTRA
+from secretariat.members.importing.imported_value_hashes import hash_imported_value
+from secretariat.members.importing.repeated_lines import is_same_value, is_shortened_name
+from secretariat.members.importing.rows import Difference
 from secretariat.members.rows import ContactRow
 from secretariat.members.rules.member_fields import (
     MEMBERSHIP_FACTS,

@@ -62,6 +62,7 @@ class ContactPersonResolver:
         self._ids = ids
 
     def get_person_id(self, contact: NewContact) -> int:
+        """Return the contact's person id: the one given, an existing match, or the one just inserted."""
         if contact.person_id is not None:
             return contact.person_id
         key = build_person_key(contact)

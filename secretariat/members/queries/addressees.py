@@ -21,7 +21,7 @@ from secretariat.core.postal_addresses import (
 from secretariat.db.statement_cache import Query, cache_statement
 from secretariat.members.models import Contact, ContactRole, Membership, Party, PartyAddress
 from secretariat.members.queries import select_current_memberships
-from secretariat.members.queries.email_addresses import LETTER_RECIPIENT_ROLES, MemberEmailResolver
+from secretariat.members.queries.preferred_email_address import LETTER_RECIPIENT_ROLES, MemberEmailResolver
 from secretariat.members.rows import MemberAddressee
 from secretariat.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind
 from secretariat.members.rules.member_fields import TEMPLATE_FACTS

@@ -12,10 +12,10 @@ from secretariat.association.queries import load_time_zone
 from secretariat.db.change_journal import journal_change, journal_entry
 from secretariat.members.models import Membership, MembershipState
 from secretariat.members.rules import State
-from secretariat.members.rules.membership_history_completeness import MemberCoverage
+from secretariat.members.rules.membership_history_completeness import MembershipHistoryCoverage
 
 
-def load_member_coverage(session: Session, now: datetime) -> MemberCoverage:
+def load_member_coverage(session: Session, now: datetime) -> MembershipHistoryCoverage:
     """Load the periods that the list of members covers; a file without members covers only today."""
     first_entry_at = session.scalar(
         select(journal_entry.c.at)
@@ -33,6 +33,6 @@ def load_member_coverage(session: Session, now: datetime) -> MemberCoverage:
         .limit(1)
     )
     if undated_member is not None:  # earlier years cannot be counted without every joining date
-        return MemberCoverage(entered_on)
+        return MembershipHistoryCoverage(entered_on)
     departures = select(Membership.left_on).where(Membership.left_on < entered_on, Membership.joined_on.is_not(None))
-    return MemberCoverage(entered_on, tuple(filter(None, session.scalars(departures.distinct()))))
+    return MembershipHistoryCoverage(entered_on, tuple(filter(None, session.scalars(departures.distinct()))))

@@ -38,9 +38,9 @@ from secretariat.members.queries.membership_history_completeness import load_mem
 from secretariat.members.rows import AdmissionSummary, BulkSummary, MemberDetail, SimilarRow
 from secretariat.members.rules import ENDED, NUMBER_SERIES, PartyKind, State, compute_number_width, format_party_name
 from secretariat.members.rules.errors import NotAdmittedError, WrongStateError
-from secretariat.members.rules.membership_history_completeness import MemberCoverage
+from secretariat.members.rules.membership_history_completeness import MembershipHistoryCoverage
 from secretariat.members.service import bulk_admission, bulk_change
-from secretariat.members.service.categories_and_colleges import GroupActions
+from secretariat.members.service.categories_and_colleges import CategoryAndCollegeActions
 from secretariat.members.service.contacts_and_consents import ContactActions
 from secretariat.members.service.custom_fields import CustomFieldActions
 from secretariat.members.service.deletion import remove_parties
@@ -54,7 +54,7 @@ Tasks = Sequence[tuple[str, date | None]]
 _DELETED = (N_("Member {name} deleted"), N_("{count} members deleted"))
 
 
-class MembersService(ContactActions, GroupActions, SavedListServiceMixin, CustomFieldActions):
+class MembersService(ContactActions, CategoryAndCollegeActions, SavedListServiceMixin, CustomFieldActions):
     """Add, edit and end members, their contacts, categories, colleges and domains of competence.
 
     ``cancel_dues`` cancels a party's unpaid dues on a date for a reason; ``add_tasks`` creates tasks for a party.
@@ -81,7 +81,7 @@ class MembersService(ContactActions, GroupActions, SavedListServiceMixin, Custom
         with self._store.read() as unit:
             return queries.load_member_detail(unit.session, party_id, on or self._today(unit))
 
-    def coverage(self) -> MemberCoverage:
+    def coverage(self) -> MembershipHistoryCoverage:
         """Return the periods for which the list of members is complete."""
         with self._store.read() as unit:
             return load_member_coverage(unit.session, self._store.clock.now())

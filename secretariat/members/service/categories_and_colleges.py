@@ -14,7 +14,7 @@ from secretariat.members.rules.errors import CollegeWeightsExceededError, NameTa
 from secretariat.members.service.deletion import check_row_unreferenced
 
 
-class GroupActions(BaseService):
+class CategoryAndCollegeActions(BaseService):
     """Add, change and remove categories and colleges."""
 
     def save_category(self, command: SaveCategory) -> int:

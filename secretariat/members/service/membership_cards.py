@@ -10,7 +10,7 @@ from pathlib import Path
 from secretariat.association import queries as association_queries
 from secretariat.association.base_service import BaseService
 from secretariat.association.rows import AssociationDetail
-from secretariat.association.rules import YearKind
+from secretariat.association.rules import MembershipYearKind
 from secretariat.core.progress import Progress
 from secretariat.members.documents import build_card_issuer, build_membership_card
 from secretariat.members.queries.membership_cards import load_cards_draft
@@ -77,5 +77,5 @@ class CardsService(BaseService):
 
 
 def _compute_year_start(association: AssociationDetail, year: int) -> date:
-    month = association.year_start_month if association.year_kind is YearKind.FIXED else 1
+    month = association.year_start_month if association.year_kind is MembershipYearKind.FIXED else 1
     return date(year, month, 1)

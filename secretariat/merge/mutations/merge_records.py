@@ -30,7 +30,7 @@ from secretariat.members.rules import ENDED, AddressKind, State
 from secretariat.merge.mutations import post_merge_deduplication
 from secretariat.merge.queries.field_comparison import CATEGORY, COLLEGE, COLUMNS_BY_FIELD, EXTRA, HEADCOUNT, NAME
 from secretariat.merge.queries.fk_policy import OnMerge, get_merge_policies
-from secretariat.merge.queries.held_and_ongoing_meetings import belongs_to_final_meeting
+from secretariat.merge.queries.meetings_protected_from_merge import belongs_to_final_meeting
 from secretariat.merge.rules import rank_membership_state
 
 

@@ -22,7 +22,7 @@ from secretariat.meetings.rules import MERGED, AttendanceStatus
 from secretariat.members.models import Consent, Contact, ContactRole, Membership, Party
 from secretariat.members.mutations.edit_member import end_role
 from secretariat.members.rules import ContactRoleKind
-from secretariat.merge.queries.held_and_ongoing_meetings import belongs_to_final_meeting
+from secretariat.merge.queries.meetings_protected_from_merge import belongs_to_final_meeting
 from secretariat.merge.queries.merge_preview import build_party_filter
 
 R = TypeVar("R", bound=Record)

@@ -25,8 +25,8 @@ from secretariat.merge.mutations.change_employer import (
     replace_representative,
 )
 from secretariat.merge.queries.death_impact import find_personal_membership, load_death_impact, load_person_contacts
-from secretariat.merge.queries.deceased_mail_recipient_check import DEATH_RECORDED
 from secretariat.merge.queries.employer_change_impact import iter_upcoming_registrations, load_departure_impact
+from secretariat.merge.queries.mail_to_deceased import DEATH_RECORDED
 from secretariat.merge.rules import ContactChangeError
 from secretariat.notes.mutations import flag_tasks_of_deceased
 

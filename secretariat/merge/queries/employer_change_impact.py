@@ -30,7 +30,7 @@ from secretariat.members import queries as members
 from secretariat.members.models import Contact, Membership, Party
 from secretariat.members.rules import ContactRoleKind, PartyKind, State
 from secretariat.merge.queries import build_record_card
-from secretariat.merge.queries.held_and_ongoing_meetings import UPCOMING_STATES
+from secretariat.merge.queries.meetings_protected_from_merge import UPCOMING_STATES
 from secretariat.merge.rows import Colleague, ContactAffiliation, DepartureImpact, Namesake
 
 

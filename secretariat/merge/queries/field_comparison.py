@@ -12,8 +12,8 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date, format_number
 from secretariat.core.text_normalization import name_key
 from secretariat.db.change_journal import load_journal_history
+from secretariat.members.importing.existing_member_values import format_field_value
 from secretariat.members.importing.importable_fields import BILLING, BY_KEY, POSTAL
-from secretariat.members.importing.stored_values_and_edits import format_field_value
 from secretariat.members.models import Category, College, Headcount, Party
 from secretariat.members.rows import MemberDetail
 from secretariat.members.rules import AddressKind, PartyKind

@@ -33,7 +33,7 @@ from secretariat.members.rules.member_fields import CONTACT_DETAIL, REGISTRY_ID,
 from secretariat.merge.queries import build_record_card, find_shared_contacts
 from secretariat.merge.queries.field_comparison import compare_fields
 from secretariat.merge.queries.fk_policy import get_merge_policies
-from secretariat.merge.queries.held_and_ongoing_meetings import (
+from secretariat.merge.queries.meetings_protected_from_merge import (
     UPCOMING_STATES,
     find_meeting_in_progress,
     is_meeting_final,

@@ -17,7 +17,7 @@ from secretariat.dues.models import Allocation, Due, Invoice
 from secretariat.members.models import Party, PartyMerge
 from secretariat.merge.queries import find_anonymised_name, load_merge
 from secretariat.merge.queries.fk_policy import SEALED_TABLES, get_merge_policies
-from secretariat.merge.queries.held_and_ongoing_meetings import belongs_to_final_meeting
+from secretariat.merge.queries.meetings_protected_from_merge import belongs_to_final_meeting
 from secretariat.merge.queries.merge_preview import build_party_filter, find_merge_obstacle, format_row_count
 from secretariat.merge.rows import MergeEffect, MergeRow, UnmergePreview
 from secretariat.merge.rules import CannotUnmergeError

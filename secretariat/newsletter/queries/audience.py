@@ -15,7 +15,7 @@ from secretariat.core.postal_addresses import get_address_country
 from secretariat.members.models import Consent, Contact, Membership, Party, PartyDomain
 from secretariat.members.queries import select_joined_members
 from secretariat.members.queries.addressees import build_addressee, load_addressees
-from secretariat.members.queries.email_addresses import MemberEmailResolver
+from secretariat.members.queries.preferred_email_address import MemberEmailResolver
 from secretariat.members.rows import MemberAddressee
 from secretariat.members.rules import ContactRoleKind, Purpose, State
 

@@ -10,10 +10,10 @@ from secretariat.association.rules import MembershipPeriod
 from secretariat.charters.rows import LobbyingSummary
 from secretariat.dues.rows import CampaignDetail
 from secretariat.dues.rows.debt_collection import DebtsDetail
+from secretariat.dues.rows.declared_headcounts import HeadcountTally
 from secretariat.dues.rows.deposit_slips_and_batches import UndepositedCheques
-from secretariat.dues.rows.headcounts import HeadcountTally
 from secretariat.events.rows import EventRow
-from secretariat.events.rows.registration_payments import RegistrationBalanceRow
+from secretariat.events.rows.registration_balances import RegistrationBalanceRow
 from secretariat.events.rules import EventStatus
 from secretariat.grants.rows import GrantDeadline
 from secretariat.mailing.rows import MailingRow

@@ -13,12 +13,14 @@ from secretariat.events.rules import EventStatus
 from secretariat.meetings.rows import MeetingRow
 from secretariat.meetings.rules import MeetingState
 from secretariat.members.rules import State
-from secretariat.members.rules.membership_history_completeness import MemberCoverage
+from secretariat.members.rules.membership_history_completeness import MembershipHistoryCoverage
 from secretariat.overview.dashboard import IGNORED_EVENT_STATUSES, EventFigures, MemberFigures
 from secretariat.overview.rows import MemberRow
 
 
-def compute_member_figures(rows: Iterable[MemberRow], today: date, coverage: MemberCoverage) -> MemberFigures:
+def compute_member_figures(
+    rows: Iterable[MemberRow], today: date, coverage: MembershipHistoryCoverage
+) -> MemberFigures:
     """Count the members today and at those of the last eleven month ends that ``coverage`` includes."""
     ends = [*_list_month_ends(today, 11), today]
     if not coverage.covers(ends[0], today):

@@ -9,7 +9,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _, ngettext
 from secretariat.dues.rows import CampaignRow
-from secretariat.dues.rules.reminders import CALL
+from secretariat.dues.rules.reminder_schedule import CALL
 from secretariat.dues.text import format_held_cheque
 from secretariat.events.rules import EventStatus
 from secretariat.meetings.rules import MeetingState, MinutesState

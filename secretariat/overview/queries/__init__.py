@@ -30,7 +30,7 @@ from secretariat.members.models import (
     PartyName,
 )
 from secretariat.members.queries import select_current_memberships, select_joined_members
-from secretariat.members.queries.email_addresses import MemberEmailResolver
+from secretariat.members.queries.preferred_email_address import MemberEmailResolver
 from secretariat.members.rules import ContactRoleKind, PartyKind, State
 from secretariat.members.rules.extra_fields import format_extra_value
 from secretariat.overview.rows import OTHER_FIELDS, DepartementCount, MemberRow, MembershipCounts

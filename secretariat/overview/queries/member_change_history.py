@@ -15,8 +15,8 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import NOTHING, format_short_date
 from secretariat.db.change_journal import journal_change, journal_entry, unpack_row_values
 from secretariat.db.column_types import EnumType
+from secretariat.members.importing.existing_member_values import format_field_value
 from secretariat.members.importing.importable_fields import BY_KEY, KEPT_AS_EXTRA
-from secretariat.members.importing.stored_values_and_edits import format_field_value
 from secretariat.members.models import (
     CompetenceDomain,
     Consent,

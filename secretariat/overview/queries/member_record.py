@@ -13,9 +13,9 @@ from secretariat.association.models import Association
 from secretariat.members.rows import MemberDetail
 from secretariat.notes.queries import load_tasks
 from secretariat.notes.rules.email_signature_phones import extract_signature_phones, is_mobile
-from secretariat.overview.queries.member_overview import load_member_overview
+from secretariat.overview.queries.member_inspector_data import load_member_overview
 from secretariat.overview.queries.member_timeline import load_member_journal
-from secretariat.overview.rows import FullMemberRecord, JournalLine, PhoneSuggestion
+from secretariat.overview.rows import FullMemberRecord, MemberTimelineEntry, PhoneSuggestion
 
 
 def load_member_record(session: Session, party_id: int, on: date) -> FullMemberRecord:
@@ -33,7 +33,7 @@ def load_member_record(session: Session, party_id: int, on: date) -> FullMemberR
 
 
 def _find_new_phone(
-    lines: Sequence[JournalLine], detail: MemberDetail, association: Association, on: date
+    lines: Sequence[MemberTimelineEntry], detail: MemberDetail, association: Association, on: date
 ) -> PhoneSuggestion | None:
     """Find a phone number in these e-mails' signatures that is not the member's, a contact's or the office's."""
     known_numbers = {association.phone, detail.phone, detail.mobile}.union(

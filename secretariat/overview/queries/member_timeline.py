@@ -26,7 +26,7 @@ from secretariat.dues.models import Invoice
 from secretariat.dues.queries.debt_collection import load_member_payments
 from secretariat.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.events.queries.registration_balances import load_party_registration_balances
-from secretariat.events.rows.registration_payments import group_ticket_payments
+from secretariat.events.rows.registration_balances import group_ticket_payments
 from secretariat.mailing.rules import NEEDS_REVIEW_STATES
 from secretariat.meetings.decisions.models import MeetingDecision
 from secretariat.meetings.models import Meeting
@@ -44,14 +44,20 @@ from secretariat.overview.routes import (
     SendInvoicesRoute,
     UnmergeRoute,
 )
-from secretariat.overview.rows import RECORD_NOTES_KEY, GatheringKind, JournalLine, JournalTopic, MemberOverview
+from secretariat.overview.rows import (
+    RECORD_NOTES_KEY,
+    GatheringKind,
+    MemberOverview,
+    MemberTimelineEntry,
+    MemberTimelineTopic,
+)
 
 _MAX_DETAIL_LENGTH = 240  # characters; more than a line can show
 
 
 def load_member_journal(
     session: Session, member: MemberOverview, on: date, zone: ZoneInfo, currency: str
-) -> tuple[JournalLine, ...]:
+) -> tuple[MemberTimelineEntry, ...]:
     """Load a member's activity up to a date, newest first and undated lines last."""
     party_id = member.detail.id
     lines = (
@@ -87,7 +93,7 @@ def _to_local_date_time(at: datetime, zone: ZoneInfo) -> tuple[date, time]:
 
 def _iter_note_lines(
     note_rows: Sequence[PartyNoteRow], files: Sequence[PartyFileRow], zone: ZoneInfo
-) -> Iterator[JournalLine]:
+) -> Iterator[MemberTimelineEntry]:
     """Yield the lines of notes and files. An e-mail's first file is the message; its attachments follow it."""
     files_by_note: dict[int | None, list[PartyFileRow]] = {}
     for file in files:
@@ -96,9 +102,9 @@ def _iter_note_lines(
         (icon, tone), note_files = NOTE_KIND_STYLES[note.kind], files_by_note.pop(note.id, [])
         title, summary = _describe_note(note)
         promise = note.promised_on and _("Promised for {day}", day=format_short_date(note.promised_on))
-        yield JournalLine(
+        yield MemberTimelineEntry(
             f"note:{note.id}",
-            JournalTopic.EXCHANGES,
+            MemberTimelineTopic.EXCHANGES,
             icon,
             tone,
             title,
@@ -130,11 +136,11 @@ def _describe_note(note: PartyNoteRow) -> tuple[str, str]:
     return first.strip(), _join_parts(collapse_spaces(rest) or _(note.kind.label), name)
 
 
-def _build_file_line(file: PartyFileRow, at: datetime, origin: str, zone: ZoneInfo) -> JournalLine:
+def _build_file_line(file: PartyFileRow, at: datetime, origin: str, zone: ZoneInfo) -> MemberTimelineEntry:
     detail = _join_parts(format_file_size(file.size), origin)
-    return JournalLine(
+    return MemberTimelineEntry(
         f"file:{file.id}",
-        JournalTopic.FILES,
+        MemberTimelineTopic.FILES,
         "file",
         "neutral",
         file.name,
@@ -144,10 +150,10 @@ def _build_file_line(file: PartyFileRow, at: datetime, origin: str, zone: ZoneIn
     )
 
 
-def _iter_done_task_lines(session: Session, party_id: int, zone: ZoneInfo) -> Iterator[JournalLine]:
+def _iter_done_task_lines(session: Session, party_id: int, zone: ZoneInfo) -> Iterator[MemberTimelineEntry]:
     for task in notes.load_tasks(session, party_id, done=True):
         assert task.done_at is not None
-        yield JournalLine(
+        yield MemberTimelineEntry(
             f"task:{task.id}",
             None,
             "check",
@@ -159,12 +165,12 @@ def _iter_done_task_lines(session: Session, party_id: int, zone: ZoneInfo) -> It
         )
 
 
-def _iter_message_lines(member: MemberOverview, zone: ZoneInfo) -> Iterator[JournalLine]:
+def _iter_message_lines(member: MemberOverview, zone: ZoneInfo) -> Iterator[MemberTimelineEntry]:
     """Yield the record's own (imported) notes, then the messages sent to the member."""
     if text := member.detail.notes.strip():
-        yield JournalLine(
+        yield MemberTimelineEntry(
             RECORD_NOTES_KEY,
-            JournalTopic.EXCHANGES,
+            MemberTimelineTopic.EXCHANGES,
             "note",
             "neutral",
             _("Notes of the record"),
@@ -174,9 +180,9 @@ def _iter_message_lines(member: MemberOverview, zone: ZoneInfo) -> Iterator[Jour
     for message in member.messages:
         day, hour = _to_local_date_time(message.state_at, zone)
         when = (day, hour) if message.sent_on in (None, day) else (message.sent_on, None)
-        yield JournalLine(
+        yield MemberTimelineEntry(
             f"message:{message.id}",
-            JournalTopic.EXCHANGES,
+            MemberTimelineTopic.EXCHANGES,
             "mail",
             "bad" if message.state in NEEDS_REVIEW_STATES else "accent",
             message.title,
@@ -187,7 +193,7 @@ def _iter_message_lines(member: MemberOverview, zone: ZoneInfo) -> Iterator[Jour
         )
 
 
-def _iter_payment_lines(session: Session, party_id: int, currency: str) -> Iterator[JournalLine]:
+def _iter_payment_lines(session: Session, party_id: int, currency: str) -> Iterator[MemberTimelineEntry]:
     for payment in load_member_payments(session, party_id):
         amount, route = format_money(payment.amount, currency), PaymentRoute(payment.id)
         title = _("Cheque of {amount} kept") if payment.kept_until else _("Payment of {amount} received")
@@ -197,9 +203,9 @@ def _iter_payment_lines(session: Session, party_id: int, currency: str) -> Itera
         )
         for rank, refund in enumerate(payment.refunds):
             refund_title = _("{amount} refunded", amount=format_money(refund.amount, currency))
-            yield JournalLine(
+            yield MemberTimelineEntry(
                 f"refund:{payment.id}:{rank}",
-                JournalTopic.MONEY,
+                MemberTimelineTopic.MONEY,
                 "euro",
                 "ok",
                 refund_title,
@@ -207,9 +213,9 @@ def _iter_payment_lines(session: Session, party_id: int, currency: str) -> Itera
                 refund.refunded_on,
                 route=route,
             )
-        yield JournalLine(
+        yield MemberTimelineEntry(
             f"payment:{payment.id}",
-            JournalTopic.MONEY,
+            MemberTimelineTopic.MONEY,
             "euro",
             "bad" if cancellation else "ok",
             title.format(amount=amount),
@@ -222,12 +228,12 @@ def _iter_payment_lines(session: Session, party_id: int, currency: str) -> Itera
         )
 
 
-def _iter_ticket_payment_lines(session: Session, party_id: int, currency: str) -> Iterator[JournalLine]:
+def _iter_ticket_payment_lines(session: Session, party_id: int, currency: str) -> Iterator[MemberTimelineEntry]:
     for paid, registrations in group_ticket_payments(load_party_registration_balances(session, party_id)):
         title = _("Payment of {amount} received") if paid.amount > 0 else _("{amount} refunded")
-        yield JournalLine(
+        yield MemberTimelineEntry(
             f"place:{registrations[0].id}:{paid.on}:{paid.method}:{paid.amount}",
-            JournalTopic.MONEY,
+            MemberTimelineTopic.MONEY,
             "euro",
             "ok",
             title.format(amount=format_money(abs(paid.amount), currency)),
@@ -241,12 +247,12 @@ def _iter_ticket_payment_lines(session: Session, party_id: int, currency: str) -
         )
 
 
-def _iter_invoice_lines(session: Session, party_id: int, currency: str) -> Iterator[JournalLine]:
+def _iter_invoice_lines(session: Session, party_id: int, currency: str) -> Iterator[MemberTimelineEntry]:
     for invoice in session.scalars(select(Invoice).where(Invoice.party_id == party_id).order_by(Invoice.id.desc())):
         title = _("Credit note {number}") if invoice.cancels_id else _("Invoice {number}")
-        yield JournalLine(
+        yield MemberTimelineEntry(
             f"invoice:{invoice.id}",
-            JournalTopic.MONEY,
+            MemberTimelineTopic.MONEY,
             "euro",
             "ok",
             title.format(number=invoice.number),
@@ -256,14 +262,14 @@ def _iter_invoice_lines(session: Session, party_id: int, currency: str) -> Itera
         )
 
 
-def _iter_due_lines(member: MemberOverview, currency: str) -> Iterator[JournalLine]:
+def _iter_due_lines(member: MemberOverview, currency: str) -> Iterator[MemberTimelineEntry]:
     for due in member.dues:
         balance_text = due.balance > 0 and _("{amount} left", amount=format_money(due.balance, currency))
         changes = (_join_parts(format_money(line.amount, currency), line.reason) for line in due.lines)
         state = _join_parts(_("cancelled"), due.reason) if due.is_cancelled else balance_text
-        yield JournalLine(
+        yield MemberTimelineEntry(
             f"due:{due.id}",
-            JournalTopic.MONEY,
+            MemberTimelineTopic.MONEY,
             "euro",
             "ok",
             _("Call of the dues of {year}", year=due.label),
@@ -273,7 +279,7 @@ def _iter_due_lines(member: MemberOverview, currency: str) -> Iterator[JournalLi
         )
 
 
-def _iter_attendance_lines(member: MemberOverview, on: date, zone: ZoneInfo) -> Iterator[JournalLine]:
+def _iter_attendance_lines(member: MemberOverview, on: date, zone: ZoneInfo) -> Iterator[MemberTimelineEntry]:
     """Yield the lines of meetings and events. A future event is placed at its registration date."""
     for attendance in member.attended:
         person, key = (
@@ -282,9 +288,9 @@ def _iter_attendance_lines(member: MemberOverview, on: date, zone: ZoneInfo) -> 
         )
         if attendance.occasion is GatheringKind.MEETING:
             route = MeetingRoute(attendance.id, MeetingStep.MINUTES if attendance.has_minutes else MeetingStep.PREPARE)
-            yield JournalLine(
+            yield MemberTimelineEntry(
                 key,
-                JournalTopic.GATHERINGS,
+                MemberTimelineTopic.GATHERINGS,
                 "meeting",
                 "plum",
                 attendance.title,
@@ -300,9 +306,9 @@ def _iter_attendance_lines(member: MemberOverview, on: date, zone: ZoneInfo) -> 
                 _to_local_date_time(attendance.registered_at, zone),
                 _("for {day}", day=format_day_month(attendance.held_on)),
             )
-        yield JournalLine(
+        yield MemberTimelineEntry(
             key,
-            JournalTopic.GATHERINGS,
+            MemberTimelineTopic.GATHERINGS,
             "calendar",
             "info",
             attendance.title,
@@ -312,7 +318,7 @@ def _iter_attendance_lines(member: MemberOverview, on: date, zone: ZoneInfo) -> 
         )
 
 
-def _iter_mandate_lines(session: Session, party_id: int) -> Iterator[JournalLine]:
+def _iter_mandate_lines(session: Session, party_id: int) -> Iterator[MemberTimelineEntry]:
     query = select(Mandate, Committee, Party.name, Party.civility).join(Committee, Committee.id == Mandate.body_id)
     query = query.join(Party, Party.id == Mandate.person_id).order_by(Mandate.id.desc())
     condition = (Mandate.organisation_id == party_id) | (Mandate.person_id == party_id)
@@ -320,9 +326,9 @@ def _iter_mandate_lines(session: Session, party_id: int) -> Iterator[JournalLine
         detail = _join_parts(
             committee.name, format_mandate_title(mandate.function, mandate.title, civility, committee.kind)
         )
-        yield JournalLine(
+        yield MemberTimelineEntry(
             f"mandate:{mandate.id}",
-            JournalTopic.GATHERINGS,
+            MemberTimelineTopic.GATHERINGS,
             "meeting",
             "plum",
             _("Mandate of {name} begins", name=name),
@@ -331,9 +337,9 @@ def _iter_mandate_lines(session: Session, party_id: int) -> Iterator[JournalLine
             route=CommitteesRoute(),
         )
         if mandate.ended_on is not None:
-            yield JournalLine(
+            yield MemberTimelineEntry(
                 f"ended:{mandate.id}",
-                JournalTopic.GATHERINGS,
+                MemberTimelineTopic.GATHERINGS,
                 "meeting",
                 "plum",
                 _("Mandate of {name} ends", name=name),
@@ -343,7 +349,7 @@ def _iter_mandate_lines(session: Session, party_id: int) -> Iterator[JournalLine
             )
 
 
-def _iter_decision_lines(session: Session, member: MemberOverview, on: date) -> Iterator[JournalLine]:
+def _iter_decision_lines(session: Session, member: MemberOverview, on: date) -> Iterator[MemberTimelineEntry]:
     """Yield the decisions assigned to the member, or to a person who was its contact at the time."""
     people = {contact.person_id: contact for contact in member.detail.contacts}
     query = select(MeetingDecision, Meeting.title, Meeting.held_on).join(
@@ -353,9 +359,9 @@ def _iter_decision_lines(session: Session, member: MemberOverview, on: date) -> 
         query.where(MeetingDecision.person_id.in_([member.detail.id, *people]))
     ):
         if decision.person_id not in people or people[decision.person_id].is_present(held_on):
-            yield JournalLine(
+            yield MemberTimelineEntry(
                 f"decision:{decision.id}",
-                JournalTopic.GATHERINGS,
+                MemberTimelineTopic.GATHERINGS,
                 "meeting",
                 "plum",
                 collapse_spaces(decision.text[:_MAX_DETAIL_LENGTH]),
@@ -366,12 +372,12 @@ def _iter_decision_lines(session: Session, member: MemberOverview, on: date) -> 
             )
 
 
-def _iter_merge_lines(session: Session, party_id: int, zone: ZoneInfo) -> Iterator[JournalLine]:
+def _iter_merge_lines(session: Session, party_id: int, zone: ZoneInfo) -> Iterator[MemberTimelineEntry]:
     query = select(PartyMerge, Party.name).join(Party, Party.id == PartyMerge.absorbed_id)
     query = query.where(PartyMerge.kept_id == party_id, PartyMerge.within_id.is_(None))
     for merge, name in session.execute(query).all():
         at = load_insertion_times(session, PartyMerge.__tablename__, [merge.id]).get(merge.id)
-        yield JournalLine(
+        yield MemberTimelineEntry(
             f"merge:{merge.id}",
             None,
             "link",
@@ -384,12 +390,12 @@ def _iter_merge_lines(session: Session, party_id: int, zone: ZoneInfo) -> Iterat
         )
 
 
-def _iter_change_lines(member: MemberOverview, zone: ZoneInfo) -> Iterator[JournalLine]:
+def _iter_change_lines(member: MemberOverview, zone: ZoneInfo) -> Iterator[MemberTimelineEntry]:
     """Yield one line per day of field changes, and separate lines for the creation and other actions."""
     for entry in member.history:
         if entry.is_creation or not (entry.details or entry.is_merge):
             title, origin = (_("Record created"), entry.label) if entry.is_creation else (entry.label, "")
-            yield JournalLine(
+            yield MemberTimelineEntry(
                 f"act:{entry.entry_id}",
                 None,
                 "edit",
@@ -404,7 +410,7 @@ def _iter_change_lines(member: MemberOverview, zone: ZoneInfo) -> Iterator[Journ
         entries = list(group)
         descriptions = [line for entry in entries[::-1] for line in entry.details]
         authors = ", ".join(dict.fromkeys(_get_first_name(entry.actor) for entry in entries if entry.actor))
-        yield JournalLine(
+        yield MemberTimelineEntry(
             f"changes:{day}",
             None,
             "edit",

@@ -173,7 +173,7 @@ class BankLinesRoute(DuesRoute):
     file: Path | None = None
 
 
-class ScalesRoute(DuesRoute):
+class DuesScalesRoute(DuesRoute):
     """Show the dues scales."""
 
 

@@ -16,7 +16,7 @@ class ChartersRoute(Route):
     party_id: int | None = None
 
 
-class NewSignatureRoute(ChartersRoute):
+class NewCharterSignatureRoute(ChartersRoute):
     """Show a charter with the cursor in the field for recording a signature."""
 
 

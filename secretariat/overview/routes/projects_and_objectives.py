@@ -54,7 +54,7 @@ class ObjectivesRoute(Route):
     action_id: int | None = None
 
 
-class NewActionRoute(ObjectivesRoute):
+class NewObjectiveActionRoute(ObjectivesRoute):
     """Open the form for a new action."""
 
 

@@ -11,7 +11,7 @@ from secretariat.association.base_service import BaseService
 from secretariat.core.progress import Progress
 from secretariat.overview import exporting, queries
 from secretariat.overview.exporting import ExportColumn
-from secretariat.overview.queries import member_overview
+from secretariat.overview.queries import member_inspector_data
 from secretariat.overview.queries.dues_scale_resolutions import load_assembly_votes
 from secretariat.overview.queries.member_change_history import describe_party_changes
 from secretariat.overview.rows import AssemblyVotes, FullMemberRecord, MemberOverview, MemberRow, MembershipCounts
@@ -19,7 +19,7 @@ from secretariat.overview.rows import AssemblyVotes, FullMemberRecord, MemberOve
 R = TypeVar("R")
 
 
-class DirectoryService(BaseService):
+class MemberOverviewService(BaseService):
     """List, load, count and export members. Dates default to today."""
 
     def rows(self, on: date | None = None, *, archived: bool = False) -> tuple[MemberRow, ...]:
@@ -30,7 +30,7 @@ class DirectoryService(BaseService):
     def detail(self, party_id: int, on: date | None = None) -> MemberOverview:
         """Return a member with its dues, attendance, mail and history, or raise a not-found error."""
         with self._store.read() as unit:
-            return member_overview.load_member_overview(unit.session, party_id, on or self._today(unit))
+            return member_inspector_data.load_member_overview(unit.session, party_id, on or self._today(unit))
 
     def load_record(self, party_id: int) -> FullMemberRecord:
         """Load a member's overview, open tasks and journal as of today, or raise a not-found error."""

@@ -16,7 +16,7 @@ from secretariat.mailing.service.letter_service_base import LetterServiceBase
 from secretariat.mailing.text.template_engine import with_custom_merge_fields
 from secretariat.members.queries.addressees import find_contact_ids_by_name, load_addressees
 from secretariat.members.queries.custom_fields import load_custom_fields, load_extra_values
-from secretariat.members.queries.email_addresses import LETTER_RECIPIENT_ROLES
+from secretariat.members.queries.preferred_email_address import LETTER_RECIPIENT_ROLES
 from secretariat.members.rows import MemberAddressee
 from secretariat.members.rules import ContactRoleKind
 from secretariat.overview import queries

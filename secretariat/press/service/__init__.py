@@ -15,7 +15,7 @@ from secretariat.core.identifier_validation import check_phone
 from secretariat.core.locale_formatting import format_date
 from secretariat.mailing.models import Mailing
 from secretariat.press import queries
-from secretariat.press.commands import SaveCoverage, SavePressContact, SaveRelease
+from secretariat.press.commands import SavePressContact, SavePressCoverage, SavePressRelease
 from secretariat.press.models import PressContact, PressCoverage, PressRelease
 from secretariat.press.rows import PressContactRow, ReleaseRow
 from secretariat.press.rules import article_key
@@ -75,7 +75,7 @@ class PressService(BaseService):
             unit.label(N_("Press contact deleted: {name}"), name=contact.name or contact.medium)
             unit.delete(contact)
 
-    def save_release(self, command: SaveRelease) -> int:
+    def save_release(self, command: SavePressRelease) -> int:
         """Add or update a press release and return its id. Messages already sent do not change.
 
         Raises ``NotFoundError`` or ``StaleRecordError``.
@@ -107,7 +107,7 @@ class PressService(BaseService):
             unit.session.flush()
             unit.delete(release)
 
-    def save_coverage(self, command: SaveCoverage) -> int:
+    def save_coverage(self, command: SavePressCoverage) -> int:
         """Add or update a press mention and return its id. Raises ``ValidationError`` for a duplicate."""
         with self._store.write(N_("Press mention recorded")) as unit:
             if command.published_on > self._today(unit):

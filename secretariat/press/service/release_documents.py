@@ -22,7 +22,7 @@ from secretariat.mailing.service.letter_service_base import LetterServiceBase
 from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.press_release import write_release
 from secretariat.press import queries
-from secretariat.press.documents import RELEASE_PDF_KEY, ReleaseLetters, build_release_document
+from secretariat.press.documents import RELEASE_PDF_KEY, PressReleaseLetters, build_release_document
 from secretariat.press.models import PressRelease
 from secretariat.press.rows import PressContactRow, PressFigures, ReleaseDefaults, ReleaseRow
 from secretariat.press.text import RELEASE, format_press_figures, format_quote_warning
@@ -81,7 +81,7 @@ class PressDocumentsService(LetterServiceBase):
             build_release_document(release, letter_stationery.association),
         )
 
-    def build_letters(self, release_id: int) -> ReleaseLetters:
+    def build_letters(self, release_id: int) -> PressReleaseLetters:
         """Build the e-mails that send a press release to all contacts.
 
         Excludes contacts who opted out and, during an embargo, those who do not accept embargoes (NET-71, NET-74).
@@ -109,7 +109,7 @@ class PressDocumentsService(LetterServiceBase):
                 )
             frame = self._load_letter_fields(unit, RELEASE, recipients.values())
             frame["enclosures"] = (Enclosure(key=RELEASE_PDF_KEY, label=_(RELEASE.label), is_personal=False),)
-            return ReleaseLetters(
+            return PressReleaseLetters(
                 **frame,
                 release=release,
                 title=_(RELEASE.label),

@@ -43,7 +43,7 @@ from secretariat.notes.models import Note, PartyFile, Task
 from secretariat.objectives.models import Action, Objective
 from secretariat.press.models import PressContact, PressCoverage, PressRelease
 from secretariat.privacy.models import DataRequest, Erasure, Retention, RetentionExtension
-from secretariat.privacy.queries.erasure_policy_types import (
+from secretariat.privacy.queries.personal_data_spec import (
     LegalRetention,
     PersonalColumnSpec,
     PersonalDataSpec,

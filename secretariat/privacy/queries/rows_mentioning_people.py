@@ -30,7 +30,7 @@ from secretariat.privacy.queries.deleted_rows_from_history import (
     iter_former_values,
     load_deleted_rows,
 )
-from secretariat.privacy.queries.erasure_policy_types import (
+from secretariat.privacy.queries.personal_data_spec import (
     Attribute,
     ErasurePolicy,
     LegalRetention,
@@ -40,7 +40,7 @@ from secretariat.privacy.queries.erasure_policy_types import (
 from secretariat.privacy.rows import DataSubjectRow
 from secretariat.privacy.rules import VOUCHER_YEARS, years_after
 from secretariat.privacy.rules.pii_matching_and_redaction import (
-    Trace,
+    PersonalDataTrace,
     TraceKind,
     TraceMatcher,
     collect_strings,
@@ -193,7 +193,7 @@ class PersonalDataScan:
             self.traces.mark_shared(trace for value in values for trace in iter_value_traces(value))
             self.traces.mark_shared(iter_address_traces(association.street, association.postcode, association.city))
             self.traces.mark_shared(
-                iter([Trace(compute_trace_key(association.name), TraceKind.NAME, association.name)])
+                iter([PersonalDataTrace(compute_trace_key(association.name), TraceKind.NAME, association.name)])
             )
 
     def _find_lent_addresses(self) -> set[str]:
@@ -233,7 +233,7 @@ class PersonalDataScan:
             of_firms = {id_: firms.get(row["party_id"]) for id_, row in rows.items()}
             self.related_people[spec.name] = {id_: keys for id_, keys in of_firms.items() if keys}
 
-    def _add_traces(self, key: int, traces: Iterator[Trace]) -> None:
+    def _add_traces(self, key: int, traces: Iterator[PersonalDataTrace]) -> None:
         self.traces.add(
             key, (trace for trace in traces if trace.form is TraceKind.VALUE or key not in self.ids_keeping_name)
         )
@@ -247,7 +247,9 @@ class PersonalDataScan:
             ) and not self.traces.has_candidate(row["name"])
             # e.g. « anne.dupont@ » on her employer's record
             row["email"] = "" if is_personal_address else row["email"]
-            self.traces.mark_shared(iter([Trace(compute_trace_key(row["name"]), TraceKind.NAME, row.pop("name"))]))
+            self.traces.mark_shared(
+                iter([PersonalDataTrace(compute_trace_key(row["name"]), TraceKind.NAME, row.pop("name"))])
+            )
         self.traces.mark_shared(_iter_traces(spec, row))
 
     def _search_table(self, spec: PersonalDataSpec) -> None:
@@ -311,7 +313,7 @@ def _select_identifiers(spec: PersonalDataSpec) -> Any:
     return query.where(or_(*(column != "" for column in columns)))
 
 
-def _iter_traces(spec: PersonalDataSpec, row: Values) -> Iterator[Trace]:
+def _iter_traces(spec: PersonalDataSpec, row: Values) -> Iterator[PersonalDataTrace]:
     for name, fact in spec.column_specs.items():
         if fact.is_identifier and row.get(name):
             is_name = fact.policy is ErasurePolicy.NAMED

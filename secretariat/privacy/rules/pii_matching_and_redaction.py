@@ -37,7 +37,7 @@ class TraceKind(enum.Enum):
     HALF = "half"
 
 
-class Trace(NamedTuple):
+class PersonalDataTrace(NamedTuple):
     key: str
     form: TraceKind
     text: str
@@ -57,29 +57,31 @@ def compute_trace_key(text: str) -> str:
     return "".join(split_words(text))
 
 
-def iter_name_traces(name: str, first_name: str = "", last_name: str = "") -> Iterator[Trace]:
+def iter_name_traces(name: str, first_name: str = "", last_name: str = "") -> Iterator[PersonalDataTrace]:
     """Yield the spellings of a name to search for; ``name`` is split if no last name is given."""
     if not last_name:
         _civility, first_name, last_name, _behind = split_full_name(name)
     first, last = compute_trace_key(first_name), compute_trace_key(last_name)
     if first and last:
-        yield from (Trace(key, TraceKind.NAME, name) for key in (first + last, last + first))
+        yield from (PersonalDataTrace(key, TraceKind.NAME, name) for key in (first + last, last + first))
     if len(last) > 1:
-        yield from (Trace(before + last, TraceKind.POLITE, name) for before in (*_CIVILITIES, first[:1]) if before)
-    yield from (Trace(half, TraceKind.HALF, name) for half in (first, last) if len(half) > 1)
+        yield from (
+            PersonalDataTrace(before + last, TraceKind.POLITE, name) for before in (*_CIVILITIES, first[:1]) if before
+        )
+    yield from (PersonalDataTrace(half, TraceKind.HALF, name) for half in (first, last) if len(half) > 1)
 
 
-def iter_value_traces(value: str) -> Iterator[Trace]:
+def iter_value_traces(value: str) -> Iterator[PersonalDataTrace]:
     """Yield the search keys of an e-mail, account, street or phone (national forms included)."""
     keys = [compute_trace_key(value)]
     if dialled := _FRENCH_PHONE.fullmatch(value):
         prefix = keys[0].removesuffix(dialled[1] or dialled[2])
         keys += ["0" + dialled[1], f"{prefix}0{dialled[1]}"] if dialled[1] else [dialled[2]]
         keys.append("00" + keys[0])
-    yield from (Trace(key, TraceKind.VALUE, value) for key in keys if len(key) >= _MIN_VALUE_LENGTH)
+    yield from (PersonalDataTrace(key, TraceKind.VALUE, value) for key in keys if len(key) >= _MIN_VALUE_LENGTH)
 
 
-def iter_address_traces(street: str, postcode: str, city: str) -> Iterator[Trace]:
+def iter_address_traces(street: str, postcode: str, city: str) -> Iterator[PersonalDataTrace]:
     """Yield the search keys of a postal address.
 
     A street without a number may be a whole hamlet, so it matches only together with its town.
@@ -104,12 +106,12 @@ class TraceMatcher:
         self._entries: dict[str, _TraceEntry] = {}
         self._prefixes: set[str] = set()
 
-    def add(self, key: int, traces: Iterator[Trace]) -> None:
+    def add(self, key: int, traces: Iterator[PersonalDataTrace]) -> None:
         """Register traces to search for as belonging to the person ``key``."""
         for trace in traces:
             self._get_or_add_entry(trace).keys.add(key)
 
-    def mark_shared(self, traces: Iterator[Trace]) -> None:
+    def mark_shared(self, traces: Iterator[PersonalDataTrace]) -> None:
         """Protect other people's identifiers from replacement.
 
         Covers identical traces, and longer ones such as « Marie-Jean Martin » or « Martin & Fils ».
@@ -188,7 +190,7 @@ class TraceMatcher:
             end = hit.end
         return "".join((*parts, text[end:]))
 
-    def _get_or_add_entry(self, trace: Trace) -> _TraceEntry:
+    def _get_or_add_entry(self, trace: PersonalDataTrace) -> _TraceEntry:
         self._prefixes.update(trace.key[:length] for length in range(1, len(trace.key) + 1))
         entry = self._entries.setdefault(trace.key, _TraceEntry(trace.form, trace.text, set()))
         if entry.form in (TraceKind.HALF, TraceKind.POLITE) and trace.form is TraceKind.NAME:

@@ -19,8 +19,8 @@ from secretariat.core.postal_addresses import get_address_country
 from secretariat.db.attachments import attachment
 from secretariat.events.queries.letter_recipients import build_guest_recipient
 from secretariat.mailing.rows import MailAttachment
+from secretariat.members.importing.existing_member_values import format_field_value
 from secretariat.members.importing.importable_fields import BY_KEY
-from secretariat.members.importing.stored_values_and_edits import format_field_value
 from secretariat.members.models import Party
 from secretariat.members.queries import resolve_merged_party_id
 from secretariat.members.queries.addressees import build_addressee

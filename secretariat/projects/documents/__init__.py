@@ -11,7 +11,7 @@ from secretariat.committees.rows import MandateRow
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date, format_list, format_money
 from secretariat.pdf.attestation import Attestation
-from secretariat.pdf.sectioned_summary import Summary, SummarySection
+from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.table_layout import Align, PdfColumn
 from secretariat.projects import text as projects_text
@@ -60,7 +60,7 @@ def build_label_attestation(stationery: Stationery, project: ProjectRow) -> Atte
     )
 
 
-def build_score_document(stationery: Stationery, project: ProjectRow) -> Summary:
+def build_score_document(stationery: Stationery, project: ProjectRow) -> SectionedSummaryContent:
     """Build the committee's document on a project: summary, marks, comments and recusals."""
     grid, currency = project.grid, stationery.association.currency
     names = [review.name for review in project.reviews] or [_("Rapporteur")] * RAPPORTEUR_COUNT
@@ -103,7 +103,7 @@ def build_score_document(stationery: Stationery, project: ProjectRow) -> Summary
             texts=tuple(map(projects_text.format_recusal, current.recused if current else ())),
         ),
     )
-    return Summary(
+    return SectionedSummaryContent(
         letterhead=build_letterhead(stationery.association, stationery.logo),
         title=_("Project “{title}”", title=project.title),
         notes=(
@@ -116,14 +116,14 @@ def build_score_document(stationery: Stationery, project: ProjectRow) -> Summary
 
 def build_confidentiality_undertaking(
     stationery: Stationery, meeting: str, held_on: date, projects: Sequence[ProjectRow], seats: Sequence[MandateRow]
-) -> Summary:
+) -> SectionedSummaryContent:
     """Build the confidentiality form: a meeting's projects and a signature line per member."""
     terms = _(
         "By signing, each member undertakes to keep secret the files, the marks and the debates of this meeting, to"
         " use them for nothing else, and to step aside for a project of which he is a carrier, a partner or a direct"
         " competitor."
     )
-    return Summary(
+    return SectionedSummaryContent(
         letterhead=build_letterhead(stationery.association, stationery.logo),
         title=_("Undertaking of confidentiality"),
         notes=(_("{meeting} of {date}", meeting=meeting, date=format_date(held_on)), terms),

@@ -20,12 +20,13 @@ ATTESTATION = "attestation"
 
 
 @dataclass(frozen=True, kw_only=True)
-class CarrierLetters(LetterCorrespondence):
+class ProjectLeadLetters(LetterCorrespondence):
     """Hold letters to carriers; ``projects`` maps carrier ids to projects with a voted opinion."""
 
     projects: Mapping[int, ProjectRow]
 
     def build_extra_values(self, addressee: Addressee) -> Mapping[str, Any]:
+        """Return the merge values of the addressee's project and of the committee's opinion on it."""
         project = self.projects[addressee.party_id]
         current = project.current_opinion
         assert current is not None
@@ -43,6 +44,7 @@ class CarrierLetters(LetterCorrespondence):
         }
 
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
+        """Add the label certificate to the enclosures, if requested and the label has a number."""
         files, project = super().build_enclosures(addressee, keys), self.projects[addressee.party_id]
         if ATTESTATION not in keys or project.label is None or not project.label.number:
             return files

@@ -22,15 +22,15 @@ from secretariat.members.queries import select_current_memberships
 from secretariat.members.rules import State
 from secretariat.projects import queries
 from secretariat.projects.commands import (
-    GiveMarks,
     NameRapporteurs,
     SaveFollowUp,
     SaveLabelRules,
     SaveProject,
+    SaveReviewScores,
     StopProject,
 )
 from secretariat.projects.models import Examination, FollowUp, LabelRules, Project, ProjectPartner, Review
-from secretariat.projects.queries.conflicts_and_committee_meetings import load_conflicted_people
+from secretariat.projects.queries.interest_conflicts_and_meetings import load_conflicted_people
 from secretariat.projects.rows import ProjectRow
 from secretariat.projects.rules import Opinion, ProjectStage, ProjectStopReason
 from secretariat.projects.rules.scoring_grid import ScoringGrid
@@ -45,7 +45,7 @@ from secretariat.projects.service.locking_and_resolution_sync import (
 _UNJUDGED = (ProjectStage.REVIEW, ProjectStage.READY, ProjectStage.SCHEDULED)
 
 
-class CarrierNotMemberError(UserError):
+class ProjectLeadNotMemberError(UserError):
     """Raised when the rules require the carrier to be an active member and it is not (NET-32)."""
 
 
@@ -100,7 +100,7 @@ class ProjectApplicationActions(BaseService):
             return project.id
 
     def admit(self, project_id: int) -> None:
-        """Mark a project's application as admissible today. Raises ``CarrierNotMemberError``."""
+        """Mark a project's application as admissible today. Raises ``ProjectLeadNotMemberError``."""
         with self._store.write("") as unit:
             project, row = lock_active_project(unit, project_id, N_("Project “{title}” is admissible"))
             if row.admitted_on is not None:
@@ -109,7 +109,7 @@ class ProjectApplicationActions(BaseService):
                 select_current_memberships(Membership.state).where(Membership.party_id == project.carrier_id)
             )
             if state is not State.ACTIVE and queries.load_label_rules(unit.session).members_only:
-                raise CarrierNotMemberError(
+                raise ProjectLeadNotMemberError(
                     N_("{name} is not an active member: admit it first, or change the rules of the label."),
                     name=row.carrier,
                 )
@@ -149,7 +149,7 @@ class ProjectApplicationActions(BaseService):
                 project.grid = None
             sync_project_resolution(unit, project.id)
 
-    def give_marks(self, command: GiveMarks) -> None:
+    def give_marks(self, command: SaveReviewScores) -> None:
         """Record one reviewer's marks; the first marks freeze the project's scoring grid."""
         with self._store.write("") as unit:
             project_id = unit.get(Review, command.review_id).project_id

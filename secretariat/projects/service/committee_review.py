@@ -31,9 +31,9 @@ from secretariat.meetings.voting.queries import load_recusal_rows, load_resoluti
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.meetings.voting.service.resolution_setup import add_resolution, delete_votes
 from secretariat.projects import text as projects_text
-from secretariat.projects.commands import ScheduleProject, WriteOpinion
+from secretariat.projects.commands import ScheduleProjectReview, WriteOpinion
 from secretariat.projects.models import Examination
-from secretariat.projects.queries import conflicts_and_committee_meetings, load_projects
+from secretariat.projects.queries import interest_conflicts_and_meetings, load_projects
 from secretariat.projects.rows import OpinionRow, ProjectRow
 from secretariat.projects.rules import format_label_number
 from secretariat.projects.service.locking_and_resolution_sync import (
@@ -48,10 +48,10 @@ from secretariat.projects.service.locking_and_resolution_sync import (
 class ProjectCommitteeActions(BaseService):
     """Schedule projects, write their opinions and number their certificates."""
 
-    open_meetings = query_method(conflicts_and_committee_meetings.load_open_committee_meetings)
-    last_committee = query_method(conflicts_and_committee_meetings.find_last_committee_id)
+    open_meetings = query_method(interest_conflicts_and_meetings.load_open_committee_meetings)
+    last_committee = query_method(interest_conflicts_and_meetings.find_last_committee_id)
 
-    def schedule(self, command: ScheduleProject) -> int:
+    def schedule(self, command: ScheduleProjectReview) -> int:
         """Put a project and its resolution on an agenda, with recusals; return the meeting id.
 
         A new meeting without ``body_id`` belongs to the labelling committee, which is created if missing.
@@ -191,7 +191,7 @@ def _check_matches_vote(adopted: OpinionRow, command: WriteOpinion) -> None:
         )
 
 
-def _get_or_create_meeting(unit: WriteUnit, command: ScheduleProject) -> Meeting:
+def _get_or_create_meeting(unit: WriteUnit, command: ScheduleProjectReview) -> Meeting:
     """Return the chosen meeting, or create one at the committee's last venue or the head office."""
     if command.meeting_id is not None:
         meeting = unit.get(Meeting, command.meeting_id)
@@ -209,7 +209,7 @@ def _get_or_create_meeting(unit: WriteUnit, command: ScheduleProject) -> Meeting
         )
     if command.meeting_id is not None:
         return meeting
-    for planned in conflicts_and_committee_meetings.load_open_committee_meetings(unit.session):
+    for planned in interest_conflicts_and_meetings.load_open_committee_meetings(unit.session):
         if (planned.body_id, planned.held_on) == (body.id, command.held_on) and (
             unit.get(Meeting, planned.id).starts == command.starts
         ):

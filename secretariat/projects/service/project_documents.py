@@ -24,7 +24,7 @@ from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.attestation import write_attestation
 from secretariat.pdf.sectioned_summary import write_summary
 from secretariat.projects import documents
-from secretariat.projects.documents.project_lead_letters import ATTESTATION, CarrierLetters
+from secretariat.projects.documents.project_lead_letters import ATTESTATION, ProjectLeadLetters
 from secretariat.projects.models import Project
 from secretariat.projects.queries import load_projects
 from secretariat.projects.rows import ProjectRow
@@ -39,7 +39,7 @@ LetterEligibility = tuple[str, Reason | None, bool]
 class ProjectDocumentActions(LetterServiceBase):
     """Build project letters and PDFs without changing the database."""
 
-    def build_notifications(self, meeting_id: int, project_id: int | None = None) -> CarrierLetters:
+    def build_notifications(self, meeting_id: int, project_id: int | None = None) -> ProjectLeadLetters:
         """Build the letters notifying carriers of a meeting's opinions, with label certificates.
 
         A carrier of several projects gets one letter at a time: for ``project_id``, else for one not yet notified.
@@ -65,7 +65,7 @@ class ProjectDocumentActions(LetterServiceBase):
                 enclosures=(*letters.enclosures, *attestations),
             )
 
-    def build_news_requests(self, project_id: int | None = None) -> CarrierLetters:
+    def build_news_requests(self, project_id: int | None = None) -> ProjectLeadLetters:
         """Build the yearly requests for progress reports due within a month, or for one project."""
         with self._store.read() as unit:
             today = self._today(unit)
@@ -121,7 +121,7 @@ class ProjectDocumentActions(LetterServiceBase):
         projects: Sequence[ProjectRow],
         assess: Callable[[ProjectRow], LetterEligibility],
         first_id: int | None,
-    ) -> CarrierLetters:
+    ) -> ProjectLeadLetters:
         order = sorted(projects, key=lambda project: (project.id == first_id, assess(project)[1] is None))
         by_carrier = {project.carrier_id: project for project in order}
         recipients = load_addressees(unit.session, self._today(unit), party_ids=by_carrier)
@@ -132,7 +132,7 @@ class ProjectDocumentActions(LetterServiceBase):
             letter_addressees.append(
                 replace(recipient, document_number=reference, may_be_included=recipient.may_be_included and is_possible)
             )
-        return CarrierLetters(
+        return ProjectLeadLetters(
             **self._load_letter_fields(unit, kind, recipients.values(), attach_letter=kind is NOTIFICATION),
             title=_(kind.label),
             called=_(kind.label),

@@ -88,7 +88,7 @@ def find_common_nth_weekday(days: Iterable[date]) -> NthWeekday:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ClosingRow:
+class OfficeClosureRow:
     """Hold an office closure that recurs every year; both dates are inclusive."""
 
     id: int
@@ -111,7 +111,7 @@ class AssociationCalendar:
     first_month: int = 9
     territory: Territory = Territory.METROPOLE
     postcode: str = ""
-    closings: tuple[ClosingRow, ...] = ()
+    closings: tuple[OfficeClosureRow, ...] = ()
 
     def season(self, day: date) -> Season:
         return Season.containing(day, self.first_month)

@@ -165,6 +165,7 @@ class PlannedOccurrence:
 
     @property
     def occasion(self) -> ScheduledOccasion:
+        """Return the event or meeting moved to the planned day and, if there is one, the planned room."""
         candidate = self.request.on(self.day)
         return candidate if self.room is None else replace(candidate, place=self.room.name)
 

@@ -22,7 +22,7 @@ from secretariat.pdf.member_year_summary import (
     YearSummaryPage,
     YearSummaryTexts,
 )
-from secretariat.reports.rows.member_year_summary import AllMembersYear, MemberYear, OpenEvent, Visit
+from secretariat.reports.rows.member_year_summary import AllMembersYear, MemberEventVisit, MemberYear, OpenEvent
 from secretariat.reports.text import member_year_summary as summary_text
 
 _MAX_LISTED_VISITS, _MAX_SUGGESTED_EVENTS = 3, 3
@@ -99,7 +99,7 @@ def build_member_year_page(member: MemberYear, year: AllMembersYear, stationery:
     return replace(page, events_title=_("Your gatherings, month by month"), matrix=tuple(matrix))
 
 
-def _group_visits(visits: Sequence[Visit]) -> list[list[Visit]]:
+def _group_visits(visits: Sequence[MemberEventVisit]) -> list[list[MemberEventVisit]]:
     """Group visits by club or committee, else by event kind; largest group first."""
     groups = defaultdict(list)
     for visit in visits:
@@ -129,7 +129,7 @@ def _build_key_figures(member: MemberYear) -> tuple[tuple[str, str], ...]:
     return tuple(figures)
 
 
-def _count_visits_by_person(visits: Sequence[Visit]) -> tuple[tuple[str, int], ...]:
+def _count_visits_by_person(visits: Sequence[MemberEventVisit]) -> tuple[tuple[str, int], ...]:
     """Count visits for the top four people, then for the rest, including those not to be named."""
     names, counts = {visit.who: visit.name for visit in visits}, Counter(visit.who for visit in visits)
     named = [(names[who], count) for who, count in counts.most_common() if names[who]][:MAX_NAME_ROWS]
@@ -144,7 +144,7 @@ def _count_visits_by_person(visits: Sequence[Visit]) -> tuple[tuple[str, int], .
 
 
 def _build_cost_table(
-    kinds: Sequence[Sequence[Visit]], dues: Decimal | None, currency: str
+    kinds: Sequence[Sequence[MemberEventVisit]], dues: Decimal | None, currency: str
 ) -> tuple[tuple[tuple[str, str, str], ...], str]:
     """Return (label, member price, guest price) rows with a total, and a remark on the saving."""
     priced = [

@@ -8,7 +8,7 @@ from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.core.text_normalization import normalize
 from secretariat.reports.queries import financial_figures, non_event_activity_figures
 from secretariat.reports.queries.event_figures import count_events
-from secretariat.reports.queries.figure_helpers import CountedFigure, ReportContext
+from secretariat.reports.queries.figure_builders import CountedFigure, ReportContext
 from secretariat.reports.queries.governance_figures import count_committees
 from secretariat.reports.queries.member_figures import count_members, count_members_by_year
 from secretariat.reports.rows import FigureSourceLine, IndicatorFigure

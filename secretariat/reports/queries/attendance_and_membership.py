@@ -13,7 +13,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.association.queries import load_association, load_time_zone
-from secretariat.association.rules import YearKind
+from secretariat.association.rules import MembershipYearKind
 from secretariat.events.models import Event, Registration
 from secretariat.events.queries.kinds_and_venues import load_event_kinds
 from secretariat.events.rules import NOT_COUNTED, EventState, RegistrationState, local_time_to_utc
@@ -30,7 +30,7 @@ _NOT_EXPECTED = (RegistrationState.CANCELLED, RegistrationState.WAITING)
 def load_year_span(session: Session, year: int) -> AccountingPeriod:
     """Return the dates of the association year starting in ``year``; by default the calendar year."""
     association = load_association(session)
-    month = association.year_start_month if association.year_kind is YearKind.FIXED else 1
+    month = association.year_start_month if association.year_kind is MembershipYearKind.FIXED else 1
     return AccountingPeriod.from_months(date(year, month, 1), 12)
 
 

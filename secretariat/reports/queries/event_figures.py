@@ -11,7 +11,7 @@ from secretariat.core.locale_formatting import format_month_year
 from secretariat.core.text_normalization import name_key
 from secretariat.events.rules import EventKind
 from secretariat.reports.queries.attendance_and_membership import load_held_events, load_participations
-from secretariat.reports.queries.figure_helpers import (
+from secretariat.reports.queries.figure_builders import (
     GUESTS,
     CountedFigure,
     ReportContext,

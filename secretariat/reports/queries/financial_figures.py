@@ -8,11 +8,11 @@ from sqlalchemy import select
 
 from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.dues.models import Campaign, Due
-from secretariat.dues.queries.balance_sql import Ledger, is_due_active
+from secretariat.dues.queries.balance_sql import DuesBalanceSql, is_due_active
 from secretariat.grants.models import Expense, Grant
 from secretariat.grants.queries import load_received_instalments
 from secretariat.members.models import Category
-from secretariat.reports.queries.figure_helpers import (
+from secretariat.reports.queries.figure_builders import (
     CountedFigure,
     ReportContext,
     build_sum_figure,
@@ -26,7 +26,7 @@ from secretariat.reports.rules import SourceLineKind
 def count_dues(context: ReportContext, span: AccountingPeriod) -> Iterator[CountedFigure]:
     """Yield the dues called and collected in the year's campaign, as of the period's last day."""
     day = span.last_on
-    ledger = Ledger(day, Due.campaign_id.in_(select(Campaign.id).where(Campaign.year == span.first_on.year)))
+    ledger = DuesBalanceSql(day, Due.campaign_id.in_(select(Campaign.id).where(Campaign.year == span.first_on.year)))
     query = ledger.select_dues(Due.party_id, Due.category_id, ledger.amount, ledger.paid)
     rows = context.session.execute(query.where(is_due_active(day), Due.called_on <= day)).all()
     dues = [

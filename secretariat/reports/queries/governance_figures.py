@@ -14,7 +14,7 @@ from secretariat.meetings.models import Attendance, Meeting, Roll, RollLine
 from secretariat.meetings.rules import HELD_MEETING_STATES, AttendanceStatus
 from secretariat.meetings.voting.models import Resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
-from secretariat.reports.queries.figure_helpers import (
+from secretariat.reports.queries.figure_builders import (
     CountedFigure,
     ReportContext,
     build_count_figure,

@@ -14,7 +14,7 @@ from secretariat.dues.models import Due
 from secretariat.dues.queries.balance_sql import is_due_active
 from secretariat.dues.queries.dues_status import load_dues_statuses
 from secretariat.members.models import Category, CompetenceDomain, Headcount, PartyDomain
-from secretariat.reports.queries.figure_helpers import (
+from secretariat.reports.queries.figure_builders import (
     OUTSIDE,
     UNKNOWN,
     CountedFigure,

@@ -30,7 +30,7 @@ from secretariat.reports.queries.attendance_and_membership import (
     load_year_span,
     members_on,
 )
-from secretariat.reports.rows.member_year_summary import AllMembersYear, MemberYear, OpenEvent, Visit
+from secretariat.reports.rows.member_year_summary import AllMembersYear, MemberEventVisit, MemberYear, OpenEvent
 
 _POSTAL_DELAY = timedelta(days=3)
 
@@ -99,8 +99,8 @@ def load_member_years(
 
 def _load_visits(
     session: Session, span: AccountingPeriod, now: datetime, unnamed: set[int]
-) -> dict[int | None, list[Visit]]:
-    by_member: dict[int | None, list[Visit]] = defaultdict(list)
+) -> dict[int | None, list[MemberEventVisit]]:
+    by_member: dict[int | None, list[MemberEventVisit]] = defaultdict(list)
     attendance = load_participations(session, span, now)
     ids = {entry.event.id for entry in attendance}
     held = select(Event.id, Event.guest_price, Committee.name).outerjoin(Committee, Committee.id == Event.body_id)
@@ -109,7 +109,7 @@ def _load_visits(
         event = entry.event
         guest_price, group = events[event.id]
         by_member[entry.member_id].append(
-            Visit(
+            MemberEventVisit(
                 event.id,
                 event.title,
                 event.held_on,

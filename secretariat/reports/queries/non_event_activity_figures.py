@@ -23,7 +23,7 @@ from secretariat.notes.rules import NoteKind
 from secretariat.objectives.models import Action
 from secretariat.press.queries import load_coverage
 from secretariat.projects.queries import load_aids_between, load_opinions_between
-from secretariat.reports.queries.figure_helpers import (
+from secretariat.reports.queries.figure_builders import (
     CountedFigure,
     ReportContext,
     build_count_figure,

@@ -11,7 +11,7 @@ from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.committees.rows import HoursRow
 
 
-class Visit(NamedTuple):
+class MemberEventVisit(NamedTuple):
     """Hold one participation; ``kind`` is the event kind key, ``group`` the organising committee.
 
     ``who`` identifies the person; ``name`` is empty if the person objects to being named.
@@ -58,7 +58,7 @@ class MemberYear:
     is_first_year: bool
     is_counted: bool
     was_seen: bool
-    visits: tuple[Visit, ...]
+    visits: tuple[MemberEventVisit, ...]
     hours: tuple[HoursRow, ...]
     dues: Decimal | None
     domains: tuple[str, ...]

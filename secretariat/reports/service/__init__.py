@@ -16,7 +16,7 @@ from secretariat.meetings.models import Meeting, MeetingDocument
 from secretariat.meetings.rules import ENDED_MEETING_STATES, DocumentState
 from secretariat.pdf.atomic_output import Target
 from secretariat.reports import mutations
-from secretariat.reports.commands import SaveSentence
+from secretariat.reports.commands import SaveReportSentence
 from secretariat.reports.models import ReportText, ReportVersion
 from secretariat.reports.queries import draft_and_frozen_reports
 from secretariat.reports.queries.attendance_and_membership import load_participations
@@ -56,7 +56,7 @@ class ReportsService(BaseService):
                 return draft_and_frozen_reports.find_meeting_report_year(unit.session, unit.get(Meeting, meeting_id))
             return draft_and_frozen_reports.find_reporting_year(unit.session, self._today(unit))
 
-    def save_sentence(self, command: SaveSentence) -> None:
+    def save_sentence(self, command: SaveReportSentence) -> None:
         """Save the sentence of a report card.
 
         Raises ``ReportFrozenError``, or ``StaleRecordError`` carrying the ``text`` that a colleague saved.
@@ -176,7 +176,7 @@ class ReportsService(BaseService):
         """Write a workbook with a sheet per card and a sheet of all participations as known today."""
         from secretariat.formats.table_writer import write_workbook
         from secretariat.reports.exporting import build_report_worksheets
-        from secretariat.reports.queries.figure_helpers import ReportContext, area_name
+        from secretariat.reports.queries.figure_builders import ReportContext, area_name
 
         with self._store.read() as unit:
             context = ReportContext(unit.session, self._store.clock.now())

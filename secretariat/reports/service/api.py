@@ -11,7 +11,7 @@ from secretariat.association import queries as association
 from secretariat.pdf.atomic_output import Target
 from secretariat.reports.queries import draft_and_frozen_reports
 from secretariat.reports.queries.event_figures import count_events
-from secretariat.reports.queries.figure_helpers import ReportContext
+from secretariat.reports.queries.figure_builders import ReportContext
 from secretariat.reports.queries.member_figures import count_members
 from secretariat.reports.queries.non_event_activity_figures import count_hours
 from secretariat.reports.rows import AnnualReport

@@ -18,7 +18,7 @@ from secretariat.db.store import Store
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.mailing.rows import Enclosure, MailAttachment
 from secretariat.pdf.atomic_output import Target
-from secretariat.pdf.letter import ExtraPageWriter
+from secretariat.pdf.bulk_letter_writer import ExtraPageWriter
 from secretariat.pdf.member_year_summary import (
     YearSummaryPage,
     YearSummaryTexts,

@@ -15,7 +15,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.text_normalization import normalize
 from secretariat.events.rules.event_kinds import format_kind_plural
 from secretariat.members.rules import Gender, infer_gender
-from secretariat.reports.rows.member_year_summary import MemberYear, Visit
+from secretariat.reports.rows.member_year_summary import MemberEventVisit, MemberYear
 
 
 def format_span_years(span: AccountingPeriod) -> str:
@@ -111,7 +111,7 @@ def format_hours_beneficiary(hours: Sequence[HoursRow]) -> str:
     return _("to the association")
 
 
-def format_visit_group_name(visits: Sequence[Visit]) -> str:
+def format_visit_group_name(visits: Sequence[MemberEventVisit]) -> str:
     """Name a group of visits after its only event, else its club, else its event kind."""
     first = visits[0]
     if all(visit.event_id == first.event_id for visit in visits):
@@ -119,7 +119,7 @@ def format_visit_group_name(visits: Sequence[Visit]) -> str:
     return first.group or _get_kind_plural(first) or first.kind_name
 
 
-def format_visit_count(visits: Sequence[Visit]) -> str:
+def format_visit_count(visits: Sequence[MemberEventVisit]) -> str:
     """Count visits: « 6 petits déjeuners » if one per event, else « Conférences, 8 places »."""
     name = format_visit_group_name(visits)
     if name == _get_kind_plural(visits[0]) and len({visit.event_id for visit in visits}) == len(visits):
@@ -128,7 +128,7 @@ def format_visit_count(visits: Sequence[Visit]) -> str:
     return ngettext("{name}, {count} place", "{name}, {count} places", len(visits), name=short)
 
 
-def _get_kind_plural(visit: Visit) -> str:
+def _get_kind_plural(visit: MemberEventVisit) -> str:
     return format_kind_plural(visit.kind, visit.kind_name)
 
 

@@ -20,7 +20,7 @@ from secretariat.dues.queries.scales import load_currency
 from secretariat.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.events.models import CustomEventKind, Event, Registration
 from secretariat.events.queries.registration_balances import load_registration_balances
-from secretariat.events.rows.registration_payments import group_ticket_payments
+from secretariat.events.rows.registration_balances import group_ticket_payments
 from secretariat.mailing.models import Mailing
 from secretariat.meetings.minute_book.models import SignedDocument
 from secretariat.meetings.minute_book.rules import SealKind

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QCheckBox, QGridLayout, QLabel, QWidget
 
 from secretariat.accounting.documents import get_export_extension, get_export_file_name
 from secretariat.accounting.documents.export_tables import AccountingTable
-from secretariat.accounting.rows import AccountingDocument, ClosingIssue, ClosingIssueKind, PeriodAccounts
+from secretariat.accounting.rows import AccountingDocumentKind, ClosingIssue, ClosingIssueKind, PeriodAccounts
 from secretariat.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm
 from secretariat.accounting.rules.periods import DAY
 from secretariat.accounting.text import (
@@ -53,7 +53,7 @@ _MARGINS = (16, 12, 16, 12)
 _RIGHT = Qt.AlignmentFlag.AlignRight | Qt.AlignmentFlag.AlignVCenter
 
 
-def _get_remedy(lack: ClosingIssueKind) -> tuple[str, str, Route | AccountingDocument | None]:
+def _get_remedy(lack: ClosingIssueKind) -> tuple[str, str, Route | AccountingDocumentKind | None]:
     """Return ``(icon, button text, target)`` for an issue; a None target means unlocking the period."""
     return {
         ClosingIssueKind.NO_STATEMENT: ("bank", pgettext("books", "Import"), BankLinesRoute()),
@@ -72,11 +72,11 @@ def _get_remedy(lack: ClosingIssueKind) -> tuple[str, str, Route | AccountingDoc
         ClosingIssueKind.SLIPS: ("cheque", pgettext("books", "Match"), BankLinesRoute()),
         ClosingIssueKind.CREDITS: ("euro", pgettext("books", "See"), PaymentsRoute()),
         ClosingIssueKind.LEFT: ("door", pgettext("books", "See"), LateDuesRoute()),
-        ClosingIssueKind.PLACES: ("calendar", pgettext("books", "See"), AccountingDocument.PLACES),
+        ClosingIssueKind.PLACES: ("calendar", pgettext("books", "See"), AccountingDocumentKind.PLACES),
     }[lack]
 
 
-def find_supporting_document(accounts: PeriodAccounts, term: DuesBalanceTerm) -> AccountingDocument | None:
+def find_supporting_document(accounts: PeriodAccounts, term: DuesBalanceTerm) -> AccountingDocumentKind | None:
     """Return the export document that details a total, or None if a regular screen should be opened.
 
     A document is needed where the screen would show another figure, for all years or for today.
@@ -84,10 +84,10 @@ def find_supporting_document(accounts: PeriodAccounts, term: DuesBalanceTerm) ->
     if term is DuesBalanceTerm.CALLED:
         years = {due.year for due in accounts.dues if due.called}
         is_earlier = any(due.owed_before and due.year == accounts.year for due in accounts.dues)
-        return AccountingDocument.DUES if accounts.dues and (is_earlier or years != {accounts.year}) else None
+        return AccountingDocumentKind.DUES if accounts.dues and (is_earlier or years != {accounts.year}) else None
     if term is DuesBalanceTerm.OWED_AFTER:
-        return AccountingDocument.OWED if accounts.is_over and accounts.total(term).amount else None
-    return AccountingDocument.PAYMENTS if term is not DuesBalanceTerm.OWED_BEFORE and accounts.payments else None
+        return AccountingDocumentKind.OWED if accounts.is_over and accounts.total(term).amount else None
+    return AccountingDocumentKind.PAYMENTS if term is not DuesBalanceTerm.OWED_BEFORE and accounts.payments else None
 
 
 def _build_amount_label(role: str = "medium") -> QLabel:
@@ -236,13 +236,13 @@ class ExportDocumentRow(QWidget):
         text_column = column(self.title, self.detail, spacing=0)
         self.setLayout(row(self.tick, (text_column, 1), self.complete, self.kind, self.amount, self.preview_button))
 
-    def show_table(self, accounts: PeriodAccounts, piece: AccountingDocument, table: AccountingTable) -> None:
+    def show_table(self, accounts: PeriodAccounts, piece: AccountingDocumentKind, table: AccountingTable) -> None:
         """Show a document's summary, noting when a missing SIREN turns the FEC into a workbook."""
         kind, detail = (
             {".txt": "FEC", ".pdf": "PDF"}.get(get_export_extension(accounts, piece, table), "Excel"),
             table.detail,
         )
-        lacks_siren = piece is AccountingDocument.JOURNAL and accounts.wants_fec and not accounts.has_fec
+        lacks_siren = piece is AccountingDocumentKind.JOURNAL and accounts.wants_fec and not accounts.has_fec
         if lacks_siren or kind == "FEC":
             first = _("No FEC without the SIREN") if lacks_siren else get_export_file_name(accounts, piece, table)
             detail = f"{first} · {detail}"
@@ -260,19 +260,20 @@ class ExportDocumentsCard(CardPanel):
 
     def __init__(self) -> None:
         super().__init__(margins=_MARGINS, spacing=4)
-        self.lines = {piece: ExportDocumentRow() for piece in AccountingDocument}
+        self.lines = {piece: ExportDocumentRow() for piece in AccountingDocumentKind}
         self.add(
             row(label(_("In the file"), "sub"), None, label(_("one .zip file, with a first page"), "small")),
             *self.lines.values(),
         )
 
-    def show_tables(self, accounts: PeriodAccounts, tables: Mapping[AccountingDocument, AccountingTable]) -> None:
+    def show_tables(self, accounts: PeriodAccounts, tables: Mapping[AccountingDocumentKind, AccountingTable]) -> None:
+        """Update the row of each export document in ``tables`` and hide the other rows."""
         for piece, document_row in self.lines.items():
             set_shown(document_row, piece in tables)
             if piece in tables:
                 document_row.show_table(accounts, piece, tables[piece])
 
-    def selected_documents(self) -> list[AccountingDocument]:
+    def selected_documents(self) -> list[AccountingDocumentKind]:
         """Return the documents that are visible and ticked."""
         return [
             piece
@@ -281,7 +282,7 @@ class ExportDocumentsCard(CardPanel):
         ]
 
 
-class LockCard(CardPanel):
+class PeriodLockCard(CardPanel):
     """Explain locking and offer the lock button, or show the author and date of the existing lock."""
 
     def __init__(self, on_lock: Callable[[], object]) -> None:
@@ -295,6 +296,7 @@ class LockCard(CardPanel):
         )
 
     def show_accounts(self, accounts: PeriodAccounts, *, can_write: bool) -> None:
+        """Show whether the period is locked, and enable locking once it is over if the user can write."""
         last_on, locking, until = accounts.span.last_on, accounts.locking, accounts.locked_until
         first = format_lock_status(accounts) if locking else ""
         if not locking and until is not None and until >= accounts.span.first_on:

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QAbstractButton, QMenu, QWidget
 
 from secretariat.accounting.documents import write_accounting_table
 from secretariat.accounting.documents.export_tables import AccountingTable, build_accounting_tables
-from secretariat.accounting.rows import AccountantExportResult, AccountingDocument, PeriodAccounts
+from secretariat.accounting.rows import AccountantExportResult, AccountingDocumentKind, PeriodAccounts
 from secretariat.accounting.rules.dues_receivable_rollforward import DuesBalanceTerm
 from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.accounting.text import build_archive_name, format_accounting_period
@@ -39,7 +39,7 @@ from secretariat.ui.accounting.closing_and_export_cards import (
     ClosingIssuesCard,
     DuesBalanceCard,
     ExportDocumentsCard,
-    LockCard,
+    PeriodLockCard,
     find_supporting_document,
 )
 from secretariat.ui.accounting.period_field import PeriodField
@@ -52,7 +52,7 @@ from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.open_external import open_file
 from secretariat.ui.page_base import Page
-from secretariat.ui.printing import preview_print
+from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
     Pill,
@@ -65,23 +65,23 @@ from secretariat.ui.widgets.basic_controls import (
     shortcut_hint,
 )
 from secretariat.ui.widgets.layout_containers import EmptyState, PageHeader, Panel, ScrollColumn, make_centred_panel
-from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, StepsRail
-from secretariat.ui.widgets.tab_order_focus_ring import set_tab_order
+from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, ProgressStepper
+from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 
 _NARROW_WIDTH = 1100
 
 
-class AccountsView(Page):
+class AccountingExportView(Page):
     """Show the accounting page of the Dues section: a three-step header and four cards in one or two columns."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self.context, self._can_write = context, not context.opened.store.is_read_only
         self.accounts: PeriodAccounts | None = None
-        self._tables: dict[AccountingDocument, AccountingTable] = {}
+        self._tables: dict[AccountingDocumentKind, AccountingTable] = {}
         self._is_narrow: bool | None = None
         self._is_exporting = False
-        self.pill, self.period, self.steps = Pill(), PeriodField(self), StepsRail()
+        self.pill, self.period, self.steps = Pill(), PeriodField(self), ProgressStepper()
         self.export_button = button(
             _("Make the file"),
             "primary",
@@ -95,7 +95,7 @@ class AccountsView(Page):
         self._head = Panel("surface", margins=(24, 10, 24, 10), spacing=8)
         self._head.add(self.header, self.steps)
         self.gaps, self.totals, self.pieces = ClosingIssuesCard(), DuesBalanceCard(), ExportDocumentsCard()
-        self.locking = LockCard(self.lock_period)
+        self.locking = PeriodLockCard(self.lock_period)
         self._body = Panel("window", margins=(24, 12, 24, 12))
         self._left, self._right = column(self.totals, self.pieces, None, spacing=12), column(None, spacing=12)
         self._columns = row((self._left, 7), (self._right, 3), spacing=16)
@@ -120,6 +120,7 @@ class AccountsView(Page):
             piece_line.siren_requested.connect(lambda: self.context.go_to(IdentitySettingsRoute()))
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Hide the steps and subtitle when the page is short, and rearrange the cards for its width."""
         super().resizeEvent(event)
         for widget in (self.steps, self.header.subtitle):
             widget.setVisible(self.height() >= COMPACT_HEIGHT)
@@ -151,14 +152,14 @@ class AccountsView(Page):
         """
         current_span = [span]
 
-        def load(app: Application) -> tuple[PeriodAccounts, dict[AccountingDocument, AccountingTable]]:
+        def load(app: Application) -> tuple[PeriodAccounts, dict[AccountingDocumentKind, AccountingTable]]:
             accounts = app.accounting.accounts(current_span[0])
             current_span[0] = accounts.span
             return accounts, build_accounting_tables(accounts)
 
         self.live.set_query(load, self._show_accounts, on_refused=self._show_load_error)
 
-    def _show_accounts(self, result: tuple[PeriodAccounts, dict[AccountingDocument, AccountingTable]]) -> None:
+    def _show_accounts(self, result: tuple[PeriodAccounts, dict[AccountingDocumentKind, AccountingTable]]) -> None:
         accounts, self._tables = result
         self.accounts = accounts
         period_text = format_accounting_period(accounts.span)
@@ -294,7 +295,7 @@ class AccountsView(Page):
 
         act(context, write, lane="files", on_done=partial(open_file, context), owner=self)
 
-    def preview_document(self, piece: AccountingDocument) -> None:
+    def preview_document(self, piece: AccountingDocumentKind) -> None:
         """Show a print preview of one document of the export, whatever its format in the archive."""
         accounts, table, association = self.accounts, self._tables[piece], self.context.opened.association
         assert accounts is not None
@@ -357,8 +358,8 @@ class AccountsView(Page):
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         menu.popup(self.more.mapToGlobal(QPoint(self.more.width() - menu.sizeHint().width(), self.more.height())))
 
-    def _on_remedy_requested(self, target: Route | AccountingDocument | None) -> None:
-        if isinstance(target, AccountingDocument):
+    def _on_remedy_requested(self, target: Route | AccountingDocumentKind | None) -> None:
+        if isinstance(target, AccountingDocumentKind):
             self.preview_document(target)
         elif target is not None:
             self.context.go_to(target)

@@ -8,9 +8,13 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QBoxLayout, QWidget
 
-from secretariat.bank.rows import MatchRow
+from secretariat.bank.rows import ReconciliationLineRow
 from secretariat.core.i18n import _, ngettext
-from secretariat.ui.bank.line_tables import build_certain_match_columns, format_certain_count, format_match_kind_counts
+from secretariat.ui.bank.statement_line_columns import (
+    build_certain_match_columns,
+    format_certain_count,
+    format_match_kind_counts,
+)
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, row, wrap_layout
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel, wrap_in_card
@@ -63,7 +67,7 @@ class CertainMatchesPane(Panel):
         self.table.ticked.connect(self._on_ticked)
         self.table.entered.connect(self.accept.click)
 
-    def show_rows(self, rows: Sequence[MatchRow]) -> None:
+    def show_rows(self, rows: Sequence[ReconciliationLineRow]) -> None:
         """Show an account's certain matches, keeping their tick states."""
         self.model.replace(rows)
         if rows and self.table.current_row() is None:
@@ -78,10 +82,10 @@ class CertainMatchesPane(Panel):
         self._head.setVisible(not is_narrow)
         self.content.setContentsMargins(*((16, 0, 16, 8) if is_narrow else (24, 12, 24, 12)))
 
-    def _is_ticked(self, line: MatchRow) -> bool:
+    def _is_ticked(self, line: ReconciliationLineRow) -> bool:
         return line.id not in self.unticked
 
-    def _get_ticked_rows(self) -> list[MatchRow]:
+    def _get_ticked_rows(self) -> list[ReconciliationLineRow]:
         return list(filter(self._is_ticked, self.model.rows))
 
     def _update_summary(self) -> None:
@@ -91,7 +95,7 @@ class CertainMatchesPane(Panel):
         self.accept.setText(ngettext("Accept {count} line", "Accept the {count}", len(rows)))
         self.accept.setEnabled(bool(rows) and not self._is_read_only)
 
-    def _on_ticked(self, lines: Sequence[MatchRow], is_ticked: bool) -> None:
+    def _on_ticked(self, lines: Sequence[ReconciliationLineRow], is_ticked: bool) -> None:
         ids = {line.id for line in lines}
         self.unticked = self.unticked - ids if is_ticked else self.unticked | ids
         self._update_summary()

@@ -143,6 +143,7 @@ class BankImportPanel(Panel):
         self.choices[0].setFocus()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Click the focused button on Enter, ignoring auto-repeat."""
         focus = self.focusWidget()
         if isinstance(focus, QPushButton) and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             if not event.isAutoRepeat():

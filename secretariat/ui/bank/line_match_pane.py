@@ -9,7 +9,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QApplication, QPushButton, QWidget
 
-from secretariat.bank.rows import MatchRow
+from secretariat.bank.rows import ReconciliationLineRow
 from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.bank.rules.match_proposal_types import (
     BankLineShare,
@@ -25,7 +25,7 @@ from secretariat.core.locale_formatting import format_date
 from secretariat.dues.rows import PayerRow
 from secretariat.ui.actions import act
 from secretariat.ui.bank.auto_matches import build_key_hints
-from secretariat.ui.bank.proposal_card import ProposalCard, build_share_row
+from secretariat.ui.bank.match_proposal_card import ProposalCard, build_share_row
 from secretariat.ui.bank.split_editor import LineSplitCard
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.member_search_field import PayerEdit
@@ -45,7 +45,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 _CATEGORY_ICONS = {
     BankCategory.GRANT: "bank",
@@ -72,7 +72,7 @@ class LineMatchPane(Panel):
     def __init__(self, context: UiContext) -> None:
         super().__init__("window", margins=(0, 12, 0, 12), spacing=8)
         self._context, self._is_read_only = context, context.opened.store.is_read_only
-        self.row: MatchRow | None = None
+        self.row: ReconciliationLineRow | None = None
         self.proposals: Sequence[BankMatchProposal] = ()
         self.split_card: LineSplitCard | None = None
         self._payers: Sequence[PayerRow] = ()
@@ -157,7 +157,7 @@ class LineMatchPane(Panel):
         self._hints.setProperty("is_needed", not is_narrow)
         self.content.setContentsMargins(0, 0 if is_narrow else 12, 0, 12)
 
-    def show_row(self, line: MatchRow, title: str) -> None:
+    def show_row(self, line: ReconciliationLineRow, title: str) -> None:
         """Show a bank line, keeping the user's input if it is still the same unmatched line."""
         before, self.row = self.row, line
         self.title.setText(title)
@@ -244,7 +244,7 @@ class LineMatchPane(Panel):
         self.match.setEnabled(self._is_editable)
         return wrap_layout(row(KeyCap("Return"), self.match, margins=(0, 4, 0, 0)))
 
-    def _build_matched_card(self, line: MatchRow) -> CardPanel:
+    def _build_matched_card(self, line: ReconciliationLineRow) -> CardPanel:
         assert line.matched_on is not None
         card = CardPanel(
             _("Noted on {day} by {name}", day=format_date(line.matched_on), name=line.matched_by), spacing=8
@@ -371,6 +371,7 @@ class LineMatchPane(Panel):
         return True
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Click the focused button on Enter, handle Escape in the fields and shortcuts outside them."""
         focus = self.focusWidget()
         if isinstance(focus, QPushButton) and event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             if not event.isAutoRepeat():

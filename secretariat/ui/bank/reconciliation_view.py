@@ -11,7 +11,7 @@ from PySide6.QtGui import QDragEnterEvent, QDropEvent, QKeyEvent, QResizeEvent
 from PySide6.QtWidgets import QApplication, QWidget
 
 from secretariat.bank.commands import MatchLine
-from secretariat.bank.rows import BankAccountDetail, BankDetail, BankImportResult, MatchRow, StatementRow
+from secretariat.bank.rows import BankAccountDetail, BankImportResult, BankOverview, ReconciliationLineRow, StatementRow
 from secretariat.bank.rules.line_text_parsing import MEMBERSHIP_PATTERN
 from secretariat.bank.rules.match_proposal_types import BankLineShare
 from secretariat.bank.text import format_accepted_lines, format_match_confirmation
@@ -22,11 +22,11 @@ from secretariat.overview.routes import AccountingRoute, MembersImportRoute
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.association_opener import SUFFIX
-from secretariat.ui.bank.account_pane import AccountPane, describe_balance_check, format_statement_title
 from secretariat.ui.bank.auto_matches import CertainMatchesPane
 from secretariat.ui.bank.import_flow import BankImportPanel
 from secretariat.ui.bank.line_match_pane import LineMatchPane
-from secretariat.ui.bank.line_tables import CERTAIN_ID, BankListEntry, build_bank_list_entries
+from secretariat.ui.bank.statement_and_balance_pane import AccountPane, describe_balance_check, format_statement_title
+from secretariat.ui.bank.statement_line_columns import CERTAIN_ID, BankListEntry, build_bank_list_entries
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.live_query import LiveQuery
@@ -49,7 +49,7 @@ class BankView(QWidget):
     def __init__(self, context: UiContext) -> None:
         super().__init__()
         self._context, is_read_only = context, context.opened.store.is_read_only
-        self.detail = BankDetail(accounts=())
+        self.detail = BankOverview(accounts=())
         self._account: BankAccountDetail | None = None
         self._excluded_ids: set[int] = set()  # the lines that were unticked when the others were accepted
         self._imported_account = ""  # the account that a file was just imported to
@@ -127,7 +127,7 @@ class BankView(QWidget):
 
     # Display
 
-    def _show(self, detail: BankDetail) -> None:
+    def _show(self, detail: BankOverview) -> None:
         is_first, was_busy, has_new_lines = self._account is None, self._is_busy, self._has_new_lines
         self.detail, self._is_busy = detail, self._is_busy and not self._is_fresh
         self.import_panel.accounts = [account.account for account in detail.accounts if not account.account.is_online]
@@ -239,6 +239,7 @@ class BankView(QWidget):
             self._right.setCurrentWidget(self.line)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Switch between the narrow and wide layouts."""
         super().resizeEvent(event)
         self._is_narrow = self.width() < _NARROW_WIDTH
         self.certain.set_narrow(self._is_narrow, self._bar_row)
@@ -322,7 +323,7 @@ class BankView(QWidget):
             self.certain.accept.click()
         return is_enter
 
-    def _accept(self, rows: Sequence[MatchRow]) -> None:
+    def _accept(self, rows: Sequence[ReconciliationLineRow]) -> None:
         self._excluded_ids |= self.certain.unticked
         total = sum((match_row.line.amount for match_row in rows), Decimal(0))
         self._match(
@@ -330,11 +331,11 @@ class BankView(QWidget):
             format_accepted_lines(len(rows), total, rows[0].currency),
         )
 
-    def _on_match_requested(self, match_row: MatchRow, shares: tuple[BankLineShare, ...]) -> None:
+    def _on_match_requested(self, match_row: ReconciliationLineRow, shares: tuple[BankLineShare, ...]) -> None:
         message = format_match_confirmation(match_row.line, shares, match_row.currency) if shares else ""
         self._match([(match_row, shares)], message)
 
-    def _match(self, lines: Sequence[tuple[MatchRow, tuple[BankLineShare, ...]]], message: str) -> None:
+    def _match(self, lines: Sequence[tuple[ReconciliationLineRow, tuple[BankLineShare, ...]]], message: str) -> None:
         bank = self._context.opened.bank
         self._run_action(
             lambda: bank.match([MatchLine(line_id=match_row.id, shares=shares) for match_row, shares in lines]), message
@@ -371,6 +372,7 @@ class BankView(QWidget):
             event.acceptProposedAction()
 
     def dropEvent(self, event: QDropEvent) -> None:
+        """Import each dropped file as a bank statement."""
         for url in event.mimeData().urls():
             self.import_panel.import_file(Path(url.toLocalFile()))
 

@@ -9,7 +9,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QWidget
 
-from secretariat.bank.rows import MatchRow
+from secretariat.bank.rows import ReconciliationLineRow
 from secretariat.bank.rules.match_kinds_and_categories import BankCategory, MatchKind
 from secretariat.bank.rules.match_proposal_types import BankLineShare, build_category_share
 from secretariat.core.errors import UserError
@@ -30,12 +30,12 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     with_accessible_name,
 )
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.form_to_command import is_submit_key
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
-from secretariat.ui.widgets.tab_order_focus_ring import set_tab_order
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 
 
 class _ShareEditor(QWidget):
@@ -103,7 +103,11 @@ class LineSplitCard(CardPanel):
     closed = Signal()
 
     def __init__(
-        self, line: MatchRow, shares: Sequence[BankLineShare], payers: Sequence[PayerRow], currency: Currency
+        self,
+        line: ReconciliationLineRow,
+        shares: Sequence[BankLineShare],
+        payers: Sequence[PayerRow],
+        currency: Currency,
     ) -> None:
         super().__init__(_("Share otherwise"), spacing=8)
         self.setProperty("chosen", True)

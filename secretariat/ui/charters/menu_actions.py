@@ -21,7 +21,7 @@ from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp
 from secretariat.overview.routes import MemberRoute, RequestSignaturesRoute, SendSignatureCertificatesRoute
 from secretariat.ui.actions import act
 from secretariat.ui.open_external import open_file
-from secretariat.ui.printing import preview_print
+from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.save_file import get_spreadsheet_file_types, write_file
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 

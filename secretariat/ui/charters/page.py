@@ -15,7 +15,13 @@ from secretariat.charters.rows import CharterDetail, CharterRow, LobbyingSummary
 from secretariat.charters.rules import SignatureStatus
 from secretariat.charters.text import format_edition, format_signature_rate
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.overview.routes import ChartersRoute, MembersRoute, NewSignatureRoute, RequestSignaturesRoute, Route
+from secretariat.overview.routes import (
+    ChartersRoute,
+    MembersRoute,
+    NewCharterSignatureRoute,
+    RequestSignaturesRoute,
+    Route,
+)
 from secretariat.ui.actions import submit_form_command
 from secretariat.ui.charters import charter_and_signature_forms
 from secretariat.ui.charters.menu_actions import CharterActions, popup_under_button
@@ -24,14 +30,14 @@ from secretariat.ui.charters.signatory_panels import SignatoryInspector
 from secretariat.ui.charters.summary_card import CharterCard, build_ask_button_action
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.list_card import FilteredListCard
-from secretariat.ui.dues.payment_panel import WIDTH
+from secretariat.ui.dues.payment_entry_panel import WIDTH
 from secretariat.ui.dues.side_form import COMPACT_HEIGHT, ListWithSidePanel, SideForm
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import button, column, label, set_shown, with_accessible_name
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
+from secretariat.ui.widgets.basic_form_fields import ComboField, SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Toolbar
-from secretariat.ui.widgets.notice_status_bulk_bars import BulkBar
+from secretariat.ui.widgets.notice_and_footer_bars import BulkActionBar
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 
 _PageData = tuple[tuple[CharterRow, ...], CharterDetail | None, LobbyingSummary]
@@ -107,7 +113,7 @@ class ChartersPage(Page):
         )
         self.list.bar.insertWidget(self.list.bar.count() - 1, self.non_member_button)
         acts = self.actions_
-        self.bulk = BulkBar(
+        self.bulk = BulkActionBar(
             [(_("Record the signatures"), "sign", self.open_bulk_signature_form)] * self.can_write
             + [
                 (
@@ -255,6 +261,7 @@ class ChartersPage(Page):
         self._update_footer_and_inspector()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Make the summary card and the list layout compact in a short window."""
         super().resizeEvent(event)
         self.card.set_compact(self.split.height() < COMPACT_HEIGHT)
         self.split.set_compact(self.split.height() < COMPACT_HEIGHT)
@@ -360,6 +367,7 @@ class ChartersPage(Page):
         self.list.table.setFocus()
 
     def go_to(self, route: Route) -> None:
+        """Select the route's charter, then apply the rest of the route once it has loaded."""
         if isinstance(route, ChartersRoute):
             self._select_charter(route.pledge_id or self._requested_charter_id or 0)
             self.live.call_when_loaded(partial(self._apply_route, route))
@@ -369,7 +377,7 @@ class ChartersPage(Page):
             self.list.clear_filters()
             if self.list.table.select_id(route.party_id):
                 self.split.show_record()
-        elif isinstance(route, NewSignatureRoute):
+        elif isinstance(route, NewCharterSignatureRoute):
             self.new_record()
 
     def search_field(self) -> SearchField | None:

@@ -14,7 +14,7 @@ from secretariat.core.locale_formatting import format_date
 from secretariat.overview.routes import ChartersRoute
 from secretariat.ui.charters.signatory_columns import build_signatory_pill, format_publication_consent, format_signature
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.payment_panel import WIDTH
+from secretariat.ui.dues.payment_entry_panel import WIDTH
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.basic_controls import (
     Avatar,

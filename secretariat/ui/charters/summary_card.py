@@ -10,12 +10,12 @@ from secretariat.core.locale_formatting import NOTHING, format_number
 from secretariat.overview.routes import MailingRoute, RequestSignaturesRoute, Route
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.charters.signatory_columns import SIGNATURE_STATUS_STYLES
-from secretariat.ui.dues.campaign_card import CardFigure
+from secretariat.ui.dues.campaign_summary_card import CardFigure
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, row, set_shown
 from secretariat.ui.widgets.charts import Legend, StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 
 def build_ask_button_action(detail: CharterDetail) -> tuple[str, Route]:

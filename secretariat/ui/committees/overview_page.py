@@ -42,7 +42,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 _MAX_NAMES = 8
 

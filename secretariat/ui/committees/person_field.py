@@ -28,12 +28,14 @@ class CommitteePersonField(QLineEdit):
         self.setCompleter(make_completer(list(self._choices), self, is_closed=True))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Pass Ctrl+Enter on to the parent form."""
         if is_submit_key(event):
             event.ignore()  # let the form handle its save shortcut
         else:
             super().keyPressEvent(event)
 
     def value(self) -> CommitteePersonChoice | None:
+        """Return the person matching the text, or None unless exactly one matches."""
         matches = self._find_matches()
         return matches[0] if len(matches) == 1 else None
 

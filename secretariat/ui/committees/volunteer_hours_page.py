@@ -13,11 +13,11 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.committees.commands import SaveHours
 from secretariat.committees.rows import (
+    AnnualVolunteerHours,
     CommitteePersonChoice,
     CommitteeRow,
     HoursRow,
-    HoursSum,
-    HoursYear,
+    MemberVolunteerTotal,
     VolunteerOccasion,
 )
 from secretariat.committees.rules.mandate_terms_and_deadlines import parse_duration_minutes
@@ -28,13 +28,13 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_duration, format_number, format_short_date
 from secretariat.events.rows import EventRow
-from secretariat.ui.committees.hours_suggestions_rates_printing import HoursSuggestionStrip, build_hours_documents_menu
 from secretariat.ui.committees.person_field import CommitteePersonField
+from secretariat.ui.committees.volunteer_hours_widgets import HoursSuggestionStrip, build_hours_documents_menu
 from secretariat.ui.context import UiContext
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, label, row, with_accessible_name
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.table_column import TableColumn
@@ -48,7 +48,7 @@ _YEARS, _MEMBER_COLUMN_MIN_WIDTH = 6, 1000
 @dataclass(frozen=True, slots=True, kw_only=True)
 class _MemberTotalRow:
     id: int
-    row: HoursSum
+    row: MemberVolunteerTotal
 
 
 def _time_title() -> str:
@@ -125,7 +125,7 @@ class HoursPage(QWidget):
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
         super().__init__(parent)
         self._context = context
-        self._year_hours: HoursYear | None = None
+        self._year_hours: AnnualVolunteerHours | None = None
         self.proposal, self.figures = HoursSuggestionStrip(context), label("", "small", wrap=True)
         self.rate = button(_("Hourly rate"), on=self.rate_requested.emit)
         self.documents_button = icon_button(
@@ -176,10 +176,13 @@ class HoursPage(QWidget):
         self.sum_table.setMinimumWidth(330 if is_wide else 230)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Show the organisation column only when the page is wide enough."""
         super().resizeEvent(event)
         self.table.column_layout.set_shown("organisation", self.width() >= _MEMBER_COLUMN_MIN_WIDTH)
 
-    def show_hours(self, year_hours: HoursYear, this_year: int, occasions: Sequence[VolunteerOccasion]) -> None:
+    def show_hours(
+        self, year_hours: AnnualVolunteerHours, this_year: int, occasions: Sequence[VolunteerOccasion]
+    ) -> None:
         """Show a year's hours, and the hours suggested from attendance."""
         self.year.set_options([(year, str(year)) for year in range(this_year, this_year - _YEARS, -1)])
         self.year.set_value(year_hours.year)

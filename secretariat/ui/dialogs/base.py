@@ -24,7 +24,7 @@ from secretariat.core.i18n import _
 from secretariat.ui import theme
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, icon_button, label, row, set_shown
-from secretariat.ui.widgets.draft_autosave_badge import DraftPill
+from secretariat.ui.widgets.draft_autosave_badge import DraftAutosavePill
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -44,11 +44,13 @@ class DialogBackdrop(QWidget):
         self.raise_()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Keep the backdrop covering the window when the window is resized."""
         if event.type() == QEvent.Type.Resize and isinstance(watched, QWidget):
             self.setGeometry(watched.rect())
         return False
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Dim the window behind the dialog."""
         painter = QPainter(self)
         painter.fillRect(event.rect(), theme.current().color("scrim"))
         painter.end()
@@ -115,7 +117,7 @@ class ModalDialog(QDialog):
 
         Call it after setting the initial values: an existing draft is restored over them.
         """
-        pill = DraftPill(drafts, name, form)
+        pill = DraftAutosavePill(drafts, name, form)
         self._draft_form = form
 
         def discard_draft() -> None:
@@ -140,6 +142,7 @@ class ModalDialog(QDialog):
             QShortcut(QKeySequence("Ctrl+K"), self, autoRepeat=False).activated.connect(close_and_search)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Submit the dialog's draft form, if it has one, on Ctrl+Enter."""
         if self._draft_form is not None and is_submit_key(event):  # also when the focus is outside the form
             self._draft_form.submitted.emit()
         else:
@@ -151,6 +154,7 @@ class ModalDialog(QDialog):
         self.subtitle.setVisible(bool(text))
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the dialog's rounded background and border."""
         look = theme.current()
         painter = QPainter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
@@ -160,6 +164,7 @@ class ModalDialog(QDialog):
         painter.end()
 
     def showEvent(self, event: QShowEvent) -> None:
+        """Fit and centre the dialog in its parent window, and dim that window."""
         super().showEvent(event)
         window = self.parentWidget()
         if window is not None and window.isVisible():
@@ -190,6 +195,7 @@ class ModalDialog(QDialog):
             self.move(window.mapToGlobal(window.rect().center()) - self.rect().center())
 
     def hideEvent(self, event: QHideEvent) -> None:
+        """Remove the backdrop that dims the parent window."""
         super().hideEvent(event)
         if self._backdrop is not None:
             self._backdrop.hide()

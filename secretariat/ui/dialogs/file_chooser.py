@@ -34,6 +34,7 @@ class NameOnlyIconProvider(QAbstractFileIconProvider):
         self._file = style.standardIcon(QStyle.StandardPixmap.SP_FileIcon)
 
     def icon(self, of: Any) -> QIcon:
+        """Return the generic folder or file icon, without reading the file."""
         if isinstance(of, QFileInfo):
             return self._folder if of.isDir() else self._file
         icon_types = QAbstractFileIconProvider.IconType

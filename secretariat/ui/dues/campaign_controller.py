@@ -11,7 +11,7 @@ from secretariat.dues.rows import CampaignDetail, CampaignDraft
 from secretariat.overview.routes import MemberRoute
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.request_dues_dialog import CallDuesDialog, CallMissingDialog, CallYearDialog
+from secretariat.ui.dues.request_dues_dialog import RequestAnnualDuesDialog, RequestDuesDialog, RequestMissingDuesDialog
 
 
 class CampaignController(QObject):
@@ -39,16 +39,16 @@ class CampaignController(QObject):
         if draft.scale_id is None:
             self.scale_requested.emit()
             return
-        dialog = CallYearDialog(self._view, self._context, draft)
+        dialog = RequestAnnualDuesDialog(self._view, self._context, draft)
         dialog.accepted.connect(self.called)
         self._open_dialog(dialog)
 
     def call_missing(self) -> None:
         """Open the dialog that calls dues from the members not called yet."""
         if self.detail is not None and self.detail.campaign is not None:
-            self._open_dialog(CallMissingDialog(self._view, self._context, self.detail.campaign, self.detail.on))
+            self._open_dialog(RequestMissingDuesDialog(self._view, self._context, self.detail.campaign, self.detail.on))
 
-    def _open_dialog(self, dialog: CallDuesDialog) -> None:
+    def _open_dialog(self, dialog: RequestDuesDialog) -> None:
         dialog.member_requested.connect(lambda party_id: self._context.go_to(MemberRoute(party_id)))
         dialog.open()
 

@@ -8,7 +8,7 @@ from functools import partial
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.dues.rows import CampaignDetail, DueRow
-from secretariat.ui.dues.payment_panel import TreasurerTask
+from secretariat.ui.dues.payment_entry_panel import TreasurerTask
 
 
 def is_promised(row: DueRow) -> bool:

@@ -20,15 +20,15 @@ from secretariat.overview.routes import MemberRoute, MembersRoute, NewPaymentRou
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
-from secretariat.ui.dues.campaign_card import CampaignCard
 from secretariat.ui.dues.campaign_controller import CampaignController
+from secretariat.ui.dues.campaign_summary_card import CampaignCard
 from secretariat.ui.dues.campaign_todo_list import build_campaign_tasks, is_promised
 from secretariat.ui.dues.due_and_payment_columns import DuesColumnContext, build_due_columns, format_due_totals
 from secretariat.ui.dues.due_menu import build_due_actions, submit_due_command
 from secretariat.ui.dues.invoice_actions import DueMenuAction, build_invoice_actions
 from secretariat.ui.dues.list_card import FilteredListCard
 from secretariat.ui.dues.payment_controller import PaymentPanelController
-from secretariat.ui.dues.payment_panel import WIDTH
+from secretariat.ui.dues.payment_entry_panel import WIDTH
 from secretariat.ui.dues.side_form import (
     COMPACT_HEIGHT,
     ListWithSidePanel,
@@ -130,6 +130,7 @@ class CampaignView(QWidget):
         card.invoice_actions = lambda: self._build_invoice_actions(self.list.model.shown_rows())
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Make the summary card compact in a short window."""
         super().resizeEvent(event)
         self.card.set_compact(self.height() < COMPACT_HEIGHT)
 

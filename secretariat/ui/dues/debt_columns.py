@@ -14,7 +14,7 @@ from secretariat.core.locale_formatting import (
 )
 from secretariat.dues.rows.debt_collection import CollectionStatus, DebtRow
 from secretariat.dues.rules import ZERO
-from secretariat.dues.rules.reminders import ReminderHoldReason, ReminderLevel
+from secretariat.dues.rules.reminder_schedule import ReminderHoldReason, ReminderLevel
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.dues.due_and_payment_columns import DuesColumnContext
 from secretariat.ui.widgets.table_column import TableColumn

@@ -21,7 +21,7 @@ from secretariat.dues.rows import DueRow, PaymentRow
 from secretariat.dues.rows.debt_collection import DebtRow
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.instalments import compute_overdue_amount
-from secretariat.dues.rules.reminders import ReminderHoldReason, ReminderLevel
+from secretariat.dues.rules.reminder_schedule import ReminderHoldReason, ReminderLevel
 from secretariat.dues.rules.scale_brackets import format_bracket
 from secretariat.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.mailing.rows import MessageRow
@@ -32,7 +32,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.debt_columns import format_reminder_level
 from secretariat.ui.dues.due_and_payment_columns import DuesColumnContext, describe_payment_reversals
-from secretariat.ui.dues.payment_panel import WIDTH
+from secretariat.ui.dues.payment_entry_panel import WIDTH
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.mailing.delivery_status_text import format_delivery_status
 from secretariat.ui.widgets.basic_controls import (

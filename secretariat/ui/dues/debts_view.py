@@ -12,7 +12,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.dues.rows.debt_collection import CollectionStatus, DebtRow, DebtsDetail
 from secretariat.dues.rows.invoices import InvoiceBook
-from secretariat.dues.rules.reminders import ReminderLevel
+from secretariat.dues.rules.reminder_schedule import ReminderLevel
 from secretariat.overview.routes import (
     DuesRoute,
     MemberRoute,
@@ -25,13 +25,13 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dues.debt_columns import build_debt_columns, format_debt_totals
 from secretariat.ui.dues.debtor_inspector import DebtorInspector
-from secretariat.ui.dues.debts_card import DebtsCard
+from secretariat.ui.dues.debts_summary_card import DebtsCard
 from secretariat.ui.dues.due_and_payment_columns import DuesColumnContext
 from secretariat.ui.dues.due_menu import build_due_actions, submit_due_command
 from secretariat.ui.dues.invoice_actions import build_invoice_actions
 from secretariat.ui.dues.list_card import FilteredListCard
 from secretariat.ui.dues.payment_controller import PaymentPanelController
-from secretariat.ui.dues.payment_panel import WIDTH
+from secretariat.ui.dues.payment_entry_panel import WIDTH
 from secretariat.ui.dues.side_form import (
     COMPACT_HEIGHT,
     ListWithSidePanel,
@@ -130,6 +130,7 @@ class DebtsView(QWidget):
         return self._record.currentWidget() is not self.inspector
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Make the summary card compact in a short window."""
         super().resizeEvent(event)
         self.card.set_compact(self.height() < COMPACT_HEIGHT)
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_money, format_short_money
-from secretariat.dues.rows.headcounts import DueHeadcountRow
+from secretariat.dues.rows.declared_headcounts import DueHeadcountRow
 from secretariat.dues.rules.headcount_corrections import HeadcountOutcome
 from secretariat.dues.rules.scale_brackets import format_bracket
 from secretariat.dues.text import format_signed_money

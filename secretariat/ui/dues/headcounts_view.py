@@ -11,12 +11,12 @@ from PySide6.QtWidgets import QMenu, QWidget
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_day_month
-from secretariat.dues.commands import CorrectCalls, RecordHeadcounts
-from secretariat.dues.rows.headcounts import DueHeadcountRow, HeadcountAnswers, HeadcountDetail
+from secretariat.dues.commands import AdjustDuesToHeadcounts, RecordHeadcounts
+from secretariat.dues.rows.declared_headcounts import DueHeadcountRow, HeadcountAnswers, HeadcountDetail
 from secretariat.dues.rules import ZERO
 from secretariat.dues.rules.headcount_corrections import IN_ANOTHER_BRACKET, INDIVIDUALLY_CORRECTABLE, HeadcountOutcome
 from secretariat.dues.text import format_signed_money
-from secretariat.dues.text.scale_forecast import format_members_count
+from secretariat.dues.text.income_forecast import format_members_count
 from secretariat.overview.routes import (
     DuesRoute,
     MemberDuesRoute,
@@ -29,13 +29,13 @@ from secretariat.ui.actions import act
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.due_and_payment_columns import DuesColumnContext
-from secretariat.ui.dues.headcount_columns import build_headcount_columns
-from secretariat.ui.dues.headcount_dues_adjustment_preview import (
+from secretariat.ui.dues.headcount_adjustment_preview import (
     WIDTH,
-    HeadcountCorrectionPanel,
+    DuesAdjustmentPreviewPanel,
     format_correct_calls_label,
 )
-from secretariat.ui.dues.headcounts_entry import HeadcountEntryForm
+from secretariat.ui.dues.headcount_columns import build_headcount_columns
+from secretariat.ui.dues.headcount_entry_form import HeadcountEntryForm
 from secretariat.ui.dues.list_card import FilteredListCard
 from secretariat.ui.dues.side_form import COMPACT_HEIGHT, ListWithSidePanel
 from secretariat.ui.live_query import LiveQuery
@@ -61,7 +61,7 @@ class HeadcountsView(QWidget):
         self._headcounts: HeadcountDetail | None = None
         self._unmatched: tuple[DueHeadcountRow, ...] = ()
         self.column_context = DuesColumnContext()
-        self.entry, self.panel = HeadcountEntryForm(context), HeadcountCorrectionPanel()
+        self.entry, self.panel = HeadcountEntryForm(context), DuesAdjustmentPreviewPanel()
         self.list = FilteredListCard(
             build_headcount_columns(self.column_context),
             (
@@ -120,6 +120,7 @@ class HeadcountsView(QWidget):
         self._split.layout_changed.connect(self._update_panel_visibility)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Hide the details, bar, legend and footer in a short window."""
         super().resizeEvent(event)
         is_low = self.height() < COMPACT_HEIGHT  # leave the space to the list; the chips and panel show the totals
         for widget in (self.detail, self.bar, self.legend, self.list.footer):
@@ -234,7 +235,10 @@ class HeadcountsView(QWidget):
 
     def correct_calls(self, rows: Sequence[DueHeadcountRow]) -> None:
         """Apply the displayed corrections to these dues, then open the notification letter if ticked."""
-        app, command = self._context.opened, CorrectCalls(changes={entry.due_id: entry.change for entry in rows})
+        app, command = (
+            self._context.opened,
+            AdjustDuesToHeadcounts(changes={entry.due_id: entry.change for entry in rows}),
+        )
         should_notify = self.panel.with_letter.isChecked() and any(command.changes.values())
 
         def on_done(_nothing: None) -> None:

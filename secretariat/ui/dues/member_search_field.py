@@ -136,12 +136,14 @@ class PayerEdit(QLineEdit):
         return self._matches[self._highlighted_row] if is_written else None
 
     def focusOutEvent(self, event: Any) -> None:
+        """Select the highlighted suggestion, or the only match, on leaving the field."""
         if (highlighted := self._get_highlighted_payer()) is not None and highlighted != self._chosen:
             self._choose(highlighted)
         self._choose_single_match()
         super().focusOutEvent(event)
 
     def keyPressEvent(self, event: Any) -> None:
+        """Select the only match on Enter; while typing, highlight the first match if so configured."""
         before = self.text()
         super().keyPressEvent(event)
         if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):

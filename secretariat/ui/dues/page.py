@@ -19,6 +19,7 @@ from secretariat.overview.routes import (
     CallMissingDuesRoute,
     CampaignYearRoute,
     DuesRoute,
+    DuesScalesRoute,
     GrantsRoute,
     HeadcountsRoute,
     LateDuesRoute,
@@ -30,9 +31,8 @@ from secretariat.overview.routes import (
     PaymentRoute,
     PaymentsRoute,
     Route,
-    ScalesRoute,
 )
-from secretariat.ui.accounting.export_and_lock_page import AccountsView
+from secretariat.ui.accounting.export_and_lock_page import AccountingExportView
 from secretariat.ui.bank.reconciliation_view import BankView
 from secretariat.ui.context import UiContext
 from secretariat.ui.dues.campaign_view import CampaignView
@@ -45,7 +45,7 @@ from secretariat.ui.grants.view import GrantsView
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import add_page, column
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.subtabs import SubTabs
 
 _SubView = (
@@ -56,7 +56,7 @@ _SubView = (
     | GrantsView
     | ScaleView
     | PaymentBatchView
-    | AccountsView
+    | AccountingExportView
     | HeadcountsView
 )
 V = TypeVar("V", DebtsView, CampaignView, PaymentsView, ScaleView)
@@ -208,9 +208,9 @@ class DuesPage(Page):
         return self._add_view("scale", ScaleView(self.context))
 
     @cached_property
-    def accountant(self) -> AccountsView:
+    def accountant(self) -> AccountingExportView:
         """Return the view that exports and locks an accounting period."""
-        view = AccountsView(self.context)
+        view = AccountingExportView(self.context)
         add_page(self._stack, view)
         return view
 
@@ -225,6 +225,7 @@ class DuesPage(Page):
     # Commands from the main window
 
     def activate(self) -> None:
+        """Focus the main control of the current sub-tab, or start an entry in a nested view."""
         if self.tabs.current() == "debts":
             self.debts.list.table.setFocus()
         elif self.tabs.current() == "bank":
@@ -239,7 +240,11 @@ class DuesPage(Page):
     def search_field(self) -> SearchField | None:
         """Return the search field of the current view, or None if it has none."""
         view = self._get_current_view()
-        return None if isinstance(view, (ScaleView, PaymentBatchView, AccountsView, BankView)) else view.list.search
+        return (
+            None
+            if isinstance(view, (ScaleView, PaymentBatchView, AccountingExportView, BankView))
+            else view.list.search
+        )
 
     def new_record(self) -> None:
         """Start a new record in the current view: a scale, grant, headcount or payment."""
@@ -265,7 +270,7 @@ class DuesPage(Page):
 
     def export_rows(self) -> None:
         """Export the current list, or the accounting file on the accountant sub-tab."""
-        if isinstance(view := self._get_current_view(), AccountsView):
+        if isinstance(view := self._get_current_view(), AccountingExportView):
             view.export_rows()
         else:
             super().export_rows()
@@ -303,6 +308,7 @@ class DuesPage(Page):
             super().print_rows()
 
     def go_to(self, route: Route) -> None:
+        """Open the route's sub-tab, then show the record or start the action that it names."""
         if route in (NewPaymentRoute(), NewDepositSlipRoute()):
             self._open_batch_entry(with_waiting_cheques=route == NewDepositSlipRoute())
             return
@@ -356,7 +362,7 @@ class DuesPage(Page):
                 return "bank"
             case GrantsRoute():
                 return "subsidies"
-            case ScalesRoute():
+            case DuesScalesRoute():
                 return "scale"
             case AccountingRoute():
                 return "accountant"

@@ -23,7 +23,7 @@ from secretariat.dues.rows.deposit_slips_and_batches import (
     PaymentBatchLine,
 )
 from secretariat.dues.rules import PaymentMethod
-from secretariat.events.rows.registration_payments import RegistrationBalanceRow
+from secretariat.events.rows.registration_balances import RegistrationBalanceRow
 from secretariat.overview.routes import EventRoute
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -39,7 +39,7 @@ from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import column, divider_line, icon_button, label, make_stack, row, wrap_layout
 from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, Panel, make_centred_panel
 from secretariat.ui.widgets.list_panel_splitter import NARROW
-from secretariat.ui.widgets.notice_status_bulk_bars import StatusFooter
+from secretariat.ui.widgets.notice_and_footer_bars import StatusFooter
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
@@ -136,6 +136,7 @@ class PaymentBatchView(QWidget):
             shortcut.activatedAmbiguously.connect(call)  # while the menus are shown
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Replace the side panel, footer and table header with a totals bar in a narrow window."""
         super().resizeEvent(event)
         is_narrow = self.width() < NARROW
         for part in (self._side, self._foot, self.table.horizontalHeader()):
@@ -395,6 +396,7 @@ class PaymentBatchView(QWidget):
             self.table.select_id(first.id)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Handle Escape here while a payment is being corrected or the table has the focus."""
         # Handle Escape here, or the window would use it to close the notice that is nearly always shown.
         if event.key() == Qt.Key.Key_Escape and (self.row.read_entry().corrected or self.table.hasFocus()):
             self.on_escape()

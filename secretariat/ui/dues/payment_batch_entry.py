@@ -12,7 +12,7 @@ from secretariat.core.locale_formatting import format_list, format_money
 from secretariat.dues.commands import RecordPayment
 from secretariat.dues.rows.deposit_slips_and_batches import PayerAccount, PaymentBatchLine
 from secretariat.dues.rules import ZERO, PaymentMethod, PaymentSplit, split_payment
-from secretariat.events.rows.registration_payments import RegistrationBalanceRow
+from secretariat.events.rows.registration_balances import RegistrationBalanceRow
 from secretariat.ui.dues.member_search_field import format_payer_label
 from secretariat.ui.dues.payment_batch_payer_field import PayerCache, PayerChoice, format_no_dues_reason
 

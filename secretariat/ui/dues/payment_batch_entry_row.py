@@ -26,7 +26,7 @@ from secretariat.ui.dues.payment_batch_extra_fields import (
     align_with_fields,
 )
 from secretariat.ui.dues.payment_batch_payer_field import BatchPayerEdit, PayerCache
-from secretariat.ui.dues.payment_panel import PaymentMethodSelector
+from secretariat.ui.dues.payment_entry_panel import PaymentMethodSelector
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
@@ -38,13 +38,13 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.basic_form_fields import FieldRow
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit, SelectOnFocusEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_to_command import is_submit_key
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
-from secretariat.ui.widgets.tab_order_focus_ring import set_tab_order
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 
 
 class BatchEntryRow(CardPanel):
@@ -229,6 +229,7 @@ class BatchEntryRow(CardPanel):
         self.changed.emit()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Realign the optional lines with the fields above them."""
         super().resizeEvent(event)
         self._align_other_lines()
 
@@ -408,6 +409,7 @@ class BatchEntryRow(CardPanel):
         return self.number if self.method.value() is PaymentMethod.CHEQUE else self.reference
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Advance the entry on Enter, and move to the list on Down from a blank row's name field."""
         if event.type() != QEvent.Type.KeyPress or not isinstance(event, QKeyEvent):
             return False
         if event.key() == Qt.Key.Key_Down and watched is self.name and self.is_blank:

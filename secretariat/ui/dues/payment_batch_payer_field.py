@@ -23,7 +23,7 @@ from secretariat.db.change_feed import Changes
 from secretariat.dues.rows import PayerRow
 from secretariat.dues.rows.deposit_slips_and_batches import PayerAccount
 from secretariat.dues.service.payments import PAYMENT_TABLES
-from secretariat.events.rows.registration_payments import RegistrationBalanceRow
+from secretariat.events.rows.registration_balances import RegistrationBalanceRow
 from secretariat.ui import theme
 from secretariat.ui.dues.member_search_field import format_payer_label, matches_word_prefixes
 from secretariat.ui.icons import icon
@@ -249,10 +249,12 @@ class BatchPayerEdit(QLineEdit):
         return (is_next and self.accept_suggestion()) or super().focusNextPrevChild(is_next)
 
     def focusOutEvent(self, event: QFocusEvent) -> None:
+        """Close the suggestions."""
         self._close_popup()
         super().focusOutEvent(event)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Open or move through the suggestions with Up and Down, and close them on Escape."""
         step = {Qt.Key.Key_Up: -1, Qt.Key.Key_Down: 1}.get(Qt.Key(event.key()))
         if step and self._matches:
             self.proposals.setCurrentRow(min(max(self.proposals.currentRow() + step, 0), len(self._matches) - 1))

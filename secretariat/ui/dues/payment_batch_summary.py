@@ -25,7 +25,7 @@ from secretariat.dues.text import format_held_cheque
 from secretariat.ui import theme
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.dues.payment_batch_columns import get_control_total_hint, sum_batch_lines
-from secretariat.ui.dues.payment_panel import WIDTH
+from secretariat.ui.dues.payment_entry_panel import WIDTH
 from secretariat.ui.icons import set_icon
 from secretariat.ui.widgets.basic_controls import (
     IconTile,
@@ -41,10 +41,10 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.basic_form_fields import FieldRow
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.layout_containers import Panel, SidePanel, SidePanelSection
 
 _MAX_HELD_CHEQUES = 5

@@ -14,7 +14,7 @@ from secretariat.dues.rows import PaymentDraft
 from secretariat.ui.actions import act, confirm_duplicate_payment, submit_form_command
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.payment_panel import PaymentPanel
+from secretariat.ui.dues.payment_entry_panel import PaymentPanel
 from secretariat.ui.live_query import LiveQuery
 
 

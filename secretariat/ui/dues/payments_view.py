@@ -30,7 +30,7 @@ from secretariat.ui.dues.due_and_payment_columns import (
     get_payment_status_style,
 )
 from secretariat.ui.dues.list_card import FilteredListCard
-from secretariat.ui.dues.payment_panel import WIDTH
+from secretariat.ui.dues.payment_entry_panel import WIDTH
 from secretariat.ui.dues.side_form import (
     ListWithSidePanel,
     SideForm,
@@ -50,7 +50,7 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     with_accessible_name,
 )
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, SidePanel
 
 

@@ -18,7 +18,7 @@ from secretariat.core.progress import Progress
 from secretariat.dues.commands import CallDues, CallMissingDues
 from secretariat.dues.rows import CampaignDraft, CampaignPreview, CampaignRow
 from secretariat.dues.rules import MIN_PAYMENT_TERM
-from secretariat.dues.text.scale_forecast import PRORATA_LABELS
+from secretariat.dues.text.income_forecast import PRORATA_LABELS
 from secretariat.overview.rows import AssemblyVotes
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -36,12 +36,12 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     wrap_layout,
 )
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_to_command import show_field_errors
-from secretariat.ui.widgets.job_progress_bar import JobBar
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.job_progress_bar import JobProgressBar
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _DEBOUNCE_MS = 200
@@ -49,7 +49,7 @@ _SIZE = QSize(860, 560)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class CallDialogHandlers:
+class RequestDuesHandlers:
     """Hold the callbacks of a call dialog.
 
     ``command`` reads the form and raises ``ValidationError``; the others run in a background thread.
@@ -60,7 +60,7 @@ class CallDialogHandlers:
     execute: Callable[[Any, Progress], Any]
 
 
-class CallDuesDialog(ModalDialog):
+class RequestDuesDialog(ModalDialog):
     """Base dialog for calling a year's dues or those of missing members; emits ``called`` on success."""
 
     called = Signal()
@@ -79,7 +79,7 @@ class CallDuesDialog(ModalDialog):
         self.sentence = label("", "", wrap=True)
         self._by_category = column(spacing=4)
         self._left_out = column()
-        self.jobs = JobBar()
+        self.jobs = JobProgressBar()
         self._preview_timer = make_debounce_timer(self, _DEBOUNCE_MS, self.refresh_preview)
         self.cancel = self.add_button(_("Cancel"), on=self.reject)
         self.call_button = self.add_button(
@@ -99,7 +99,7 @@ class CallDuesDialog(ModalDialog):
         due = DateEdit(DateTense.COMING, due_on, today=lambda: called_on)
         self.form.add("due_on", _("Due date"), due, 6, required=True)
 
-    def build(self, handlers: CallDialogHandlers, draft_name: str) -> None:
+    def build(self, handlers: RequestDuesHandlers, draft_name: str) -> None:
         """Lay out the form and the preview, once the form has its fields."""
         self.enable_draft(self._context.drafts, draft_name, self.form)
         self._handlers = handlers
@@ -228,6 +228,7 @@ class CallDuesDialog(ModalDialog):
         self._job.ended.connect(self._on_job_ended)
 
     def reject(self) -> None:
+        """Cancel the running job if there is one; otherwise close the dialog."""
         if self._job is not None:
             self._job.cancel()
             return
@@ -258,7 +259,7 @@ class CallDuesDialog(ModalDialog):
             return None
 
 
-class CallYearDialog(CallDuesDialog):
+class RequestAnnualDuesDialog(RequestDuesDialog):
     """Call the dues of the next year."""
 
     def __init__(self, parent: QWidget | None, context: UiContext, draft: CampaignDraft) -> None:
@@ -284,7 +285,7 @@ class CallYearDialog(CallDuesDialog):
         form.set_values({"scale_id": draft.scale_id, "prorata": draft.prorata})
         dues = context.opened.dues
         self.build(
-            CallDialogHandlers(command=self._build_command, preview=dues.preview_campaign, execute=dues.call_dues),
+            RequestDuesHandlers(command=self._build_command, preview=dues.preview_campaign, execute=dues.call_dues),
             f"call:{draft.year}",
         )
         self._update_early_call_note()
@@ -325,7 +326,7 @@ class CallYearDialog(CallDuesDialog):
         )
 
 
-class CallMissingDialog(CallDuesDialog):
+class RequestMissingDuesDialog(RequestDuesDialog):
     """Call dues from the members that a campaign has not called yet."""
 
     def __init__(self, parent: QWidget | None, context: UiContext, campaign: CampaignRow, today: Any) -> None:
@@ -339,7 +340,7 @@ class CallMissingDialog(CallDuesDialog):
         self.add_date_fields(today, max(campaign.due_on, today + MIN_PAYMENT_TERM))
         dues = context.opened.dues
         self.build(
-            CallDialogHandlers(
+            RequestDuesHandlers(
                 command=self._build_command, preview=dues.preview_missing_dues, execute=dues.call_missing_dues
             ),
             f"call:missing:{campaign.id}",

@@ -24,7 +24,7 @@ _MAX_VOTE_DELAY = timedelta(days=183)  # assemblies often vote the scale of a ye
 _UNDECIDED = (ResolutionState.PENDING, ResolutionState.OPEN)
 
 
-class ScaleVote(QWidget):
+class ScaleAdoptionStatus(QWidget):
     """Show a scale's vote status and, once the scale is saved, a button to choose its resolution."""
 
     def __init__(self, context: UiContext) -> None:

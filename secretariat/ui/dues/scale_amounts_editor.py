@@ -17,13 +17,13 @@ from secretariat.ui.dues.scale_bracket_editor import BracketRow, ScaleCategoryCa
 from secretariat.ui.dues.scale_reductions_editor import ReductionsCard
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.widgets.basic_controls import clear_layout, column, show_added_widgets
-from secretariat.ui.widgets.tab_order_focus_ring import set_tab_order
+from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 
 Amounts = tuple[tuple[ScaleLineRow, ...], tuple[Reduction, ...]]
 _NEXT_KEYS = (Qt.Key.Key_Tab, Qt.Key.Key_Return, Qt.Key.Key_Enter)
 
 
-class ScaleAmounts(QWidget):
+class ScaleAmountsEditor(QWidget):
     """Show one card per category, then the reductions.
 
     As in a spreadsheet, Tab and Enter move down the amounts (up with Shift), and the arrow keys leave a field sideways.
@@ -135,6 +135,7 @@ class ScaleAmounts(QWidget):
             set_tab_order(self, controls)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Move the focus by keyboard from an amount to the next, the previous or a control beside it."""
         if event.type() != QEvent.Type.KeyPress or not isinstance(event, QKeyEvent):
             return False
         modifiers, rows = event.modifiers() & ~Qt.KeyboardModifier.KeypadModifier, list(self.rows())

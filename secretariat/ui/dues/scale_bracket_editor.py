@@ -13,9 +13,9 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.money import Currency
 from secretariat.dues.rows.scales import CategoryChoice
+from secretariat.dues.rules.income_forecast import ForecastTotal
 from secretariat.dues.rules.scale_brackets import BracketStartError, InvalidBracketError, ScaleLineRow
-from secretariat.dues.rules.scale_forecast import ForecastTotal
-from secretariat.dues.text.scale_forecast import format_amount_change, format_members_count
+from secretariat.dues.text.income_forecast import format_amount_change, format_members_count
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     button,

@@ -21,24 +21,24 @@ from secretariat.dues.rows import ScaleRow
 from secretariat.dues.rows.scales import ForecastDetail, ScaleDetail
 from secretariat.dues.rules import Prorata
 from secretariat.dues.rules.scale_brackets import ScaleLineRow, find_bracket_errors
-from secretariat.dues.text.scale_forecast import PRORATA_LABELS
+from secretariat.dues.text.income_forecast import PRORATA_LABELS
 from secretariat.overview.routes import HeadcountsRoute, UndatedMembersRoute
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
-from secretariat.ui.dues.scale_adoption_status import ScaleVote
-from secretariat.ui.dues.scale_amounts_editor import Amounts, ScaleAmounts
+from secretariat.ui.dues.scale_adoption_status import ScaleAdoptionStatus
+from secretariat.ui.dues.scale_amounts_editor import Amounts, ScaleAmountsEditor
 from secretariat.ui.dues.scale_bracket_editor import ScaleCategoryCard
 from secretariat.ui.dues.scale_editor_layout import ScaleFrame
-from secretariat.ui.dues.scale_forecast import ScaleComparisonDialog
+from secretariat.ui.dues.scale_income_forecast import ScaleComparisonDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import column
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_to_command import is_submit_key
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY, FormWidget
 
 _FORECAST_DELAY_MS, _BUSY_DELAY_MS = 200, 600
@@ -63,7 +63,7 @@ class ScaleView(QWidget):
         self.effective_on = DateEdit(DateTense.ENTRY, today=context.today)
         self.prorata = ComboField()
         self.strip = ResultStrip("info")
-        self.amounts, self.vote = ScaleAmounts(self.prorata), ScaleVote(context)
+        self.amounts, self.vote = ScaleAmountsEditor(self.prorata), ScaleAdoptionStatus(context)
         # Unsaved input is kept when the scales are reloaded.
         self.live = LiveQuery(self, context, lambda app: app.dues.scale_detail(), self._show_detail)
         self._forecast_query = LiveQuery(self, context)
@@ -275,7 +275,7 @@ class ScaleView(QWidget):
         """Preview and print the general meeting handout for the scale as entered, saved or not."""
         from secretariat.dues.documents.scale_handout import build_scale_handout
         from secretariat.pdf.table_document import write_table_document
-        from secretariat.ui.printing import preview_print
+        from secretariat.ui.pdf_preview_and_printing import preview_print
 
         if (command := self._build_command()) is None:
             return
@@ -389,6 +389,7 @@ class ScaleView(QWidget):
         return True
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Save the scale on Ctrl+Enter."""
         if is_submit_key(event):
             self.save()
             return

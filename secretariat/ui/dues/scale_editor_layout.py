@@ -13,7 +13,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.dues.rows import ScaleRow
 from secretariat.dues.rows.scales import ForecastDetail
-from secretariat.ui.dues.scale_forecast import WIDTH, ForecastPanel, ForecastTotalLabel
+from secretariat.ui.dues.scale_income_forecast import WIDTH, ForecastPanel, ForecastTotalLabel
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     button,
@@ -25,9 +25,9 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.list_panel_splitter import NARROW, PanelSplit
+from secretariat.ui.widgets.list_panel_splitter import NARROW, ListPanelSplitter
 
 _LIST_WIDTH, _NAME_WIDTH = 200, 140
 _MIN_WIDTH_FOR_LIST = 1340
@@ -70,7 +70,7 @@ class ScaleFrame(QWidget):
         self._foot = wrap_layout(column(divider_line(), foot, spacing=0))
         self._middle = column((ScrollColumn(body), 1), self._foot, spacing=0)
         self.panel = ForecastPanel()
-        self.split = PanelSplit(wrap_layout(row(self._side, (self._middle, 1), spacing=0)), self.panel)
+        self.split = ListPanelSplitter(wrap_layout(row(self._side, (self._middle, 1), spacing=0)), self.panel)
         self.setLayout(column(self._make_bar(), (self.split, 1), spacing=0))
         self.panel.closed.connect(self.close_detail)
         self.split.show_panel(WIDTH)
@@ -151,6 +151,7 @@ class ScaleFrame(QWidget):
             widget.setVisible(self.can_save and not self._is_narrow)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Collapse the list of scales into a bar and hide the forecast as the window narrows."""
         super().resizeEvent(event)
         is_narrow, has_list = self.width() < NARROW, self.width() >= _MIN_WIDTH_FOR_LIST
         self._side.setVisible(has_list)

@@ -12,9 +12,9 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import MINUS, format_money, format_percent
 from secretariat.dues.commands.scales_and_headcounts import INVALID_PERCENT_MESSAGE
+from secretariat.dues.rules.income_forecast import Forecast, ForecastTotal
 from secretariat.dues.rules.reductions import REDUCTION_PARAMETERS, Reduction, ReductionKind, format_reduction_rule
-from secretariat.dues.rules.scale_forecast import Forecast, ForecastTotal
-from secretariat.dues.text.scale_forecast import format_members_count
+from secretariat.dues.text.income_forecast import format_members_count
 from secretariat.ui.dues.scale_bracket_editor import AMOUNT_WIDTH, LEAD_WIDTH, ScaleEffectLabel
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
@@ -26,9 +26,9 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     with_accessible_name,
 )
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel
 
 _RULES = tuple((kind, parameter) for kind, parameters in REDUCTION_PARAMETERS.items() for parameter in parameters)

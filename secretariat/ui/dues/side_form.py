@@ -32,17 +32,17 @@ from secretariat.dues.rules import PaymentReversal
 from secretariat.dues.rules.instalments import build_monthly_instalments
 from secretariat.ui.dues.due_and_payment_columns import format_payment_reversal
 from secretariat.ui.dues.member_search_field import PayerEdit
-from secretariat.ui.dues.payment_panel import WIDTH, PaymentMethodSelector
+from secretariat.ui.dues.payment_entry_panel import WIDTH, PaymentMethodSelector
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, make_stack, row, set_layout_spacing
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.draft_autosave_badge import DraftPill
+from secretariat.ui.widgets.draft_autosave_badge import DraftAutosavePill
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.form_to_command import build_command_from_form, is_submit_key, show_field_errors
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, SidePanel, make_centred_panel
-from secretariat.ui.widgets.list_panel_splitter import PanelSplit
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.table_view import RowTableView
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -74,7 +74,7 @@ class SideForm(SidePanel):
     ) -> None:
         super().__init__(WIDTH, parent=parent)
         self.form, self._build_command = form, make
-        self.draft = DraftPill(drafts, draft_name, form)
+        self.draft = DraftAutosavePill(drafts, draft_name, form)
         self.set_head(4, label(title, "sub"), None, self.draft)
         self.strip = ResultStrip("bad")
         self.strip.set_result("bad", "")
@@ -107,6 +107,7 @@ class SideForm(SidePanel):
             self.strip.set_result("bad", str(error))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Submit the form on Ctrl+Enter."""
         if is_submit_key(event):
             self.submit()
         else:
@@ -379,7 +380,7 @@ def build_cancel_payment_form(payment: PaymentRow, currency_code: str, today: da
     )
 
 
-class ListWithSidePanel(PanelSplit):
+class ListWithSidePanel(ListPanelSplitter):
     """Stack ``parts`` on the left, stretching the last one, and show ``record`` in a side panel on demand."""
 
     def __init__(self, *parts: QWidget, empty: EmptyState, record: QWidget) -> None:

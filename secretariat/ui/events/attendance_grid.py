@@ -81,6 +81,7 @@ class PresenceModel(QAbstractTableModel):
         return 0 if parent.isValid() or self.detail is None else len(self.detail.half_days) + 2
 
     def headerData(self, section: int, orientation: Qt.Orientation, role: int = _ROLE.DisplayRole) -> Any:
+        """Return a column's title: name, duration, or the date and hours of a half-day."""
         if role == _ROLE.TextAlignmentRole and not section:
             return Qt.AlignmentFlag.AlignLeft | Qt.AlignmentFlag.AlignVCenter
         if role != _ROLE.DisplayRole or orientation != Qt.Orientation.Horizontal or self.detail is None:
@@ -92,6 +93,7 @@ class PresenceModel(QAbstractTableModel):
         return f"{format_weekday(day)} {format_short_day_month(day)}\n{format_time_range(hours.starts, hours.ends)}"
 
     def data(self, index: Index, role: int = _ROLE.DisplayRole) -> Any:
+        """Return a cell's name, attended duration, attendance tick, tooltip or accessible text."""
         if self.detail is None or not index.isValid():
             return None
         person = self.get_person(index)
@@ -200,17 +202,20 @@ class PresenceGrid(QTableView):
         super().updateGeometries()
 
     def currentChanged(self, current: Index, previous: Index) -> None:
+        """Repaint the grid and emit `moved`."""
         super().currentChanged(current, previous)
         self.viewport().update()
         self.moved.emit()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Emit `toggled` for the current cell on Space."""
         if event.key() != Qt.Key.Key_Space:
             super().keyPressEvent(event)
         elif not event.isAutoRepeat() and self.currentIndex().isValid():
             self.toggled.emit(self.currentIndex())
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        """Remember the horizontal position of the click."""
         self._last_click_x = event.position().x()
         super().mouseReleaseEvent(event)
 

@@ -12,12 +12,12 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.events.documents.badges import list_badge_holders
 from secretariat.events.rows import EventDetail
-from secretariat.pdf.badges import DEFAULT_BADGE_SHEET, EventBadges, write_badges
+from secretariat.pdf.event_name_badges import DEFAULT_BADGE_SHEET, EventBadges, write_badges
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.members.label_printing_dialog_base import MAX_PREVIEW_CELLS, LabelPlacement, LabelSheetDialog
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
@@ -40,17 +40,20 @@ class BadgesDialog(LabelSheetDialog):
         )
 
     def add_options(self, form: FormWidget) -> None:
+        """Add the fields that choose whose badges to print and how many blank ones."""
         people = [(row.id, row.name) for row in list_badge_holders(self._detail)]
         form.add("only", _("For whom"), ComboField([(None, _("Everybody who has a place")), *people]), 12)
         form.add("blank", _("Blank badges"), CountEdit(minimum=0, max_digits=2), 12)
 
     def on_option_changed(self, key: str) -> None:
+        """Rebuild the badges when the person or the number of blank badges changes."""
         if key in ("only", "blank"):
             self.load()
         else:
             super().on_option_changed(key)
 
     def load(self) -> None:
+        """Build the badges for the chosen options in the background."""
         attendance, event_id = self.context.opened.attendance, self._detail.row.id
         only, blank = self.form.value("only"), self.form.value("blank") or 0
         act(
@@ -77,6 +80,7 @@ class BadgesDialog(LabelSheetDialog):
     def write_sheets(
         self, target: Path | BinaryIO, placement: LabelPlacement, progress: Progress | None, *, is_preview: bool
     ) -> int:
+        """Write the badges on label sheets, keeping only the first ones for a preview."""
         badges = self._badges
         assert badges is not None
         return write_badges(

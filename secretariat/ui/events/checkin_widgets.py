@@ -35,6 +35,7 @@ class ScanField(QLineEdit):
         theme.current().changed.connect(self._recolour)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Clear the field on Escape, and signal the Down key or a pasted participant list."""
         if event.key() == Qt.Key.Key_Escape and self.text():
             self.clear()
             return

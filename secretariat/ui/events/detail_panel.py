@@ -111,6 +111,7 @@ class EventPanel(SidePanel):
         self._folding = (facts, rule, counts)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Reapply the expanded or collapsed layout for the new size."""
         super().resizeEvent(event)
         self._set_expanded(self._is_unfolded)
 

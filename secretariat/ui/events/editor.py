@@ -27,9 +27,9 @@ from secretariat.ui.events import event_text
 from secretariat.ui.events.calendar_entries import EventCalendarEntry, YearCalendar
 from secretariat.ui.events.venue_autofill import VenueAutofill
 from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.basic_form_fields import ComboField, EnumField
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -104,6 +104,7 @@ class EventForm(FormWidget):
         self._start = self._get_datetime("starts")
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """On leaving a date or time field, make the end follow the start and recheck the venue."""
         if event.type() == QEvent.Type.FocusOut:
             key = self._keys.get(watched)
             if key in ("starts_on", "starts"):

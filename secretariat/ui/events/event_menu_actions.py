@@ -23,7 +23,7 @@ from secretariat.ui.events.calendar_entries import EventCalendarEntry
 from secretariat.ui.events.participant_actions import ParticipantActions
 from secretariat.ui.icons import icon
 from secretariat.ui.list_export import ExportableList, ExtraExportFormat, export_list_to_file
-from secretariat.ui.printing import preview_print
+from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
 

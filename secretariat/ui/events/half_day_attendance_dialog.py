@@ -25,7 +25,7 @@ from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.events.attendance_grid import PresenceGrid
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
-from secretariat.ui.printing import preview_print
+from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit

@@ -34,7 +34,7 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 REFRESH_INTERVAL_MS = 2_000
@@ -81,6 +81,7 @@ class LinkQrCode(QWidget):
         self.update()
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the link's QR code in black on white, aligned on device pixels."""
         if not self.link:
             return
         code, ratio = qr_code(self.link), self.devicePixelRatioF()
@@ -206,6 +207,7 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         self.activateWindow()
 
     def handle_scan(self, code: str) -> bool:
+        """Ask to return to the main window and forward the scanned code; always return True."""
         self.back_requested.emit()
         self.scanned.emit(self._event.id, code)
         return True
@@ -328,6 +330,7 @@ class MobileCheckInWindow(QWidget, ScanHandler):
         self.copy.setText(_("Link copied"))
 
     def showEvent(self, event: QShowEvent) -> None:
+        """Focus the back button."""
         self.back.setFocus()
         super().showEvent(event)
 
@@ -344,6 +347,7 @@ class MobileCheckInWindow(QWidget, ScanHandler):
             super().keyPressEvent(event)
 
     def closeEvent(self, event: QCloseEvent) -> None:
+        """Stop the check-in server, report waiting-list promotions and return to the main window."""
         self._timer.stop()
         self._handle.cancel()
         self._notify_promoted()

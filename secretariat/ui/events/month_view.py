@@ -163,6 +163,7 @@ class MonthView(QWidget):
     # Painting
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the days with their entries, the weekday names and the focus outline."""
         look = theme.current()
         painter = QPainter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
@@ -320,6 +321,7 @@ class MonthView(QWidget):
     # Keyboard and mouse
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Navigate with arrow, Page, Home and End keys; Enter adds an event, Space picks the next entry."""
         key = event.key()
         steps = {Qt.Key.Key_Left: -1, Qt.Key.Key_Right: 1, Qt.Key.Key_Up: -7, Qt.Key.Key_Down: 7}
         if key in steps:
@@ -345,6 +347,7 @@ class MonthView(QWidget):
             self.entry_chosen.emit(ids[index % len(ids)])
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
+        """Select the clicked day and entry, or open the day's menu from its overflow label."""
         position = event.position().toPoint()
         day = self.day_at(position)
         if day is not None:
@@ -358,6 +361,7 @@ class MonthView(QWidget):
                 self.open_day_menu(more, event.globalPosition().toPoint())
 
     def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
+        """Open the entry under the mouse, or else request a new event on that day."""
         position = event.position().toPoint()
         entry, day = self.entry_at(position), self.day_at(position)
         if entry is not None:
@@ -366,6 +370,7 @@ class MonthView(QWidget):
             self.create_requested.emit(day)
 
     def contextMenuEvent(self, event: QContextMenuEvent) -> None:
+        """Request the menu at the clicked entry, or at the selected day when using the keyboard."""
         if event.reason() == QContextMenuEvent.Reason.Keyboard:
             self.menu_requested.emit(self.mapToGlobal(self._get_cell_rect(self._day).center()))
         elif self.entry_at(event.pos()) is not None:
@@ -382,6 +387,7 @@ class MonthView(QWidget):
         menu.popup(position)
 
     def event(self, event: QEvent) -> bool:
+        """Show a tooltip describing the entry under the mouse."""
         if event.type() == QEvent.Type.ToolTip and isinstance(event, QHelpEvent):
             entry = self.entry_at(event.pos())
             if entry is None:

@@ -29,12 +29,12 @@ from secretariat.ui.events.calendar_entries import (
 )
 from secretariat.ui.events.event_and_participant_columns import build_event_columns
 from secretariat.ui.events.event_menu_actions import EventActions
-from secretariat.ui.events.page_side_panel_base import EventsPageBase
+from secretariat.ui.events.side_panel_host import EventsPageBase
 from secretariat.ui.events.toolbar import ALL_GROUPS, EventsBar
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.basic_controls import column
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.basic_form_fields import SearchField
 
 if TYPE_CHECKING:
     from secretariat.recurrence.rules.pattern_detection import ScheduledOccasion
@@ -119,6 +119,7 @@ class EventsPage(EventsPageBase, ScanHandler):
         self.live.call_when_loaded(lambda: self._repeat(self._get_selected_ids()))
 
     def go_to(self, route: Route) -> None:
+        """Show an event, start a new one or repeat events for next season, as the route asks."""
         match route:
             case EventRoute(event_id, registration_id):
                 self._registration_to_focus = registration_id
@@ -134,6 +135,7 @@ class EventsPage(EventsPageBase, ScanHandler):
         self._reveal_event(record_id)
 
     def build_current_record_menu(self) -> tuple[str, QMenu] | None:
+        """Return the selected event's title and action menu, or None if it is not loaded."""
         if (detail := self.panel.detail) is None or detail.row.id != self._selected_event_id:
             return None
         return detail.row.title, self.record_actions.build_menu(detail, self.edit_record)
@@ -332,6 +334,7 @@ class EventsPage(EventsPageBase, ScanHandler):
             self.record_actions.print_attendance(detail)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Change month on Page Up and Page Down in the month view."""
         if event.key() in (Qt.Key.Key_PageUp, Qt.Key.Key_PageDown) and self.views.shows_month:
             self._move_month(-1 if event.key() == Qt.Key.Key_PageUp else 1)
             return

@@ -61,9 +61,9 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.form_to_command import is_submit_key
-from secretariat.ui.widgets.job_progress_bar import JobBar
+from secretariat.ui.widgets.job_progress_bar import JobProgressBar
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 PREPARE_TAB, IMPORT_TAB = "prepare", "take"
 _NARROW_WIDTH = 1060
@@ -95,7 +95,7 @@ class EvotingDialog(ModalDialog):
         )
         self._pages = make_stack(self._drop_page, self.import_view, self.export_view)
         self._pages.setMinimumSize(1, 1)  # Hidden pages must not make the dialog larger than its window.
-        self.progress = JobBar()
+        self.progress = JobProgressBar()
         self.progress.setContentsMargins(26, 8, 26, 8)
         self.body.setContentsMargins(0, 0, 0, 0)
         self.body.setSpacing(0)
@@ -258,6 +258,7 @@ class EvotingDialog(ModalDialog):
     # Files
 
     def choose_file(self) -> None:
+        """Ask for a vote file and read it."""
         kinds = [(_("Files of votes"), " ".join(f"*{extension}" for extension in VOTE_FILE_EXTENSIONS))]
         path = self._context.ask_open(self, _("Take in the votes"), kinds)
         self.read_files([path] if path is not None else ())
@@ -370,6 +371,7 @@ class EvotingDialog(ModalDialog):
         super().reject()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Run the main action on Ctrl+Enter, click the focused button on Enter, hide the cards on Escape."""
         focus = self.focusWidget()
         if is_submit_key(event):
             if self.main.isEnabled():
@@ -382,5 +384,6 @@ class EvotingDialog(ModalDialog):
             focus.click()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Refresh the dialog for the new size."""
         super().resizeEvent(event)
         self._refresh()

@@ -28,6 +28,7 @@ class VoteFileDropFilter(QObject):
         widget.installEventFilter(self)
 
     def eventFilter(self, _watched: QObject, event: QEvent) -> bool:
+        """Accept dragged files that all have a vote file extension, and pass them on when dropped."""
         if not isinstance(event, QDropEvent):
             return False
         paths = [Path(url.toLocalFile()) for url in event.mimeData().urls() if url.isLocalFile()]

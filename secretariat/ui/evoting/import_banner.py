@@ -17,7 +17,7 @@ from secretariat.meetings.voting.rules.evoting.import_preview import (
 from secretariat.ui.evoting.vote_import_text import format_poll_names
 from secretariat.ui.live_meeting.vote_count_entry_model import translate_reason
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 _MAX_MAPPINGS_SHOWN = 8
 _CONFIRMATION_QUESTIONS = {

@@ -18,8 +18,8 @@ from secretariat.meetings.voting.rules.evoting.ballot_tallies_per_poll import Ba
 from secretariat.meetings.voting.rules.evoting.import_context import BALLOT_COUNT_KEY, BLANK, NULL, VoteImportContext
 from secretariat.meetings.voting.rules.evoting.import_preview import VoteImportPreview, count_expected_votes
 from secretariat.meetings.voting.rules.evoting.summary_text import format_turnout
-from secretariat.meetings.voting.rules.majority import VoteTally
-from secretariat.ui.evoting.result_quorum_minutes_cards import build_poll_title_label, may_show_result
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.ui.evoting.import_preview_cards import build_poll_title_label, may_show_result
 from secretariat.ui.live_meeting.azerty_digit_input import VoteCountField
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
@@ -36,7 +36,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.tab_order_focus_ring import set_tab_order
+from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 
 PollCollegeKey = tuple[str, str]
 """A (poll key, college) pair."""
@@ -159,6 +159,7 @@ class VoteTotalsCard(CardPanel):
             self._focus_field(order[index])
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Fill the focused field with the remaining votes when R is pressed."""
         focused_key = next((field_key for field_key, field in self.fields.items() if field is self.focusWidget()), None)
         if event.key() != Qt.Key.Key_R or focused_key is None:
             super().keyPressEvent(event)

@@ -28,10 +28,10 @@ from secretariat.meetings.voting.rules.evoting.import_preview import VoteImportP
 from secretariat.ui import theme
 from secretariat.ui.evoting import vote_import_text as evoting_text
 from secretariat.ui.widgets.basic_controls import divider_line, label
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.form_to_command import is_submit_key
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.tab_order_focus_ring import set_tab_order
+from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
@@ -217,10 +217,12 @@ class BallotLinesTable(CardPanel):
             self.combos[index].setGeometry(left, top, width - 4, height)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Lay out the table and its combo boxes again."""
         super().resizeEvent(event)
         self._lay_out()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Scroll the table sideways to reveal the combo box that gains the focus."""
         if event.type() == QEvent.Type.FocusIn and isinstance(watched, ComboField):
             bar, viewport_width = self.table.horizontalScrollBar(), self.table.viewport().width()
             bar.setValue(bar.value() + min(0, watched.x()) + max(0, watched.geometry().right() + 6 - viewport_width))

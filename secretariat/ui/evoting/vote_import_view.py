@@ -33,7 +33,7 @@ from secretariat.meetings.voting.rules.evoting.import_preview import (
 )
 from secretariat.ui.evoting import vote_import_text as evoting_text
 from secretariat.ui.evoting.import_banner import VoteImportBanner
-from secretariat.ui.evoting.result_quorum_minutes_cards import EvotingQuorumCard, MinutesCard, ResultCard
+from secretariat.ui.evoting.import_preview_cards import EvotingQuorumCard, MinutesCard, ResultCard
 from secretariat.ui.evoting.totals_form import VoteTotalsCard
 from secretariat.ui.evoting.two_pane_layout import EvotingSplitView
 from secretariat.ui.evoting.vote_file_mapping_table import BallotLinesTable
@@ -48,11 +48,11 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState, make_centred_panel
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 
 class VoteImportView(EvotingSplitView):
@@ -231,6 +231,7 @@ class VoteImportView(EvotingSplitView):
             self.lines.show_preview(preview, import_context, visible_unread)
 
     def arrange(self, *, is_narrow: bool, shows_cards: bool) -> None:
+        """Lay out the two panes, then show or hide the filters to match."""
         super().arrange(is_narrow=is_narrow, shows_cards=shows_cards)
         if hasattr(self, "chips"):
             self._update_filter_visibility()

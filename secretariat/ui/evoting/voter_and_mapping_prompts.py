@@ -23,10 +23,10 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
     show_added_widgets,
 )
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel
-from secretariat.ui.widgets.tab_order_focus_ring import set_tab_order
+from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 
 _PROMPTS_PER_ROW, _MAX_PROMPTS = 3, 6
 _SHORT_WINDOW_HEIGHT = 560  # Below this height only one row of prompts fits.
@@ -143,6 +143,7 @@ class MappingPromptBar(Panel):
             self.answered.emit({key: combo.value() for key, combo in self.combos.items()})
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Submit the answers on Enter without Ctrl."""
         is_plain = not event.modifiers() & Qt.KeyboardModifier.ControlModifier
         if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and is_plain and not event.isAutoRepeat():
             self.submit_answers()

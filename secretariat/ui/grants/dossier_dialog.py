@@ -39,7 +39,7 @@ from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn, make_centred_panel, wrap_in_card
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.pdf_preview import PdfPreview
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
@@ -173,11 +173,13 @@ class GrantDossierDialog(ModalDialog):
         return _("{count} p.", count=count) if count else ""
 
     def open(self) -> None:
+        """Open the dialog with the current document selected and the table focused."""
         super().open()
         self.table.select_id(self.document_kind)
         self.table.setFocus()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Save the dossier on Ctrl+Enter."""
         if is_submit_key(event):
             self.save()
         else:

@@ -102,6 +102,7 @@ class FundingSourcesCard(CardPanel):
         self.add(row(label(_("Who pays for it"), "sub"), None, self.sentence), self.bar, self.legend)
 
     def show_detail(self, detail: GrantDetail) -> None:
+        """Show how the cost is split between the grant, other funders and the association's own funds."""
         grant = detail.row
         grant_amount = grant.received + grant.awaited + grant.unrecorded_amount if grant.granted else grant.asked
         parts = [
@@ -142,6 +143,7 @@ class GrantNarrativeCard(CardPanel):
         self.add(row(label(_("Story of the action"), "sub"), self.origin, None, self.edit_button), self.text)
 
     def show_dossier(self, dossier: GrantDossier, *, can_write: bool) -> None:
+        """Show the dossier's narrative, and say if it was proposed from the figures."""
         is_proposed = dossier.story and dossier.story != dossier.detail.answers.get(STORY_KEY)
         self.origin.setText(_("proposed from the figures") if is_proposed else "")
         self.text.setText(dossier.story or _("Say in a few lines what was done."))
@@ -164,6 +166,7 @@ class GrantDeadlineCard(CardPanel):
         self.calculation.setVisible(self.calculation.isHidden())
 
     def show_detail(self, detail: GrantDetail) -> None:
+        """Show when the grant report is due and how that date is calculated."""
         self.day.setText(locale_formatting.format_long_date(detail.row.report_due_on).capitalize())
         self.explanation.setText(grants_text.format_report_deadline(detail))
         self.calculation.setText("\n".join(grants_text.format_deadline_calculation(detail.row)))
@@ -185,6 +188,7 @@ class GrantDossierCard(CardPanel):
         )
 
     def show_dossier(self, dossier: GrantDossier, *, can_write: bool) -> None:
+        """List the required documents with their readiness, or show the sending date once sent."""
         self._documents, connected_count = dossier.required_documents, len(self.entries.lines())
         ready = sum(document.readiness is DocumentReadiness.READY for document in self._documents)
         self.count.setText(

@@ -45,8 +45,8 @@ from secretariat.ui.widgets.basic_controls import (
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn, make_centred_panel
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
-from secretariat.ui.widgets.stepper_and_timeline import StepsRail
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.stepper_and_timeline import ProgressStepper
 
 _NARROW_WIDTH, _SIDE_WIDTH = 1240, 320
 _MAX_WIDGET_WIDTH = 16_777_215
@@ -107,7 +107,7 @@ class GrantsView(Page):
             on=self.open_dossier,
             tip=shortcut_hint(_("Prepare the dossier"), "Ctrl+Return"),
         )
-        self.more, self.steps = icon_button("more", _("More actions"), on=self._show_more), StepsRail()
+        self.more, self.steps = icon_button("more", _("More actions"), on=self._show_more), ProgressStepper()
         head = Panel("surface", margins=(24, 8, 16, 8), spacing=8)
         titles = column(row(self.title, self.pill, None, spacing=10), self.about, spacing=0)
         head.add(row(self.back, (titles, 1), self.files, self.prepare, self.more), self.steps)
@@ -147,6 +147,7 @@ class GrantsView(Page):
         return body
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Switch between side-by-side columns and a single column according to the width."""
         super().resizeEvent(event)
         look = theme.current()
         if (is_narrow := self.width() < look.px(_NARROW_WIDTH)) != self._is_narrow:
@@ -275,6 +276,7 @@ class GrantsView(Page):
     # Called by the dues page
 
     def activate(self) -> None:
+        """Focus the list, the steps if the list is hidden, or the add button if there is no grant."""
         is_empty = self._stack.currentIndex()
         (self.first_grant_button if is_empty else self.steps if self.list.isHidden() else self.list.table).setFocus()
 
@@ -290,6 +292,7 @@ class GrantsView(Page):
             self.open_selected()
 
     def on_escape(self) -> None:
+        """Return from the open grant to the list, or clear the search if already there."""
         if not self._is_entered:
             self.list.search.clear()
         self._is_entered = False
@@ -300,10 +303,12 @@ class GrantsView(Page):
         return [widget for widget in (self.list.table, self.steps, self.costs, self.dossier_card) if widget.isVisible()]
 
     def new_record(self) -> None:
+        """Open the form for a new grant, if the user may write."""
         if self.overview is not None and self._can_write:
             application_and_step_forms.open_grant_form(self, self.overview, None, self.show_grant)
 
     def edit_record(self) -> None:
+        """Edit the selected expense if the costs table has focus, otherwise the grant."""
         if self.costs.table.hasFocus():
             self.edit_expense(self.costs.table.current_row())
         elif self.overview is not None and self._is_editable:

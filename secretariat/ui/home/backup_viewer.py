@@ -10,14 +10,14 @@ from PySide6.QtCore import Qt
 
 from secretariat.core.i18n import _
 from secretariat.core.workstation_settings import Settings
-from secretariat.ui.home.missing_file_recovery import adopt_backup
-from secretariat.ui.opened_association_loader import OpenedAssociation
+from secretariat.ui.association_summary_loader import OpenedAssociation
+from secretariat.ui.home.missing_database_recovery import adopt_backup
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.window_geometry import encode_window_geometry, restore_window_geometry
 
 
-class ViewerSettings(Settings):
+class BackupViewerSettings(Settings):
     """Hold a copy of the workstation's settings that is never saved."""
 
     def save(self, file: Path | None = None) -> None:
@@ -32,7 +32,7 @@ def open_backup_viewer(
     Args:
         usable_file: If given, the banner offers to work in this file from now on.
     """
-    settings = ViewerSettings(**{field.name: getattr(window.settings, field.name) for field in fields(Settings)})
+    settings = BackupViewerSettings(**{field.name: getattr(window.settings, field.name) for field in fields(Settings)})
     settings.ui, settings.recent_files = dict(settings.ui), list(settings.recent_files)
     viewer = type(window)(
         settings, window.theme, open_association=window.opening.open_with, new_association=window.opening.new_with

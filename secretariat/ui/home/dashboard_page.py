@@ -279,6 +279,7 @@ class HomePage(Page):
         edit_focused_task(self.focusWidget())
 
     def go_to(self, route: Route) -> None:
+        """Show all the user's tasks or open the new task editor, depending on the route."""
         match route:
             case MyTasksRoute():
                 self.tasks.new.setFocus()
@@ -337,6 +338,7 @@ class HomePage(Page):
         self._columns.setContentsMargins(24, 0, 24 - bar, 16)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Stack the two columns when the page is narrow."""
         super().resizeEvent(event)
         is_narrow = self.width() < _NARROW_WIDTH
         self._columns.setDirection(QBoxLayout.Direction.TopToBottom if is_narrow else QBoxLayout.Direction.LeftToRight)

@@ -10,7 +10,7 @@ from PySide6.QtCore import Signal
 from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
 
 from secretariat.application.initial_setup import CURRENCIES
-from secretariat.association.rules import TERRITORY_LABELS, YEAR_KIND_LABELS, Territory, YearKind
+from secretariat.association.rules import TERRITORY_LABELS, YEAR_KIND_LABELS, MembershipYearKind, Territory
 from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
 from secretariat.core.file_names import safe_file_name
@@ -25,8 +25,8 @@ from secretariat.ui.home.unsafe_database_location_banner import (
     get_default_database_folder,
 )
 from secretariat.ui.widgets.basic_controls import button, label, row
+from secretariat.ui.widgets.basic_form_fields import ComboField, EnumField
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
 
@@ -101,7 +101,7 @@ class YearStep(FormWidget):
 
     def __init__(self) -> None:
         super().__init__()
-        self.kind = EnumField(YearKind, YEAR_KIND_LABELS)
+        self.kind = EnumField(MembershipYearKind, YEAR_KIND_LABELS)
         self.month = ComboField([(month, month_name(month)) for month in _MONTHS])
         self.amount = MoneyEdit()
         self.add("year_kind", _("Membership year"), self.kind, 6)
@@ -129,7 +129,7 @@ class YearStep(FormWidget):
         self.amount.set_currency(get_currency(CURRENCIES[territory]))
 
     def _update_month_enabled(self) -> None:
-        self.month.setEnabled(self.kind.value() is YearKind.FIXED)
+        self.month.setEnabled(self.kind.value() is MembershipYearKind.FIXED)
 
 
 class FileLocationStep(FormWidget):

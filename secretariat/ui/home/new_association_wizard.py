@@ -17,7 +17,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.home.new_association_steps import FileLocationStep, IdentityStep, YearStep
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, StepsRail
+from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, ProgressStepper
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 if TYPE_CHECKING:
@@ -41,7 +41,7 @@ class NewAssociationWizard(ModalDialog):
         self.year = YearStep()
         self.file_step = FileLocationStep(context)
         self.steps: tuple[FormWidget, ...] = (self.identity, self.year, self.file_step)
-        self.rail = StepsRail()
+        self.rail = ProgressStepper()
         self.rail.chosen.connect(self._on_step_chosen)
         self.body.addWidget(self.rail)
         self.stack = QStackedWidget()
@@ -90,6 +90,7 @@ class NewAssociationWizard(ModalDialog):
         return InitialSetup.from_values({**self.identity.values(), **self.year.values()})
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Swallow Enter so that it does not trigger the dialog's default button."""
         if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             return
         super().keyPressEvent(event)

@@ -18,7 +18,7 @@ from secretariat.core.user_dirs import documents_folder
 from secretariat.ui.actions import act
 from secretariat.ui.form_drafts import drafts_file
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 SUFFIX = ".secretariat"
 

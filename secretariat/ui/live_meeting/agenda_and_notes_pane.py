@@ -20,7 +20,7 @@ from secretariat.meetings.voting.rules.evoting.import_context import build_poll_
 from secretariat.meetings.voting.text.multi_option_vote_results import format_voting_method
 from secretariat.ui import theme
 from secretariat.ui.home.dashboard_cards import RowButton
-from secretariat.ui.live_meeting import quorum_attendance_tally_text as live_meeting_text
+from secretariat.ui.live_meeting import attendance_and_results_text as live_meeting_text
 from secretariat.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
@@ -53,6 +53,7 @@ class AgendaPoint:
 
     @property
     def key(self) -> str:
+        """Return an identifier such as `resolution:12`, `election:3` or `item:7`."""
         if self.slate is not None:
             return f"election:{self.slate.id}"
         if self.resolution is not None:
@@ -74,6 +75,7 @@ class AgendaPoint:
 
     @property
     def item_id(self) -> int | None:
+        """Return the id of the agenda item that this point belongs to, if any."""
         source = self.resolution or self.election
         if source is not None:
             return source.agenda_item_id
@@ -81,6 +83,7 @@ class AgendaPoint:
 
     @property
     def is_done(self) -> bool:
+        """Return whether the resolution or election is over; always false for a discussion item."""
         if self.resolution is not None:
             return self.resolution.state not in (ResolutionState.PENDING, ResolutionState.OPEN)
         return self.election is not None and self.election.is_closed
@@ -92,6 +95,7 @@ class AgendaPoint:
 
     @property
     def is_running(self) -> bool:
+        """Return whether the vote is open, or the election has started and is not closed."""
         if self.resolution is not None:
             return self.resolution.state is ResolutionState.OPEN
         return self.election is not None and bool(self.election.round_rows) and not self.election.is_closed
@@ -237,6 +241,7 @@ class NoteField(QPlainTextEdit):
         self.setFixedHeight(84)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Submit a non-empty note on Enter and cancel on Escape; Shift+Enter adds a line."""
         if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and not event.modifiers() & (
             Qt.KeyboardModifier.ShiftModifier
         ):

@@ -67,6 +67,7 @@ class VoteCountField(SelectOnFocusEdit):
         return int(self.text() or 0)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Type digits, move or submit on Enter, move on Up and Down, and pass letters to the parent."""
         if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and self.submits_on_enter:
             self.moved.emit(self, 0)
         elif event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter, Qt.Key.Key_Down):

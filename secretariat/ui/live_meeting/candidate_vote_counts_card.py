@@ -100,7 +100,7 @@ def _describe_winner(candidate: CandidateRow, scores: _CandidateScores) -> tuple
     return None
 
 
-class CandidatesCard(CardPanel):
+class CandidateVoteCountsCard(CardPanel):
     """Show one line per candidate or list, rebuilt when the candidates change."""
 
     typed = Signal(str)

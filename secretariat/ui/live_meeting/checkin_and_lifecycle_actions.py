@@ -19,10 +19,10 @@ from secretariat.meetings.live_meeting.rules import ParticipationMode
 from secretariat.meetings.rules import AssemblyPart
 from secretariat.meetings.text import format_vote_count, join_clauses
 from secretariat.meetings.voting.commands import SaveResolution
-from secretariat.meetings.voting.rules.majority import MajorityRule
+from secretariat.meetings.voting.rules.for_against_majority import MajorityRule
 from secretariat.overview.routes import MeetingRoute, MeetingStep
 from secretariat.ui.actions import act
-from secretariat.ui.live_meeting import quorum_attendance_tally_text as live_meeting_text
+from secretariat.ui.live_meeting import attendance_and_results_text as live_meeting_text
 from secretariat.ui.live_meeting.vote_actions import LiveVoteActions
 from secretariat.ui.meetings.labels_and_status_pills import format_truncated_names
 
@@ -40,6 +40,7 @@ class LiveMeetingActions(LiveVoteActions):
     # Check-in
 
     def check_in(self, party_id: int, mode: ParticipationMode, card: str = "") -> None:
+        """Record an arrival, then show the votes held and any proxy or advance vote notice."""
         page, service = self._page, self._app.live_meeting
         command = MeetingCheckIn(meeting_id=page.meeting_id, party_id=party_id, mode=mode, card=card)
         name = page.live.name(party_id) if page.live is not None else ""
@@ -133,6 +134,7 @@ class LiveMeetingActions(LiveVoteActions):
         )
 
     def check_out(self, party_id: int, holder_id: int | None) -> None:
+        """Record a departure, leaving a proxy to `holder_id` if given."""
         page = self._page
         panel = page.presence.check_in
 
@@ -262,6 +264,7 @@ class LiveMeetingActions(LiveVoteActions):
         self._context.go_to(MeetingRoute(self._page.meeting_id, MeetingStep.MINUTES))
 
     def take_note(self, text: str) -> None:
+        """Save a note on the current agenda item, restoring the typed text if it is refused."""
         page, point = self._page, self._page.current_point()
         command = TakeNote(
             meeting_id=page.meeting_id, text=text, agenda_item_id=point.item_id if point is not None else None

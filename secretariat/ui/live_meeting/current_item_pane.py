@@ -14,9 +14,9 @@ from secretariat.ui.live_meeting.data_loader import LiveMeetingData
 from secretariat.ui.live_meeting.election_view import ElectionView
 from secretariat.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.ui.live_meeting.new_resolution_editor import NewResolutionEditor
-from secretariat.ui.live_meeting.opening_discussion_closing_cards import ClosedCard, DiscussionCard, OpeningCard
-from secretariat.ui.live_meeting.proposal_slate_warning_cards import DisputedBallotsStrip, NoCandidatesStrip
-from secretariat.ui.live_meeting.recusal_secrecy_panels import RecusalPanel, SecrecyPanel
+from secretariat.ui.live_meeting.opening_discussion_closing_cards import DiscussionCard, MeetingClosedCard, OpeningCard
+from secretariat.ui.live_meeting.recusal_and_secret_ballot import RecusalPanel, SecretBallotRequestPanel
+from secretariat.ui.live_meeting.vote_proposals_and_warnings import DisputedBallotsStrip, NoCandidatesStrip
 from secretariat.ui.live_meeting.vote_view import VoteView
 from secretariat.ui.live_meeting.voting_method_popup import VotingMethodPopup
 from secretariat.ui.widgets.basic_controls import add_page, column, wrap_layout
@@ -26,7 +26,7 @@ from secretariat.ui.widgets.record_editor import RecordEditor
 _MAX_UNPINNED_CANDIDATES = 5  # With more, the result no longer fits a small screen.
 
 
-class LiveMeetingCentre(QStackedWidget):
+class CurrentItemPane(QStackedWidget):
     """Show one view at a time, with temporary prompts above the vote."""
 
     resolution_submitted = Signal(object)
@@ -34,9 +34,9 @@ class LiveMeetingCentre(QStackedWidget):
 
     def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self.opening, self.closed, self.discussion = OpeningCard(), ClosedCard(), DiscussionCard()
+        self.opening, self.closed, self.discussion = OpeningCard(), MeetingClosedCard(), DiscussionCard()
         self.vote, self.election = VoteView(), ElectionView()
-        self.recusal, self.secrecy = RecusalPanel(), SecrecyPanel()
+        self.recusal, self.secrecy = RecusalPanel(), SecretBallotRequestPanel()
         self.prompts = (self.recusal, self.secrecy)
         self.no_candidates = NoCandidatesStrip()
         self.doubt = DisputedBallotsStrip()
@@ -123,7 +123,7 @@ class LiveMeetingCentre(QStackedWidget):
         if isinstance(editor := self.currentWidget(), RecordEditor):
             editor.close_keeping()
             return True
-        prompts: list[VotingMethodPopup | RecusalPanel | SecrecyPanel] = [*self.popups, *self.prompts]
+        prompts: list[VotingMethodPopup | RecusalPanel | SecretBallotRequestPanel] = [*self.popups, *self.prompts]
         for prompt in prompts:
             if not prompt.isHidden():
                 prompt.leave()

@@ -24,12 +24,12 @@ from secretariat.meetings.voting.rules.enums import (
 )
 from secretariat.meetings.voting.text import format_round_explanation
 from secretariat.ui.debounce import make_debounce_timer
-from secretariat.ui.live_meeting import quorum_attendance_tally_text as live_meeting_text
+from secretariat.ui.live_meeting import attendance_and_results_text as live_meeting_text
 from secretariat.ui.live_meeting.azerty_digit_input import VoteCountField
-from secretariat.ui.live_meeting.candidate_vote_counts_card import CandidatesCard
+from secretariat.ui.live_meeting.candidate_vote_counts_card import CandidateVoteCountsCard
 from secretariat.ui.live_meeting.data_loader import ElectionRoundPreview
 from secretariat.ui.live_meeting.election_advance_vote_totals import add_advance_votes, fill_round_fields
-from secretariat.ui.live_meeting.election_text import (
+from secretariat.ui.live_meeting.election_status_text import (
     assess_round_counts,
     find_tie_needing_birth_dates,
     format_advance_ballots_hint,
@@ -49,11 +49,11 @@ from secretariat.ui.live_meeting.resolution_card import (
     build_voting_method_tag,
     set_card_compact,
 )
-from secretariat.ui.live_meeting.roll_call_checklist_card import VotersCard
+from secretariat.ui.live_meeting.voter_checklist_card import VoterChecklistCard
 from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, label, row
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
-from secretariat.ui.widgets.tab_order_focus_ring import set_tab_order
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 
 AUTOSAVE_DELAY_MS = 700
 
@@ -136,7 +136,7 @@ class ElectionView(QWidget):
         )
         self.expressed = label("", "small", wrap=True)
         self._totals.add(self.expressed)
-        self.candidates = CandidatesCard()
+        self.candidates = CandidateVoteCountsCard()
         self.candidates.typed.connect(self._on_count_edited)
         self.candidates.moved.connect(self._move_focus)
         self.candidates.withdraw_requested.connect(self.withdraw_requested)
@@ -149,7 +149,7 @@ class ElectionView(QWidget):
         self.enter_key = KeyCap(pgettext("key", "Enter"))
         for widget in (self.lot, self.end, self.main, self.enter_key):
             self.strip.add_action(widget)
-        self.voters, self._votes = VotersCard(), 0
+        self.voters, self._votes = VoterChecklistCard(), 0
         self.voters.hide()
         self.voters.marked.connect(self._on_voter_marked)
         self.setLayout(

@@ -179,6 +179,7 @@ class KeyHintsStrip(QWidget):
         self._hide_overflow()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Hide the hints that no longer fit."""
         super().resizeEvent(event)
         self._hide_overflow()
 
@@ -189,6 +190,7 @@ class KeyHintsStrip(QWidget):
             pair.setVisible(remaining_width >= 0)
 
     def minimumSizeHint(self) -> QSize:
+        """Let the strip shrink to 80 pixels wide, whatever hints it holds."""
         hint = super().minimumSizeHint()
         hint.setWidth(80)
         return hint

@@ -21,7 +21,7 @@ from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.live_meeting.resolution_card import shorten_to_first_line
 from secretariat.ui.live_meeting.vote_breakdown import VoteBreakdownCell
-from secretariat.ui.live_meeting.vote_count_entry_model import UNGROUPED, CountGroup, VoteEntry
+from secretariat.ui.live_meeting.vote_count_entry_model import UNGROUPED, CountGroup, VoteCountEntryModel
 from secretariat.ui.widgets.basic_controls import (
     Pill,
     clear_layout,
@@ -33,8 +33,8 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.charts import Legend
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel
 
 GRADE_TONES = ("ok", "info", "neutral", "warn", "bad")
@@ -69,6 +69,7 @@ class GradeProfileBar(QWidget):
         self.focused.emit(event.reason() == Qt.FocusReason.BacktabFocusReason)
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the stacked bar of grades, its median mark and the count above each segment."""
         painter, look = QPainter(self), theme.current()
         top, is_counted = self.height() - _BAR_HEIGHT - 4, any(part.value for part in self._parts)
         badge_and_gauge_painting.draw_stack_bar(
@@ -146,7 +147,7 @@ class MajorityJudgmentPanel(QWidget):
         self.lines: dict[str, _ProposalLine] = {}
         self.cells: dict[BallotChoice | str, _GradeCell] = {}
         self._layout_key: tuple[object, ...] = ()
-        self._last_arguments: tuple[VoteEntry, VoteResult | None, bool] | None = None
+        self._last_arguments: tuple[VoteCountEntryModel, VoteResult | None, bool] | None = None
         self.legend, self.half = Legend(), label(_("the upright line marks half of the votes"), "small")
         self.college = with_accessible_name(ComboField(), _("College"), max_width=220)
         self.college.activated.connect(lambda _index: self._last_arguments and self.show_entry(*self._last_arguments))
@@ -180,7 +181,7 @@ class MajorityJudgmentPanel(QWidget):
         """Return the count group being edited: the selected college, or all voters."""
         return (self.college.value() or "", VoteChannel.ALL)
 
-    def show_entry(self, entry: VoteEntry, result: VoteResult | None, is_locked: bool) -> None:
+    def show_entry(self, entry: VoteCountEntryModel, result: VoteResult | None, is_locked: bool) -> None:
         """Show the counts and their result. The fields hold only the votes cast in the room."""
         self._last_arguments, stage = (entry, result, is_locked), entry.detail.resolution.stage
         if (layout_key := (entry.detail.resolution.id, stage)) != self._layout_key:

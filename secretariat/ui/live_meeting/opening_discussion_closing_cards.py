@@ -13,7 +13,7 @@ from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveM
 from secretariat.meetings.rules import MeetingState
 from secretariat.meetings.voting.rules.electorate import get_allowed_advance_channels
 from secretariat.ui.barcode_scanner import set_accepts_scans
-from secretariat.ui.live_meeting import quorum_attendance_tally_text as live_meeting_text
+from secretariat.ui.live_meeting import attendance_and_results_text as live_meeting_text
 from secretariat.ui.live_meeting.agenda_and_notes_pane import AgendaPoint
 from secretariat.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.ui.live_meeting.officer_name_completion import complete_names, find_incomplete_names
@@ -32,9 +32,9 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
     wrap_layout,
 )
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
+from secretariat.ui.widgets.basic_form_fields import FieldRow
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 
 class OpeningCard(CardPanel):
@@ -294,7 +294,7 @@ def _get_person_name(live: LiveMeetingState, party_id: int) -> str:
     return live.name(party_id)
 
 
-class ClosedCard(CardPanel):
+class MeetingClosedCard(CardPanel):
     """Show how the meeting ended, with a button to the minutes or the second convocation."""
 
     minutes_requested = Signal()

@@ -18,7 +18,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.live_meeting.agenda_and_notes_pane import AgendaColumn, AgendaPoint, build_agenda_points
 from secretariat.ui.live_meeting.checkin_and_lifecycle_actions import LiveMeetingActions
-from secretariat.ui.live_meeting.current_item_pane import LiveMeetingCentre
+from secretariat.ui.live_meeting.current_item_pane import CurrentItemPane
 from secretariat.ui.live_meeting.data_loader import LiveMeetingData, load_live_meeting_data
 from secretariat.ui.live_meeting.header_and_key_hints import KeyHintsStrip, LiveMeetingHeader
 from secretariat.ui.live_meeting.keyboard_shortcuts import OVERRIDDEN_KEYS, handle_key, list_key_hints
@@ -63,7 +63,7 @@ class LiveMeetingPage(Page, ScanHandler):
         self.header = LiveMeetingHeader("")
         self.header.set_clock(self.app.clock.now)
         self.presence = PresenceColumn()
-        self.centre = LiveMeetingCentre(self.context.drafts)
+        self.centre = CurrentItemPane(self.context.drafts)
         self.opening, self.closed, self.discussion = self.centre.opening, self.centre.closed, self.centre.discussion
         self.vote, self.election, self.recusal = self.centre.vote, self.centre.election, self.centre.recusal
         self.agenda = AgendaColumn()
@@ -88,6 +88,7 @@ class LiveMeetingPage(Page, ScanHandler):
     # Page interface
 
     def go_to(self, route: Route) -> None:
+        """Show the meeting of a live meeting route, and ignore other routes."""
         if isinstance(route, LiveMeetingRoute):
             self.show_record(route.meeting_id)
 
@@ -377,6 +378,7 @@ class LiveMeetingPage(Page, ScanHandler):
     # Keys
 
     def event(self, event: QEvent) -> bool:
+        """Claim the keys in `OVERRIDDEN_KEYS` before the window's shortcuts get them."""
         # F3 and F4 would go to the window's own actions.
         if (
             event.type() == QEvent.Type.ShortcutOverride
@@ -388,10 +390,12 @@ class LiveMeetingPage(Page, ScanHandler):
         return super().event(event)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Handle the live meeting's keyboard shortcuts."""
         if not handle_key(self, event):
             super().keyPressEvent(event)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Compact the panes in a small window, and hide the agenda when it is narrow."""
         super().resizeEvent(event)
         is_narrow, is_low = self.width() < NARROW_WIDTH, self.height() < LOW_HEIGHT
         self.header.set_narrow(is_narrow)

@@ -175,6 +175,7 @@ class PeopleList(QListView):
         self.select_row(row)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Navigate, choose on Enter, leave on Up from the first row, and pass other keys to the parent."""
         key = event.key()
         if key == Qt.Key.Key_Up and self.currentIndex().row() <= 0:
             self.left_up.emit()

@@ -18,7 +18,7 @@ from secretariat.meetings.voting.rules.enums import (
     ResolutionState,
     VotingMethod,
 )
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.text.multi_option_vote_results import (
     format_majority_grade,
     format_outcome_title,
@@ -26,9 +26,9 @@ from secretariat.meetings.voting.text.multi_option_vote_results import (
     format_voting_method,
 )
 from secretariat.ui import theme
-from secretariat.ui.live_meeting import quorum_attendance_tally_text as live_meeting_text
+from secretariat.ui.live_meeting import attendance_and_results_text as live_meeting_text
 from secretariat.ui.live_meeting.agenda_and_notes_pane import AgendaPoint, format_point_status
-from secretariat.ui.live_meeting.election_text import format_elected_names
+from secretariat.ui.live_meeting.election_status_text import format_elected_names
 from secretariat.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.ui.live_meeting.resolution_card import shorten_to_first_line, strip_markdown_marks
 from secretariat.ui.live_meeting.vote_count_boxes import CHOICE_COLORS
@@ -194,6 +194,7 @@ class ProjectorWindow(QWidget):
             figure.setText(str(tally.get_votes(choice)))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Toggle full screen on F11; on Escape, leave full screen or else close the window."""
         if event.key() == Qt.Key.Key_Escape:
             if self.isFullScreen():
                 self.showNormal()

@@ -37,7 +37,7 @@ from secretariat.ui.widgets.basic_controls import button, column, fill_layout, l
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel, ScrollColumn, wrap_in_card
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
@@ -132,6 +132,7 @@ class ProxiesView(MeetingSubview, ScanHandler):
         self.body.addWidget(ScrollColumn(page))
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Hide the date column when the view is narrow."""
         super().resizeEvent(event)
         self.table.column_layout.set_shown("dated", self.width() >= self._context.theme.px(_NARROW_WIDTH))
 

@@ -11,8 +11,8 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.meetings.live_meeting.rules import Elector, ParticipationMode
 from secretariat.meetings.text import format_no_vote
-from secretariat.ui.live_meeting import quorum_attendance_tally_text as live_meeting_text
-from secretariat.ui.live_meeting.grant_voting_right_panel import RollCorrectionPanel
+from secretariat.ui.live_meeting import attendance_and_results_text as live_meeting_text
+from secretariat.ui.live_meeting.electoral_roll_correction_panel import RollCorrectionPanel
 from secretariat.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.ui.live_meeting.people_list_widget import PeopleList, PersonLine
 from secretariat.ui.live_meeting.voter_picker import VoterPicker
@@ -21,7 +21,7 @@ from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, 
 from secretariat.ui.widgets.charts import Gauge, Legend
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.layout_containers import Panel
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 WIDTH = 336
 GAUGE_WIDTH, SMALL_GAUGE_WIDTH = 226, 140

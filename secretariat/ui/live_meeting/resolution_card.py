@@ -11,7 +11,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.meetings.voting.rows import ElectionRow, VoteDetail
 from secretariat.meetings.voting.rules.enums import METHOD_LABELS, ResolutionState, VoteProcedure, VotingMethod
 from secretariat.meetings.voting.text.multi_option_vote_results import format_voting_method
-from secretariat.ui.live_meeting import quorum_attendance_tally_text as live_meeting_text
+from secretariat.ui.live_meeting import attendance_and_results_text as live_meeting_text
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import Pill, button, column, label, row
 from secretariat.ui.widgets.layout_containers import CardPanel
@@ -46,6 +46,7 @@ def build_candidates_link(on: Callable[[], object]) -> QPushButton:
 
 
 def build_import_votes_link(on: Callable[[], object]) -> QPushButton:
+    """Build the link that imports the result file of votes cast in advance."""
     widget = button(_("Import the result…"), "link", icon="upload", compact=True, on=on)
     widget.setToolTip(_("The result file of votes cast in advance (I)"))
     return widget

@@ -15,9 +15,9 @@ from secretariat.ui.accidental_shortcut_guard import make_undo_checkpoint
 from secretariat.ui.actions import act
 from secretariat.ui.evoting.dialog_launcher import open_evoting_dialog
 from secretariat.ui.live_meeting.amendment_and_tie_dialogs import ask_amendment, ask_birth_dates
-from secretariat.ui.live_meeting.election_text import format_vacant_seats
+from secretariat.ui.live_meeting.election_status_text import format_vacant_seats
 from secretariat.ui.live_meeting.election_view import ElectionView
-from secretariat.ui.live_meeting.vote_count_entry_model import VoteEntry
+from secretariat.ui.live_meeting.vote_count_entry_model import VoteCountEntryModel
 
 if TYPE_CHECKING:
     from secretariat.ui.live_meeting.page import LiveMeetingPage
@@ -33,6 +33,7 @@ class LiveVoteActions:
         self._app = page.app
 
     def open_vote(self, resolution_id: int) -> None:
+        """Open the vote on a resolution and reload the page, buffering the keys typed meanwhile."""
         page = self._page
 
         def reload() -> None:
@@ -57,7 +58,8 @@ class LiveVoteActions:
 
         return restore
 
-    def record_counts(self, entry: VoteEntry) -> None:
+    def record_counts(self, entry: VoteCountEntryModel) -> None:
+        """Save the typed counts, then make them the entry's baseline for the next save."""
         command = RecordCounts(
             resolution_id=entry.detail.resolution.id, counts=entry.typed_counts(), before=entry.baseline
         )
@@ -67,7 +69,7 @@ class LiveVoteActions:
 
         self._save_counts(self._page.vote, lambda: self._app.voting.record_counts(command), on_saved)
 
-    def proclaim(self, entry: VoteEntry) -> None:
+    def proclaim(self, entry: VoteCountEntryModel) -> None:
         """Save the counts of a vote, proclaim its result and go to the next point."""
         page, voting = self._page, self._app.voting
         resolution = entry.detail.resolution
@@ -97,6 +99,7 @@ class LiveVoteActions:
         )
 
     def set_method(self, resolution_id: int, method: VoteProcedure) -> None:
+        """Save any pending counts, then change the resolution's voting procedure."""
         self._page.vote.flush_autosave()
         self._run_action(lambda: self._app.voting.set_method(resolution_id, method))
 
@@ -116,12 +119,14 @@ class LiveVoteActions:
         )
 
     def recuse(self, party_id: int, reason: str) -> None:
+        """Exclude a voter from the vote on the current resolution, recording the reason."""
         point = self._page.current_point()
         if point is not None and point.resolution is not None:
             resolution_id = point.resolution.id
             self._run_action(lambda: self._app.voting.recuse(resolution_id, party_id, reason))
 
     def unrecuse(self, party_id: int) -> None:
+        """Cancel a voter's recusal from the current resolution."""
         point = self._page.current_point()
         if point is not None and point.resolution is not None:
             resolution_id = point.resolution.id

@@ -11,7 +11,7 @@ from secretariat.core.i18n import _
 from secretariat.meetings.voting.rules.enums import VOTE_CHANNEL_LABELS, BallotChoice, VoteChannel
 from secretariat.ui.live_meeting.azerty_digit_input import VoteCountField
 from secretariat.ui.live_meeting.vote_count_boxes import format_choice, list_counted_choices
-from secretariat.ui.live_meeting.vote_count_entry_model import UNGROUPED, CountGroup, VoteEntry
+from secretariat.ui.live_meeting.vote_count_entry_model import UNGROUPED, CountGroup, VoteCountEntryModel
 from secretariat.ui.widgets.basic_controls import (
     ThemedIcon,
     clear_layout,
@@ -65,7 +65,7 @@ class VoteBreakdownTable(CardPanel):
         self._votes: dict[CountGroup, QLabel] = {}
         self._layout_key: tuple[object, ...] = ()
 
-    def show_entry(self, entry: VoteEntry, *, is_locked: bool, has_ballots: bool) -> None:
+    def show_entry(self, entry: VoteCountEntryModel, *, is_locked: bool, has_ballots: bool) -> None:
         """Show the counts of a vote, reusing the cells if possible so that typing is not interrupted."""
         choices = list_counted_choices(entry.detail.resolution.stage)[: None if has_ballots else -2]
         groups = _list_groups(entry)
@@ -139,7 +139,7 @@ class VoteBreakdownTable(CardPanel):
         return name, wrap_layout(row(ThemedIcon(picture, token, 16), label(name), None, spacing=8))
 
 
-def _list_groups(entry: VoteEntry) -> tuple[CountGroup, ...]:
+def _list_groups(entry: VoteCountEntryModel) -> tuple[CountGroup, ...]:
     if entry.has_colleges:
         return tuple((college, VoteChannel.ALL) for college in entry.detail.colleges)
     return tuple(("", counted_as) for counted_as in _ICONS if entry.voters.count_channel_voters(counted_as))

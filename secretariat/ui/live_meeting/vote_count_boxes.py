@@ -10,7 +10,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.meetings.text import join_clauses
 from secretariat.meetings.voting.rules.ballot_questions import PROPOSAL_LETTERS, VoteStage
 from secretariat.meetings.voting.rules.enums import CHOICE_LABELS, BallotChoice, VotingMethod
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.text.multi_option_vote_results import (
     format_proposal_counts,
     format_proposal_name,
@@ -18,9 +18,9 @@ from secretariat.meetings.voting.text.multi_option_vote_results import (
 )
 from secretariat.ui import theme
 from secretariat.ui.badge_and_gauge_painting import BarPart
-from secretariat.ui.live_meeting import quorum_attendance_tally_text as live_meeting_text
+from secretariat.ui.live_meeting import attendance_and_results_text as live_meeting_text
 from secretariat.ui.live_meeting.azerty_digit_input import get_key_digit
-from secretariat.ui.live_meeting.vote_count_entry_model import MAX_VOTE_COUNT, VoteEntry, VoteResultPreview
+from secretariat.ui.live_meeting.vote_count_entry_model import MAX_VOTE_COUNT, VoteCountEntryModel, VoteResultPreview
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     clear_layout,
@@ -94,6 +94,7 @@ class Swatch(QWidget):
         self.setFixedSize(10, 16)
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint a small rounded square in the swatch's colour."""
         painter = QPainter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         painter.setPen(Qt.PenStyle.NoPen)
@@ -102,7 +103,7 @@ class Swatch(QWidget):
         painter.end()
 
 
-class VoteBox(QFrame):
+class VoteCountBox(QFrame):
     """Show the label, shortcut key and editable count of one choice."""
 
     typed = Signal(object, int)
@@ -176,6 +177,7 @@ class VoteBox(QFrame):
             self.typed.emit(self.choice, max(0, self._typed_value + delta))
 
     def focusInEvent(self, event: QFocusEvent) -> None:
+        """Emit `entered` and make the next digit start a new number."""
         super().focusInEvent(event)
         self._starts_new_number = True
         self.entered.emit(self.choice)
@@ -184,6 +186,7 @@ class VoteBox(QFrame):
         self.setFocus(Qt.FocusReason.MouseFocusReason)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Edit the count with digits, Backspace, Delete, + and −, unless the box is locked."""
         text = get_key_digit(event) or event.text()
         if self._is_locked or event.modifiers() & Qt.KeyboardModifier.ControlModifier:
             event.ignore()
@@ -218,7 +221,7 @@ class CountsPanel(QWidget):
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self.boxes: dict[BallotChoice | str, VoteBox] = {}
+        self.boxes: dict[BallotChoice | str, VoteCountBox] = {}
         self.counted = label("", "strong")
         self.needed = label("", "small")
         self.bar = StackBar(thickness=16)
@@ -231,7 +234,9 @@ class CountsPanel(QWidget):
         )
         self.setLayout(self._root_layout)
 
-    def show_counts(self, entry: VoteEntry, preview: VoteResultPreview, *, is_locked: bool, has_ballots: bool) -> None:
+    def show_counts(
+        self, entry: VoteCountEntryModel, preview: VoteResultPreview, *, is_locked: bool, has_ballots: bool
+    ) -> None:
         """Show the proclaimed figures of a vote, or else its current counts."""
         resolution = entry.detail.resolution
         figures, stage = resolution.figures, resolution.stage
@@ -314,7 +319,7 @@ class CountsPanel(QWidget):
         keys = {choice: key.name.removeprefix("Key_") for key, choice in get_choice_keys(stage).items()}
         is_line = len(stage.tally_keys) >= _MAX_COLUMNS
         self.boxes = {
-            option: VoteBox(option, keys.get(option, ""), is_line=is_line or option in _BLANK_AND_NULL)
+            option: VoteCountBox(option, keys.get(option, ""), is_line=is_line or option in _BLANK_AND_NULL)
             for option in list_counted_choices(stage)
         }
         for choice, box in self.boxes.items():

@@ -18,7 +18,7 @@ from secretariat.meetings.voting.rules.enums import (
     VoteProcedure,
     VotingMethod,
 )
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.resolution_outcome import TOO_MANY_IN_FILE, decide_stage, find_missing_grades
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision
 
@@ -44,7 +44,7 @@ class VoteResultPreview:
     advance_votes: int = 0  # included in ``present``
 
 
-class VoteEntry:
+class VoteCountEntryModel:
     """Hold the editable counts of a resolution, as one total or by participation mode or college."""
 
     def __init__(self, detail: VoteDetail, snapshot: PresenceSnapshot, *, advance_prevails: bool = True) -> None:
@@ -62,7 +62,7 @@ class VoteEntry:
         self.voters: Electorate
         self.update_presence(snapshot)
 
-    def merge_edits_from(self, previous: VoteEntry) -> None:
+    def merge_edits_from(self, previous: VoteCountEntryModel) -> None:
         """Apply the unsaved edits of a previous entry for the same vote on top of the saved counts."""
         counts = merge_edited_counts(previous.baseline, previous.typed_counts(), self.baseline)
         self.counts, self.is_changed = {(count.college, count.counted_as): count.tally for count in counts}, True

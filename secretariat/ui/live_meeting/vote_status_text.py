@@ -10,7 +10,7 @@ from secretariat.meetings.text import format_vote_count
 from secretariat.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.meetings.voting.rules.ballot_questions import VoteStage
 from secretariat.meetings.voting.rules.enums import ResolutionState, VotingMethod
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.text.multi_option_vote_results import (
     VoteResult,
     format_majority_grade,
@@ -18,8 +18,8 @@ from secretariat.meetings.voting.text.multi_option_vote_results import (
     format_proposal_counts,
     format_proposal_letters,
 )
-from secretariat.ui.live_meeting import quorum_attendance_tally_text as live_meeting_text
-from secretariat.ui.live_meeting.election_text import format_mandates_end
+from secretariat.ui.live_meeting import attendance_and_results_text as live_meeting_text
+from secretariat.ui.live_meeting.election_status_text import format_mandates_end
 from secretariat.ui.live_meeting.vote_count_entry_model import VoteResultPreview
 
 

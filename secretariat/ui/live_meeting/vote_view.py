@@ -25,20 +25,25 @@ from secretariat.meetings.voting.rules.enums import (
     VotingMethod,
 )
 from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.live_meeting.attendance_and_results_text import format_advance_voters_present
 from secretariat.ui.live_meeting.majority_judgment_panel import MajorityJudgmentPanel
 from secretariat.ui.live_meeting.pinnable_result_strip import ResultStripSlot
-from secretariat.ui.live_meeting.proposal_slate_warning_cards import SlateCard, VersionsCard
-from secretariat.ui.live_meeting.quorum_attendance_tally_text import format_advance_voters_present
-from secretariat.ui.live_meeting.recusal_secrecy_panels import build_vote_method_menu
+from secretariat.ui.live_meeting.recusal_and_secret_ballot import build_vote_method_menu
 from secretariat.ui.live_meeting.resolution_card import ResolutionCard, build_flow_row
-from secretariat.ui.live_meeting.roll_call_checklist_card import VotersCard
 from secretariat.ui.live_meeting.vote_breakdown import VoteBreakdownTable
-from secretariat.ui.live_meeting.vote_count_boxes import CountsPanel, VoteBox, list_counted_choices
-from secretariat.ui.live_meeting.vote_count_entry_model import UNGROUPED, CountGroup, VoteEntry, VoteResultPreview
+from secretariat.ui.live_meeting.vote_count_boxes import CountsPanel, VoteCountBox, list_counted_choices
+from secretariat.ui.live_meeting.vote_count_entry_model import (
+    UNGROUPED,
+    CountGroup,
+    VoteCountEntryModel,
+    VoteResultPreview,
+)
+from secretariat.ui.live_meeting.vote_proposals_and_warnings import SlateCard, VoteProposalsCard
 from secretariat.ui.live_meeting.vote_status_text import describe_vote_state
+from secretariat.ui.live_meeting.voter_checklist_card import VoterChecklistCard
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, make_placeholder_edit, row, wrap_layout
 from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 AUTOSAVE_DELAY_MS = 700
 _NOT_DONE = (ResolutionState.PENDING, ResolutionState.OPEN)
@@ -64,14 +69,14 @@ class VoteView(QWidget):
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self.entry: VoteEntry | None = None
+        self.entry: VoteCountEntryModel | None = None
         self._next = ""
         self._snapshot: PresenceSnapshot | None = None
         self._is_paused = False
         self._current_choice: BallotChoice | str = BallotChoice.FOR
         self._is_compact = self._is_skipping = False
         self.slate: ElectionRow | None = None
-        self.card, self.slate_card, self.versions = ResolutionCard(), SlateCard(), VersionsCard()
+        self.card, self.slate_card, self.versions = ResolutionCard(), SlateCard(), VoteProposalsCard()
         self.counts = CountsPanel()
         self.strip = ResultStrip()
         self.strip_slot = ResultStripSlot(self.strip)
@@ -89,7 +94,7 @@ class VoteView(QWidget):
         self.casting_row = wrap_layout(row(label(_("The chair votes"), "medium"), self.casting, None))
         self.skip = button(_("Do not put it to the vote"), "link", compact=True, on=self._skip)
         self.table = VoteBreakdownTable()
-        self.voters = VotersCard()
+        self.voters = VoterChecklistCard()
         self._chosen_casting: BallotChoice | None = None
         self._parts = column(
             self.card,
@@ -109,7 +114,7 @@ class VoteView(QWidget):
         self._connect()
 
     @property
-    def boxes(self) -> dict[BallotChoice | str, VoteBox]:
+    def boxes(self) -> dict[BallotChoice | str, VoteCountBox]:
         return self.counts.boxes
 
     @cached_property
@@ -173,7 +178,7 @@ class VoteView(QWidget):
             previous_resolution.stage.tally_keys,
         ) == (detail.resolution.id, stage.tally_keys)
         is_running = detail.resolution.state is ResolutionState.OPEN
-        fresh = VoteEntry(detail, snapshot, advance_prevails=statutes.advance_vote_prevails)
+        fresh = VoteCountEntryModel(detail, snapshot, advance_prevails=statutes.advance_vote_prevails)
         if (
             is_same
             and previous is not None

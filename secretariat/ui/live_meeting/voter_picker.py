@@ -46,6 +46,7 @@ class VoterSearchField(QLineEdit):
             theme.current().changed.connect(self._recolour)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Emit a signal for Enter, Down, Escape and shortcut digits; Escape first clears any text."""
         key, text = event.key(), event.text()
         if key in ENTER_KEYS:
             self.entered.emit(bool(event.modifiers() & Qt.KeyboardModifier.ControlModifier))

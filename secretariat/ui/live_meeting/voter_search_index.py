@@ -8,9 +8,9 @@ from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 
 from secretariat.association.rules.signed_qr_codes import (
-    CodeReader,
     CodeStatus,
     PrintedCode,
+    ScannedCodeVerifier,
     is_card_number,
     is_code_or_prefix,
     list_candidate_member_numbers,
@@ -45,8 +45,8 @@ class VoterSearchIndex:
     ``codes`` reads scanned codes; a forged code finds nobody.
     """
 
-    def __init__(self, electors: Iterable[Elector], codes: CodeReader | None = None) -> None:
-        self.codes = codes or CodeReader()
+    def __init__(self, electors: Iterable[Elector], codes: ScannedCodeVerifier | None = None) -> None:
+        self.codes = codes or ScannedCodeVerifier()
         self._entries = tuple(
             _Entry(
                 elector=elector,

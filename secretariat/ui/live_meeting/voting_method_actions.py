@@ -19,8 +19,8 @@ from secretariat.pdf.atomic_output import Target
 from secretariat.ui.actions import act
 from secretariat.ui.live_meeting.agenda_and_notes_pane import AgendaPoint
 from secretariat.ui.live_meeting.voting_method_popup import VotingMethodPopup
-from secretariat.ui.meetings.voting_method_form import QuestionEditor
-from secretariat.ui.printing import preview_print
+from secretariat.ui.meetings.voting_method_form import VotingMethodEditor
+from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
 if TYPE_CHECKING:
@@ -46,9 +46,9 @@ class LiveVotingMethodActions:
         return popup
 
     @cached_property
-    def editor(self) -> QuestionEditor:
+    def editor(self) -> VotingMethodEditor:
         """Return the editor of the proposals to choose between, built on first use."""
-        editor = QuestionEditor(self._context.drafts)
+        editor = VotingMethodEditor(self._context.drafts)
         editor.setMinimumWidth(1)
         editor.recorded.connect(self._save_proposals)
         editor.closed.connect(self._page.show_point)
@@ -117,11 +117,11 @@ class LiveVotingMethodActions:
 
     def edit_candidates(self, kind: ElectionKind | None = None) -> None:
         """Open the dialog for the candidates of the current item, then go to its election."""
-        from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
+        from secretariat.ui.meetings.election_setup_dialog import ElectionSetupDialog
 
         page, point = self._page, self._page.current_point()
         if page.live is not None and point is not None and point.item is not None:
-            dialog = CandidatesDialog(self._context, page, page.live.detail.meeting, point.item, kind)
+            dialog = ElectionSetupDialog(self._context, page, page.live.detail.meeting, point.item, kind)
             dialog.finished.connect(lambda _result: self._go_to_election(point))
             dialog.open()
 

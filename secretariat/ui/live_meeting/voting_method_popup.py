@@ -109,12 +109,14 @@ class VotingMethodPopup(QFrame):
             self.hide()
 
     def focusNextPrevChild(self, is_next: bool) -> bool:
+        """Cycle the focus through the enabled methods without leaving the popup."""
         rows = [method_button for method_button in self.rows.values() if method_button.isEnabled()]
         index = next((index for index, method_button in enumerate(rows) if method_button is self.focusWidget()), 0)
         rows[(index + (1 if is_next else -1)) % len(rows)].setFocus()
         return True
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Choose a method by digit, move with the arrows, and close on Escape or a letter."""
         digit, key = get_key_digit(event), Qt.Key(event.key())
         if digit and 1 <= int(digit) <= len(self.rows):
             list(self.rows.values())[int(digit) - 1].click()

@@ -30,7 +30,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.icons import set_icon
-from secretariat.ui.mailing.account_test_help_panel import AccountTestPanel
+from secretariat.ui.mailing.account_troubleshooting_panel import AccountTestPanel
 from secretariat.ui.mailing.composer_sender_selection import DRAFTS, SenderSettings
 from secretariat.ui.mailing.drafts_folder_form import DraftsFolderForm
 from secretariat.ui.widgets.basic_controls import (
@@ -45,9 +45,9 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     wrap_layout,
 )
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator, set_control_value
 
@@ -407,6 +407,7 @@ class MailAccountDialog(ModalDialog):
         return super().eventFilter(watched, event)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Click the button that accepts the account on Enter, when it is shown."""
         if event.key() in _ENTER and not self.use_button.isHidden():
             self.use_button.click()
         else:

@@ -60,6 +60,7 @@ class BackgroundMailSender(QObject):
         context.feed.changed.connect(self._on_data_changed)
 
     def now(self) -> datetime:
+        """Return the time of the application's clock, or the system's if no association is open."""
         app = self._context.app
         return app.clock.now() if app is not None else datetime.now(UTC)
 

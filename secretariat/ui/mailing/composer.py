@@ -41,12 +41,12 @@ from secretariat.ui.mailing.composer_option_handlers import ComposerOptionHandle
 from secretariat.ui.mailing.composer_options_and_checklist import WIDTH as OPTIONS_WIDTH
 from secretariat.ui.mailing.composer_options_and_checklist import ComposerOptionsPanel
 from secretariat.ui.mailing.composer_preview_pane import PREVIEW_HEADER_HEIGHT
+from secretariat.ui.mailing.composer_preview_rendering import MailPreviewRequest
 from secretariat.ui.mailing.composer_recipient_selection import ComposerRecipient, RecipientExclusion
 from secretariat.ui.mailing.composer_recipients_panel import RecipientsPanel
-from secretariat.ui.mailing.composer_rendering import MailPreviewRequest
 from secretariat.ui.mailing.composer_validation import MailValidationResult
 from secretariat.ui.widgets.basic_controls import column, divider_line, row
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.basic_form_fields import SearchField
 
 _NO_LIMIT = 16_777_215  # Qt's QWIDGETSIZE_MAX
 
@@ -100,6 +100,7 @@ class MailComposerPage(BaseComposerPage):
     # Page interface called by the window
 
     def set_origin_label(self, page: str) -> None:
+        """Set the name of the page that the back button returns to."""
         self._previous_page = page
         self.update_layout()
 
@@ -115,6 +116,7 @@ class MailComposerPage(BaseComposerPage):
         self.list.table.setFocus()
 
     def search_field(self) -> SearchField:
+        """Return the merge field search while editing; otherwise open and return the recipient search."""
         if self.editing.is_open:
             return self.editing.editor.field_search
         self.list.open_search()
@@ -284,6 +286,7 @@ class MailComposerPage(BaseComposerPage):
         self.list.refilter()
 
     def show_test_sent(self, position: str) -> None:
+        """Note in the pre-send checklist that a test e-mail was sent."""
         self._test_sent_at = position
         self.options.show_validation(self.validation, len(self.recipients.selected()), position)
 
@@ -296,6 +299,7 @@ class MailComposerPage(BaseComposerPage):
         self.options.test_check.setVisible(self.can_send_test)
 
     def refresh_summary(self) -> None:
+        """Update the counts, channels, status and checklist for the selected recipients."""
         text, chosen = self.correspondence, self.recipients.selected()
         if text is None:
             return

@@ -16,8 +16,8 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.mailing.composer_footer_text import build_send_summary, format_send_label
 from secretariat.ui.mailing.composer_header_footer import ComposerFooter
 from secretariat.ui.mailing.composer_preview_pane import MailPreviewPane
+from secretariat.ui.mailing.composer_preview_rendering import MailPreviewRequest
 from secretariat.ui.mailing.composer_recipient_selection import ComposerRecipient, RecipientSelection
-from secretariat.ui.mailing.composer_rendering import MailPreviewRequest
 from secretariat.ui.mailing.composer_sender_selection import SenderSettings
 from secretariat.ui.mailing.composer_sending import ComposerSendActions
 from secretariat.ui.mailing.composer_validation import LetterPageCounter, MailValidationResult, MailValidator

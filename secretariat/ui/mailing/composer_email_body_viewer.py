@@ -69,6 +69,7 @@ class EmailBodyView(QTextBrowser):
         self._render()
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        """Emit `clicked` on a left click, unless text is selected."""
         super().mouseReleaseEvent(event)
         if event.button() == Qt.MouseButton.LeftButton and not self.textCursor().hasSelection():
             self.clicked.emit()
@@ -81,6 +82,7 @@ class EmailBodyView(QTextBrowser):
             super().keyPressEvent(event)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Fit the height to the text, rendering it again when switching between narrow and wide."""
         super().resizeEvent(event)
         if self._is_narrow != (self.width() < _NARROW_WIDTH):
             self._is_narrow = not self._is_narrow

@@ -14,7 +14,7 @@ from secretariat.mailing.rows import Addressee
 from secretariat.pdf.letter_content import Letter
 from secretariat.ui import theme
 from secretariat.ui.mailing.composer_email_body_viewer import EmailBodyView
-from secretariat.ui.mailing.composer_rendering import AttachmentPreview
+from secretariat.ui.mailing.composer_preview_rendering import AttachmentPreview
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
     ThemedIcon,
@@ -55,6 +55,7 @@ class MailAttachmentTile(QPushButton):
         self.setToolTip(attachment.name)
 
     def sizeHint(self) -> QSize:
+        """Return the size of the contents, capped at the maximum tile width."""
         # Qt measures a button by its text, and this one has none.
         layout = self.layout()
         size = layout.sizeHint() if layout is not None else super().sizeHint()

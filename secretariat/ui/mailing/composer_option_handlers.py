@@ -17,10 +17,10 @@ from secretariat.members.rules import State
 from secretariat.overview.routes import WriteToMembersRoute, WriteToParticipantsRoute
 from secretariat.ui.actions import act
 from secretariat.ui.mailing.composer_drafts import has_draft_text
-from secretariat.ui.mailing.composer_excluded_panel import format_exclusion_reason
+from secretariat.ui.mailing.composer_excluded_recipients import format_exclusion_reason
 from secretariat.ui.mailing.composer_loaders import build_correspondence_loader, can_add_recipients
+from secretariat.ui.mailing.composer_preview_rendering import list_enclosures, read_mail_attachment
 from secretariat.ui.mailing.composer_recipient_selection import DeliveryChannels
-from secretariat.ui.mailing.composer_rendering import list_enclosures, read_mail_attachment
 from secretariat.ui.widgets.basic_controls import button
 
 if TYPE_CHECKING:

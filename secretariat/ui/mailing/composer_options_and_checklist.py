@@ -24,7 +24,7 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     wrap_layout,
 )
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldRow
+from secretariat.ui.widgets.basic_form_fields import ComboField, FieldRow
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn, SectionTitle
 
 WIDTH = 304

@@ -17,7 +17,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.mailing.composer_email_preview import EmailPreview
-from secretariat.ui.mailing.composer_rendering import (
+from secretariat.ui.mailing.composer_preview_rendering import (
     AttachmentPreview,
     MailPreviewRequest,
     RenderedMailPreview,
@@ -37,11 +37,11 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.pdf_preview import PdfPreview
 
 PAUSE_MS = 150
@@ -207,6 +207,7 @@ class MailPreviewPane(QFrame):
             self._second_row.setVisible(is_below)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Reposition the variant selector, and schedule a refresh if letter pages are shown."""
         super().resizeEvent(event)
         self._position_variants()
         if self._stack.currentIndex() == _PAGES:

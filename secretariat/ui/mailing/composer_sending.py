@@ -21,7 +21,7 @@ from secretariat.ui.context import Notice
 from secretariat.ui.dialogs.file_chooser import ask_folder
 from secretariat.ui.mailing.account_dialog import open_account_dialog
 from secretariat.ui.mailing.composer_footer_text import format_queued_notice
-from secretariat.ui.printing import PrintPreview, preview_print, show_pdf
+from secretariat.ui.pdf_preview_and_printing import PrintPreview, preview_print, show_pdf
 
 if TYPE_CHECKING:
     from secretariat.ui.mailing.composer_base import BaseComposerPage

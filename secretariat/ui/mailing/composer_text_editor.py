@@ -30,9 +30,9 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 _DEBOUNCE_MS = 400
 _FIELDS_WIDTH = 236
@@ -46,6 +46,7 @@ class ConditionalTextLegend(QWidget):
         self.setFixedSize(24, 20)
 
     def paintEvent(self, _event: QPaintEvent) -> None:
+        """Paint "abc" with the dotted underline that marks conditional text."""
         look, painter = theme.current(), QPainter(self)
         painter.setFont(look.font("body"))
         painter.setPen(look.color("text"))

@@ -16,7 +16,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
-from secretariat.ui.mailing.composer_rendering import count_letter_pages, find_longer_letters
+from secretariat.ui.mailing.composer_preview_rendering import count_letter_pages, find_longer_letters
 
 _DEBOUNCE_MS = 150
 _MAX_COUNTED, _MAX_NAMED = 500, 60

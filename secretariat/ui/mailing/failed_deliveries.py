@@ -13,7 +13,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.identifier_validation import check_email
 from secretariat.mailing.rows import MessageRow
 from secretariat.mailing.rules import MessageState
-from secretariat.mailing.rules.smtp_replies import TOO_LARGE_REPLY
+from secretariat.mailing.rules.smtp_reply_classification import TOO_LARGE_REPLY
 from secretariat.members.rows import MemberDetail
 from secretariat.members.rules import Channel
 from secretariat.overview.routes import MemberRoute
@@ -33,7 +33,7 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     wrap_layout,
 )
-from secretariat.ui.widgets.draft_autosave_badge import DraftPill
+from secretariat.ui.widgets.draft_autosave_badge import DraftAutosavePill
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
 from secretariat.ui.widgets.layout_containers import SectionTitle, SidePanelSection
@@ -117,7 +117,7 @@ class FailedDeliveryRow(QWidget):
             form.add("city", _("City"), QLineEdit(detail.city), 8, required=True)
         form.set_values({})  # treat the prefilled values as unmodified
         form.submitted.connect(lambda: self._save_address(form, detail))
-        draft = DraftPill(self._context.drafts, f"address:{self.message.id}", form)
+        draft = DraftAutosavePill(self._context.drafts, f"address:{self.message.id}", form)
 
         def cancel() -> None:
             draft.discard()
@@ -171,6 +171,7 @@ class FailedDeliveryRow(QWidget):
         self.fix_button.setFocus()
 
     def keyPressEvent(self, event: Any) -> None:
+        """Close the address correction form on Escape."""
         if event.key() == Qt.Key.Key_Escape and self.form is not None:
             self._close_form()
         else:

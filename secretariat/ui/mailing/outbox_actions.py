@@ -20,7 +20,7 @@ from secretariat.members.rules import Channel
 from secretariat.ui.actions import act
 from secretariat.ui.context import Notice, UiContext
 from secretariat.ui.mailing.composer_footer_text import format_queued_notice
-from secretariat.ui.printing import PdfWriteFunction, preview_print
+from secretariat.ui.pdf_preview_and_printing import PdfWriteFunction, preview_print
 
 if TYPE_CHECKING:
     from secretariat.ui.background_jobs import Job

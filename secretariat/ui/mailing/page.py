@@ -38,10 +38,10 @@ from secretariat.ui.mailing.template_list import TemplateList
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import add_page, button, column, make_stack
+from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, Toolbar, make_centred_panel, wrap_in_card
-from secretariat.ui.widgets.list_panel_splitter import PanelSplit
+from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
 from secretariat.ui.widgets.subtabs import SubTabs
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
@@ -79,7 +79,7 @@ class MailPage(Page):
         self._build_bar()
         self._build_list()
         self.panel = MailingPanel(context, self.record_actions)
-        self.split = PanelSplit(self._left, self.panel, below=self.bar)
+        self.split = ListPanelSplitter(self._left, self.panel, below=self.bar)
         self._parts = make_stack(self.split)
         self.tabs.chosen.connect(lambda _key: self._show_current_tab())
         self.tabs.activated.connect(self.activate)
@@ -185,6 +185,7 @@ class MailPage(Page):
     # Page interface called by the window
 
     def activate(self) -> None:
+        """Refresh the drafts menu and focus the content of the current tab."""
         self.drafts_menu.refresh()
         if self._is_on_newsletter:
             self.newsletter.activate()
@@ -204,12 +205,14 @@ class MailPage(Page):
             self.context.go_to(ComposerRoute())
 
     def print_rows(self) -> None:
+        """Print the newsletter if its tab is shown, otherwise the current list."""
         if self._is_on_newsletter:
             self.newsletter.print_rows()
         else:
             super().print_rows()
 
     def go_to(self, route: Route) -> None:
+        """Open the tab or the mailing that the route points to, the outbox by default."""
         self.tabs.choose("outbox")
         match route:
             case NewsletterRoute():

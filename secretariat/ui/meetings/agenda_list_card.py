@@ -25,7 +25,7 @@ from secretariat.meetings.planning.rows import AgendaSuggestion
 from secretariat.meetings.planning.rules.default_agendas import SUGGESTION_LABELS
 from secretariat.meetings.rows import AgendaRow, MeetingDetail
 from secretariat.meetings.rules import AssemblyPart, Ballot, MeetingState
-from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, omit_standard_text
+from secretariat.meetings.rules.agenda_subjects import AgendaSubject, omit_standard_text
 from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.meetings import labels_and_status_pills
@@ -155,6 +155,7 @@ class AgendaList(TextList):
         return self.rows[self.currentRow()] if self.currentIndex().isValid() else None
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Move the item on Alt+Up or Alt+Down, open it on Enter or F2, and remove it on Delete."""
         row, alt = self.current_row(), event.modifiers() & Qt.KeyboardModifier.AltModifier
         step = {Qt.Key.Key_Up: -1, Qt.Key.Key_Down: 1}.get(Qt.Key(event.key()))
         if row is not None and alt and step is not None and not self._is_fixed:
@@ -168,6 +169,7 @@ class AgendaList(TextList):
             super().keyPressEvent(event)
 
     def dropEvent(self, event: QDropEvent) -> None:
+        """Emit `moved` with the dragged item's new position, without reordering the list itself."""
         row, point = self.current_row(), event.position().toPoint()
         index = self.indexAt(point)
         target = index.row() if index.isValid() else self.count()
@@ -181,6 +183,7 @@ class AgendaList(TextList):
                 self.moved.emit(row.id, position)
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        """Open the item's menu when the dots at its right edge are clicked."""
         super().mouseReleaseEvent(event)
         row, point = self.current_row(), event.position().toPoint()
         is_on_dots = point.x() >= self.viewport().width() - _MENU_BUTTON_WIDTH and self.indexAt(point).isValid()

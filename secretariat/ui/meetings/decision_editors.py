@@ -21,8 +21,8 @@ from secretariat.meetings.rows import MeetingRow
 from secretariat.meetings.voting.rows import ResolutionRow
 from secretariat.ui.committees.person_field import CommitteePersonField
 from secretariat.ui.form_drafts import FormDrafts
+from secretariat.ui.widgets.basic_form_fields import ComboField, EnumField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -31,6 +31,7 @@ class ResponsibleField(CommitteePersonField):
     """Accept a known person or any free-text name."""
 
     def set_value(self, value: object) -> None:
+        """Set the person in charge, accepting a plain string as free text."""
         if isinstance(value, str):
             self.setText(value)
         else:

@@ -41,11 +41,11 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_to_command import build_command_from_form
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import ScrollColumn
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _SIZE = QSize(760, 600)
@@ -60,7 +60,7 @@ class _CandidatesData:
     open_seats: dict[int, int]
 
 
-class CandidatesDialog(ModalDialog):
+class ElectionSetupDialog(ModalDialog):
     """Edit an election and its candidates.
 
     Each candidate is saved at once; a new election is saved with its first candidate.

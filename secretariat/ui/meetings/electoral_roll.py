@@ -21,8 +21,8 @@ from secretariat.ui.list_export import build_exportable_list, export_list_to_fil
 from secretariat.ui.meetings import labels_and_status_pills
 from secretariat.ui.meetings.subview_frame import MeetingSubview
 from secretariat.ui.widgets.basic_controls import Pill, button, fill_layout, label, row
+from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
@@ -99,7 +99,7 @@ def _build_columns() -> tuple[TableColumn, ...]:
     )
 
 
-class RollView(MeetingSubview):
+class ElectoralRollView(MeetingSubview):
     """Show the electoral roll with its filters. « Arrêter la liste » freezes the roll."""
 
     def __init__(self, context: UiContext, parent: QWidget | None = None) -> None:
@@ -129,6 +129,7 @@ class RollView(MeetingSubview):
         self.chips.chosen.connect(self._filter)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Hide the college column when the view is narrow."""
         super().resizeEvent(event)
         is_narrow = self.width() < theme.current().px(_NARROW)
         if is_narrow != self._is_narrow:

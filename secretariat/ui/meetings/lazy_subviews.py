@@ -10,15 +10,15 @@ from PySide6.QtWidgets import QStackedWidget
 from secretariat.ui.widgets.record_editor import RecordEditor
 
 if TYPE_CHECKING:
-    from secretariat.ui.committees.view import CommitteesView
+    from secretariat.ui.committees.main_view import CommitteesView
     from secretariat.ui.context import UiContext
     from secretariat.ui.live_meeting.proxies_view import ProxiesView
-    from secretariat.ui.meetings.attendance import AttendanceView
+    from secretariat.ui.meetings.attendance_entry_view import AttendanceView
     from secretariat.ui.meetings.convocation_log import ConvocationLogView
     from secretariat.ui.meetings.decisions_view import DecisionsView
-    from secretariat.ui.meetings.editor_controller import MeetingEditorController
-    from secretariat.ui.meetings.electoral_roll import RollView
-    from secretariat.ui.meetings.meeting_agenda_document_forms import AgendaItemEditor, DocumentEditor, MeetingEditor
+    from secretariat.ui.meetings.electoral_roll import ElectoralRollView
+    from secretariat.ui.meetings.meeting_and_agenda_forms import AgendaItemEditor, DocumentTitleEditor, MeetingEditor
+    from secretariat.ui.meetings.meeting_forms_controller import MeetingEditorController
     from secretariat.ui.meetings.minute_book import MinuteBookView
     from secretariat.ui.meetings.minutes_editor_screen import MinutesView
     from secretariat.ui.meetings.subview_frame import MeetingSubview
@@ -57,16 +57,16 @@ class MeetingSubviewsMixin:
         return editor
 
     @cached_property
-    def roll(self) -> RollView:
+    def roll(self) -> ElectoralRollView:
         """Return the view of the electoral roll."""
-        from secretariat.ui.meetings.electoral_roll import RollView
+        from secretariat.ui.meetings.electoral_roll import ElectoralRollView
 
-        return self._add_subview(RollView(self.context))
+        return self._add_subview(ElectoralRollView(self.context))
 
     @cached_property
     def attendance(self) -> AttendanceView:
         """Return the attendance view."""
-        from secretariat.ui.meetings.attendance import AttendanceView
+        from secretariat.ui.meetings.attendance_entry_view import AttendanceView
 
         return self._add_subview(AttendanceView(self.context))
 
@@ -87,7 +87,7 @@ class MeetingSubviewsMixin:
     @cached_property
     def committees(self) -> CommitteesView:
         """Return the view of the committees and their members."""
-        from secretariat.ui.committees.view import CommitteesView
+        from secretariat.ui.committees.main_view import CommitteesView
 
         view = self._add_subview(CommitteesView(self.context))
         view.parts.chosen.connect(lambda _key: self.update_list_visibility())
@@ -101,7 +101,7 @@ class MeetingSubviewsMixin:
         return self._add_subview(DecisionsView(self.context))
 
     @cached_property
-    def seals(self) -> MinuteBookView:
+    def minute_book(self) -> MinuteBookView:
         """Return the minute book view."""
         from secretariat.ui.meetings.minute_book import MinuteBookView
 
@@ -119,7 +119,7 @@ class MeetingSubviewsMixin:
     @cached_property
     def editor(self) -> MeetingEditor:
         """Return the meeting editor."""
-        from secretariat.ui.meetings.meeting_agenda_document_forms import MeetingEditor
+        from secretariat.ui.meetings.meeting_and_agenda_forms import MeetingEditor
 
         editor = self._connect_editor(MeetingEditor(self.context.drafts), self.editing.save_meeting)
         self.right.addWidget(editor)
@@ -128,13 +128,13 @@ class MeetingSubviewsMixin:
     @cached_property
     def item_editor(self) -> AgendaItemEditor:
         """Return the agenda item editor."""
-        from secretariat.ui.meetings.meeting_agenda_document_forms import AgendaItemEditor
+        from secretariat.ui.meetings.meeting_and_agenda_forms import AgendaItemEditor
 
         return self._connect_editor(AgendaItemEditor(self.context.drafts), self.editing.save_item)
 
     @cached_property
-    def document_editor(self) -> DocumentEditor:
+    def document_editor(self) -> DocumentTitleEditor:
         """Return the editor of document titles."""
-        from secretariat.ui.meetings.meeting_agenda_document_forms import DocumentEditor
+        from secretariat.ui.meetings.meeting_and_agenda_forms import DocumentTitleEditor
 
-        return self._connect_editor(DocumentEditor(self.context.drafts), self.editing.save_document)
+        return self._connect_editor(DocumentTitleEditor(self.context.drafts), self.editing.save_document)

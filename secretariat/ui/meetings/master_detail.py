@@ -121,6 +121,7 @@ class MasterDetailPage(Page):
         return self._list
 
     def activate(self) -> None:
+        """Focus the list, unless a form is being edited."""
         if not self.is_editing:
             self._list.setFocus()
 
@@ -133,6 +134,7 @@ class MasterDetailPage(Page):
         return [self.side, self.right]
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Narrow the side list when the page is narrow."""
         super().resizeEvent(event)
         self.side.setFixedWidth(_NARROW_WIDTH if self.width() < _NARROW_BELOW else _WIDTH)
 

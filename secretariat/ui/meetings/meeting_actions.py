@@ -32,7 +32,7 @@ from secretariat.ui.evoting.dialog_launcher import open_evoting_dialog
 from secretariat.ui.meetings.print_actions import MeetingPrintActions
 from secretariat.ui.meetings.resolution_editor import ResolutionEditor
 from secretariat.ui.open_external import open_file
-from secretariat.ui.printing import preview_print
+from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved, write_file
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
@@ -198,10 +198,10 @@ class MeetingActions:
 
     def edit_election(self, item: AgendaRow) -> None:
         """Open the dialog for the seats and candidates of an agenda item's election."""
-        from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
+        from secretariat.ui.meetings.election_setup_dialog import ElectionSetupDialog
 
         if self._detail is not None:
-            dialog = CandidatesDialog(self._context, self._page, self._detail, item)
+            dialog = ElectionSetupDialog(self._context, self._page, self._detail, item)
             dialog.open()
 
     def _save_resolution(self, command: SaveResolution) -> None:
@@ -344,12 +344,12 @@ class MeetingActions:
 
     def call_second_meeting(self) -> None:
         """Open the dialog that schedules a second meeting after a failed quorum."""
-        from secretariat.ui.meetings.second_meeting_dialog import SecondCallDialog
+        from secretariat.ui.meetings.second_meeting_dialog import SecondMeetingDialog
 
         detail, plan = self._detail, self._page.view.plan
         if detail is None or plan is None or plan.second is None:
             return
-        dialog = SecondCallDialog(self._context, self._page, detail, plan.second, self._page.show_new)
+        dialog = SecondMeetingDialog(self._context, self._page, detail, plan.second, self._page.show_new)
         dialog.open()
 
     def export_calendar(self) -> None:

@@ -21,8 +21,8 @@ from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.meetings import labels_and_status_pills
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, divider_line, icon_button, make_stack, row
+from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel
 from secretariat.ui.widgets.table_column import TableColumn
 
@@ -42,6 +42,7 @@ class MeetingListModel(QAbstractListModel):
         self.today = date.min
 
     def replace(self, lines: Sequence[MeetingListItem], today: date) -> None:
+        """Reset the model with new headings and meetings, and today's date."""
         self.beginResetModel()
         self.lines, self.today = tuple(lines), today
         self.endResetModel()
@@ -50,6 +51,7 @@ class MeetingListModel(QAbstractListModel):
         return 0 if parent.isValid() else len(self.lines)
 
     def data(self, index: QModelIndex | QPersistentModelIndex, role: int = int(Qt.ItemDataRole.DisplayRole)) -> Any:
+        """Return the heading or meeting for `LINE_ROLE`, or its text for display and screen readers."""
         item = self.lines[index.row()]
         if role == LINE_ROLE:
             return item
@@ -66,6 +68,7 @@ class MeetingListModel(QAbstractListModel):
         return None
 
     def flags(self, index: QModelIndex | QPersistentModelIndex) -> Qt.ItemFlag:
+        """Make meetings selectable and headings inert."""
         if isinstance(self.lines[index.row()], str):
             return Qt.ItemFlag.NoItemFlags
         return Qt.ItemFlag.ItemIsEnabled | Qt.ItemFlag.ItemIsSelectable
@@ -81,6 +84,7 @@ class MeetingDelegate(QStyledItemDelegate):
     def paint(
         self, painter: QPainter, option: QStyleOptionViewItem, index: QModelIndex | QPersistentModelIndex
     ) -> None:
+        """Paint a section heading, or a meeting's date, title, subtitle and status pill."""
         item, box, look = index.data(LINE_ROLE), option.rect, theme.current()
         if isinstance(item, str):
             painter.fillRect(box, look.color("window"))
@@ -264,6 +268,7 @@ class MeetingList(QFrame):
         return QSize(WIDTH, super().sizeHint().height())
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Hide the "other" filter chip when the list is narrow."""
         super().resizeEvent(event)
         # Hide the least used filter when the list is narrow.
         self.chips.show_field("other", self.width() >= WIDTH)
@@ -287,6 +292,7 @@ class MeetingList(QFrame):
         return tuple(meeting for meeting in self._model.lines if not isinstance(meeting, str))
 
     def current(self) -> MeetingRow | None:
+        """Return the selected meeting, if any."""
         item = self.view.currentIndex().data(LINE_ROLE)
         return item if isinstance(item, MeetingRow) else None
 

@@ -14,7 +14,7 @@ from secretariat.meetings.rules import LOCKED_MINUTES, MeetingState
 from secretariat.overview.routes import MeetingStep
 from secretariat.ui.meetings import labels_and_status_pills
 from secretariat.ui.meetings.agenda_list_card import AgendaCard
-from secretariat.ui.meetings.documents_rules_deadlines_cards import DocumentsCard, PlanningCard, RulesCard
+from secretariat.ui.meetings.meeting_overview_cards import DocumentsCard, MeetingDeadlinesCard, StatuteChecksCard
 from secretariat.ui.meetings.quorum_card import MeetingQuorumCard
 from secretariat.ui.widgets.basic_controls import (
     Pill,
@@ -27,7 +27,7 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
 )
 from secretariat.ui.widgets.layout_containers import PageHeader, Panel, ScrollColumn
-from secretariat.ui.widgets.stepper_and_timeline import StepsRail
+from secretariat.ui.widgets.stepper_and_timeline import ProgressStepper
 
 RIGHT_WIDTH = 352
 SIDE_WIDTH = 440
@@ -59,13 +59,13 @@ class MeetingView(QFrame):
         )
         self.header = PageHeader("", "", self.more, self.documents_button, self.main)
         self.header.beside.insertWidget(1, self.pill)
-        self.rail = StepsRail()
+        self.rail = ProgressStepper()
         self.rail.chosen.connect(self.step_requested)
         head = Panel("surface", margins=(20, 12, 20, 12), spacing=14)
         head.add(self.header, self.rail)
         self.agenda, self.documents = AgendaCard(), DocumentsCard()
-        self.planning = PlanningCard()
-        self.rules, self.quorum = RulesCard(), MeetingQuorumCard()
+        self.planning = MeetingDeadlinesCard()
+        self.rules, self.quorum = StatuteChecksCard(), MeetingQuorumCard()
         left = Panel("window", margins=(0,), spacing=12)
         left.add(self.agenda, self.documents, self.planning, None)
         self.summary_panel = Panel("window", margins=(0,), spacing=12)
@@ -190,6 +190,7 @@ class MeetingView(QFrame):
         self.side.setMinimumWidth(0 if self._is_narrow else SIDE_WIDTH)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Adapt the header and cards to the width, stacking the columns when narrow."""
         super().resizeEvent(event)
         self.documents.set_narrow(self._is_narrow)
         is_narrow = self._is_narrow

@@ -24,12 +24,12 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.meetings.subview_frame import MeetingSubview
-from secretariat.ui.printing import find_parent_window, preview_print, show_pdf
+from secretariat.ui.pdf_preview_and_printing import find_parent_window, preview_print, show_pdf
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, fill_layout, make_placeholder_edit, make_stack, row
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel, wrap_in_card
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
@@ -231,6 +231,7 @@ class MinuteBookView(MeetingSubview):
             )
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Hide the "sealed" and "kind" columns when the view is narrow."""
         super().resizeEvent(event)
         for key in ("sealed", "kind"):
             self.table.column_layout.set_shown(key, self.width() >= _ROOMY)

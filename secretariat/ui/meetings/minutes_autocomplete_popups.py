@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QStyle, QStyledItemDelegate, QStyleOptionViewItem,
 
 from secretariat.core.i18n import _, pgettext
 from secretariat.meetings.live_meeting.rules import ParticipationMode
-from secretariat.meetings.minutes.rules.speaker_completion import Speaker, SpeakerIndex
+from secretariat.meetings.minutes.rules.speaker_autocomplete import Speaker, SpeakerIndex
 from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.meetings.minutes_background_painting import RIGHT_MARGIN, find_fact_bounds, get_block_rect
@@ -119,6 +119,7 @@ class MinutesSuggestionList(TextList):
             self.suggestions[self.currentRow()].take()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Apply the current suggestion on Enter or Space."""
         if event.key() in (*ENTER, Qt.Key.Key_Space) and not event.isAutoRepeat():
             self.activate_current()
         else:
@@ -177,6 +178,7 @@ class MinutesCompleter(QObject):
         return toolbar
 
     def eventFilter(self, _watched: QObject, event: QEvent) -> bool:
+        """Hide the pop-ups on focus loss or resize, and treat input method text as typing."""
         if event.type() in (QEvent.Type.FocusOut, QEvent.Type.Resize):
             for widget in (self.list, self.fact_bar, self.format_bar):
                 widget.hide()

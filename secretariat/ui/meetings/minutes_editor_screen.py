@@ -13,7 +13,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_long_date, format_time
 from secretariat.core.progress import Progress
 from secretariat.db.change_feed import Changes
-from secretariat.meetings.minutes.rows import MinutesPage
+from secretariat.meetings.minutes.rows import MinutesEditorData
 from secretariat.meetings.minutes.rules.chronological_entries import is_linked_to_facts
 from secretariat.meetings.minutes.rules.fact_placeholders import (
     parse_fact_reference,
@@ -50,7 +50,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 _OUTLINE_WIDTH, _SIDE_WIDTH, _WIDE = 220, 304, 1200
 _MAX_QUOTE_LENGTH = 90  # characters
@@ -76,7 +76,7 @@ class MinutesView(Panel):
         self._context, self._app = context, context.opened
         self.detail: MeetingDetail | None = None
         self.autosaver: MinutesAutosaver | None = None
-        self._page: MinutesPage | None = None
+        self._page: MinutesEditorData | None = None
         self._row: MinutesRow | None = None
         self._conflicts: list[ParagraphConflict] = []
         self._open_panel: QWidget | None = None  # the side panel shown when the view is too narrow for both
@@ -194,7 +194,7 @@ class MinutesView(Panel):
         assert self.autosaver is not None
         self.autosaver.merge_saved_text(minutes.body)
 
-    def _show_facts(self, page: MinutesPage) -> None:
+    def _show_facts(self, page: MinutesEditorData) -> None:
         self._page = page
         self._refresh()
 
@@ -331,14 +331,17 @@ class MinutesView(Panel):
         self._lay_out()
 
     def showEvent(self, event: QShowEvent) -> None:
+        """Hide the bar that offers to return to the minutes."""
         super().showEvent(event)
         self.guide.hide_return_bar()
 
     def hideEvent(self, event: QHideEvent) -> None:
+        """Save the draft of the minutes."""
         super().hideEvent(event)
         self.keep_draft()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Close the collapsible side panel on Escape, or leave the editor if none is open."""
         if event.key() != Qt.Key.Key_Escape:
             super().keyPressEvent(event)
         elif self._open_panel is not None and self.outline_button.isVisible():

@@ -11,7 +11,7 @@ from PySide6.QtCore import QObject
 
 from secretariat.core.i18n import N_, _
 from secretariat.meetings.minutes.commands import WriteResolution
-from secretariat.meetings.minutes.rows import MinutesPage
+from secretariat.meetings.minutes.rows import MinutesEditorData
 from secretariat.meetings.minutes.rules.completeness_checks import MinutesCheck, MinutesFixTarget, is_for_or_against
 from secretariat.meetings.minutes.rules.fact_placeholders import MinutesEntry, MinutesEntryKind, find_position_after
 from secretariat.meetings.minutes.rules.meeting_facts import (
@@ -22,7 +22,7 @@ from secretariat.meetings.minutes.rules.meeting_facts import (
     ResolutionFact,
 )
 from secretariat.meetings.rules import MeetingState
-from secretariat.meetings.rules.subjects_and_standard_resolutions import get_standard_resolution_text
+from secretariat.meetings.rules.agenda_subjects import get_standard_resolution_text
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.overview.routes import LiveMeetingRoute
 from secretariat.ui.actions import act
@@ -59,13 +59,13 @@ class MinutesFactActions(QObject):
     def __init__(self, context: UiContext, text: MinutesTextEdit, save: Callable[[], object]) -> None:
         super().__init__(text)
         self._context, self._text, self._save = context, text, save
-        self.page: MinutesPage | None = None
+        self.page: MinutesEditorData | None = None
         self.suggestions = MinutesCompleter(text, hour=self._compute_cursor_time, correct=self.correct_current_fact)
         self.suggestions.correction = lambda: (
             _("Correct in the sitting") if self._build_correction_suggestions() else ""
         )
 
-    def show_page(self, page: MinutesPage, *, is_linked_to_facts: bool) -> list[MinutesSuggestion]:
+    def show_page(self, page: MinutesEditorData, *, is_linked_to_facts: bool) -> list[MinutesSuggestion]:
         """Set the facts to work on and return the additions that can be inserted into the text."""
         self.page, self.suggestions.speakers = page, page.speakers
         is_closed, state = page.sitting.closed_at is not None, page.sitting.meeting.state
@@ -214,7 +214,7 @@ class MinutesFactActions(QObject):
         ]
 
     def _list_corrections(
-        self, entry: MinutesEntry, page: MinutesPage
+        self, entry: MinutesEntry, page: MinutesEditorData
     ) -> list[tuple[str, Callable[[facts.MinutesLocation], object]]]:
         fact, is_open = entry.fact, page.sitting.meeting.state is MeetingState.OPEN
         if isinstance(fact, ResolutionFact):

@@ -22,7 +22,7 @@ from secretariat.meetings.minutes.rules.resolution_text import build_resolution_
 from secretariat.meetings.minutes.rules.three_way_merge import split_paragraphs
 from secretariat.meetings.text import capitalise_first
 from secretariat.meetings.voting.rules.enums import ResolutionState
-from secretariat.meetings.voting.rules.majority import Verdict, VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import Verdict, VoteTally
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.meetings.minutes_markdown import (
     MarkdownLine,

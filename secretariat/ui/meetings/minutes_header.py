@@ -22,7 +22,7 @@ from secretariat.ui.meetings.minutes_sign_approve_actions import MinutesWorkflow
 from secretariat.ui.widgets.basic_controls import Pill, button, column, icon_button, label, row, set_shown
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.layout_containers import Panel
-from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, StepsRail, StepState
+from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, ProgressStepper, StepState
 
 if TYPE_CHECKING:
     from secretariat.ui.meetings.minutes_editor_screen import MinutesView
@@ -98,7 +98,7 @@ class MinutesHeader(Panel):
         self._live = LiveQuery(self, context)
         self.back = icon_button("back", _("Back to the meeting"), on=self.left.emit, key="Esc", kind="secondary")
         self.title, self.subtitle, self.pill = label(_("Minutes"), "title"), ElidedLabel("", "small"), Pill()
-        self.rail = StepsRail()
+        self.rail = ProgressStepper()
         self.rail.chosen.connect(self._on_step_clicked)
         self.tools = row()
         self.pdf = button(_("PDF"), icon="file", on=self.workflow.show_pdf)

@@ -9,7 +9,7 @@ from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QBoxLayout, QMainWindow, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.meetings.minutes.rows import MinutesPage
+from secretariat.meetings.minutes.rows import MinutesEditorData
 from secretariat.meetings.minutes.rules.completeness_checks import (
     MinutesCheck,
     MinutesFixTarget,
@@ -26,7 +26,7 @@ from secretariat.overview.routes import (
 from secretariat.ui.context import UiContext
 from secretariat.ui.meetings.minutes_qt_document import CursorPosition
 from secretariat.ui.widgets.basic_controls import KeyCap, button, icon_button
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 if TYPE_CHECKING:
     from secretariat.ui.meetings.minutes_editor_screen import MinutesView
@@ -46,7 +46,7 @@ class MissingItemNavigator(QObject):
         super().__init__(view)
         self._context, self._view = context, view
         self._checks: tuple[MinutesCheck, ...] = ()
-        self._checked: tuple[MinutesPage, str, bool] | None = None
+        self._checked: tuple[MinutesEditorData, str, bool] | None = None
         self.missing: list[MinutesCheck] = []
         self._current: MinutesCheck | None = None
         self._return_position: CursorPosition | None = None
@@ -63,7 +63,7 @@ class MissingItemNavigator(QObject):
         self._current = self._return_position = self._checked = None
         self.missing = []
 
-    def show_page(self, page: MinutesPage, body: str, *, is_checked: bool) -> None:
+    def show_page(self, page: MinutesEditorData, body: str, *, is_checked: bool) -> None:
         """Check the text against the meeting's facts and display the missing items.
 
         ``is_checked`` is false for signed or empty minutes, which are not checked.

@@ -15,7 +15,7 @@ from secretariat.meetings.minutes.rules.fact_placeholders import (
     parse_fact_reference,
 )
 from secretariat.meetings.minutes.rules.three_way_merge import join_paragraphs, split_paragraphs
-from secretariat.pdf.markdown import MARGIN_TIME_PATTERN
+from secretariat.pdf.markdown_layout import MARGIN_TIME_PATTERN
 from secretariat.ui import theme
 from secretariat.ui.meetings.minutes_background_painting import LEFT_MARGIN, RIGHT_MARGIN, PaintedFact, find_fact_bounds
 from secretariat.ui.meetings.minutes_fact_layout import FactLayout, build_fact_layout

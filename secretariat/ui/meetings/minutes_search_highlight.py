@@ -32,6 +32,7 @@ class MinutesSearchHighlighter(QObject):
         self._timer.start()
 
     def eventFilter(self, _text: QObject, event: QEvent) -> bool:
+        """Schedule the highlight when the text is shown, and end it when the user leaves the text."""
         if event.type() == QEvent.Type.Show:
             self._timer.start()
         elif event.type() == QEvent.Type.Hide and self._has_scrolled and not event.spontaneous():

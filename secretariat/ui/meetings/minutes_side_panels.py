@@ -171,6 +171,7 @@ class MinutesOutline(Panel):
         self.section_activated.emit()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Go to the selected section on Enter."""
         if event.key() in ENTER:
             self._activate_section()
         else:

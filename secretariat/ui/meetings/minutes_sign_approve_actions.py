@@ -14,7 +14,7 @@ from secretariat.meetings.rules import HELD_MEETING_STATES, MinutesState
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.meetings.sign_approve_erratum_dialogs import ApproveDialog, ErratumDialog, SignDialog
-from secretariat.ui.printing import find_parent_window, preview_print, show_pdf
+from secretariat.ui.pdf_preview_and_printing import find_parent_window, preview_print, show_pdf
 
 if TYPE_CHECKING:
     from secretariat.ui.meetings.minutes_editor_screen import MinutesView

@@ -26,7 +26,7 @@ from secretariat.ui import theme
 from secretariat.ui.meetings.minutes_background_painting import PAGE_WIDTH, find_fact_bounds, get_block_rect, paint_page
 from secretariat.ui.meetings.minutes_qt_document import CursorPosition, MinutesDocument
 from secretariat.ui.meetings.minutes_text_block_io import get_fact_key
-from secretariat.ui.meetings.rich_text_editor import ENTER, RichText
+from secretariat.ui.meetings.rich_text_editor import ENTER, RichTextEditor
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
 _KEY, _MOVE = QKeySequence.StandardKey, QTextCursor.MoveOperation
@@ -40,7 +40,7 @@ _DELETION_KEYS = (
 )
 
 
-class MinutesTextEdit(RichText):
+class MinutesTextEdit(RichTextEditor):
     """Edit the text of minutes while protecting the generated facts.
 
     ``edited`` fires at each user change and ``laid_out`` after the document is rebuilt. ``key_filter`` sees each key
@@ -207,6 +207,7 @@ class MinutesTextEdit(RichText):
         return True
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Pass the key to the key filter first, and keep it from altering a fact."""
         if self.isReadOnly() or (not self.key_filter(event) and not self._protect_facts(event)):
             super().keyPressEvent(event)
 
@@ -239,15 +240,18 @@ class MinutesTextEdit(RichText):
         return False
 
     def inputMethodEvent(self, event: QInputMethodEvent) -> None:
+        """Make sure that composed characters go into free text, not into a fact."""
         if not self.isReadOnly() and (event.commitString() or event.preeditString()):
             self.prepare_insertion()
         super().inputMethodEvent(event)
 
     def insertFromMimeData(self, source: QMimeData) -> None:
+        """Paste into free text, never into a fact."""
         self.prepare_insertion()
         super().insertFromMimeData(source)
 
     def apply_format(self, text_format: QTextCharFormat) -> None:
+        """Format only the editable parts of the selection."""
         parts = self.page.find_editable_ranges(self.textCursor())
         if parts is None:
             super().apply_format(text_format)
@@ -278,6 +282,7 @@ class MinutesTextEdit(RichText):
         return last if y > get_block_rect(self, last).bottom() else None
 
     def contextMenuEvent(self, event: QContextMenuEvent) -> None:
+        """Show the clipboard and formatting menu; cutting and formatting need free text."""
         menu, is_typed, is_selected = PlainMenu(self), self.is_in_free_text(), self.textCursor().hasSelection()
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
         for text, call, is_enabled in (
@@ -296,12 +301,14 @@ class MinutesTextEdit(RichText):
     # Page geometry and painting
 
     def event(self, event: QEvent) -> bool:
+        """Scroll the text on wheel events that reach the widget outside its viewport."""
         if isinstance(event, QWheelEvent):  # also scroll when the pointer is in the margins
             self.wheelEvent(event)
             return True
         return super().event(event)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Keep the page centred."""
         self._centre()
         super().resizeEvent(event)
 
@@ -311,6 +318,7 @@ class MinutesTextEdit(RichText):
             self.setViewportMargins(spare // 2, 0, spare - spare // 2, 0)
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the page and the decorations of its facts behind the text."""
         paint_page(self, self.page.painted, self._numbers, QRectF(event.rect()))
         super().paintEvent(event)
 

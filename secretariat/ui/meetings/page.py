@@ -30,17 +30,17 @@ from secretariat.overview.routes import (
 )
 from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler
-from secretariat.ui.committees.view import CommitteesView
+from secretariat.ui.committees.main_view import CommitteesView
 from secretariat.ui.context import UiContext
 from secretariat.ui.evoting.file_drop import VoteFileDropFilter
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.meetings.decisions_view import DecisionsView
-from secretariat.ui.meetings.editor_controller import MeetingEditorController
-from secretariat.ui.meetings.electoral_roll import RollView
+from secretariat.ui.meetings.electoral_roll import ElectoralRollView
 from secretariat.ui.meetings.labels_and_status_pills import is_held_today
 from secretariat.ui.meetings.lazy_subviews import MeetingSubviewsMixin
 from secretariat.ui.meetings.meeting_actions import MeetingActions
+from secretariat.ui.meetings.meeting_forms_controller import MeetingEditorController
 from secretariat.ui.meetings.meeting_list import MeetingList, build_meeting_list_columns
 from secretariat.ui.meetings.meeting_overview import MeetingView
 from secretariat.ui.meetings.minute_book import MinuteBookView
@@ -49,7 +49,7 @@ from secretariat.ui.meetings.minutes_search_highlight import MinutesSearchHighli
 from secretariat.ui.meetings.page_queries import MeetingOverviewData, load_meeting_list, load_meeting_overview
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import make_stack, row
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
 from secretariat.ui.widgets.table_view import RowTableView
 
@@ -97,7 +97,9 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
         current, built = self.right.currentWidget(), vars(self)
         if current is built.get("editor"):
             return not self.editor.is_new
-        return self.view.detail is not None and current not in map(built.get, ("committees", "decisions", "seals"))
+        return self.view.detail is not None and current not in map(
+            built.get, ("committees", "decisions", "minute_book")
+        )
 
     def new_record(self) -> None:
         """Open the form for a new meeting, or for a new decision or volunteer hours if those are shown."""
@@ -125,6 +127,7 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
             )
 
     def go_to(self, route: Route) -> None:
+        """Open the meeting, register or action that the route names."""
         match route:
             case MeetingRoute(meeting_id, step, decision_id, quoted):
                 if quoted is not None:
@@ -203,12 +206,14 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
         )
 
     def export_rows(self) -> None:
+        """Export the minutes if they are shown, otherwise the current list."""
         if isinstance(current := self.right.currentWidget(), MinutesView):
             current.export()
         else:
             super().export_rows()
 
     def print_rows(self) -> None:
+        """Export the minutes if they are shown, otherwise print the current list."""
         if isinstance(current := self.right.currentWidget(), MinutesView):
             current.export()
         else:
@@ -260,7 +265,7 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
         current = self.right.currentWidget()
         if isinstance(current, MinutesView):
             current.open_meeting(overview.detail)
-        elif isinstance(current, RollView):
+        elif isinstance(current, ElectoralRollView):
             current.show_roll(overview.detail, overview.roll)
 
     # Navigation
@@ -334,6 +339,7 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
             self.list.setHidden(is_hidden)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Show or hide the meeting list to suit the new width."""
         super().resizeEvent(event)
         self.update_list_visibility()
 
@@ -355,7 +361,7 @@ class MeetingsPage(MeetingSubviewsMixin, Page, ScanHandler):
 
     def show_minute_book(self) -> None:
         """Show the minute book, the list of sealed minutes."""
-        self.right.setCurrentWidget(self.seals)
+        self.right.setCurrentWidget(self.minute_book)
 
     def open_menu_at(self, position: QPoint) -> None:
         """Open the actions menu of the meeting shown at a screen position."""

@@ -17,7 +17,7 @@ from secretariat.meetings.voting.rows import ElectionRow, ResolutionRow
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.printing import PdfWriteFunction, preview_print
+from secretariat.ui.pdf_preview_and_printing import PdfWriteFunction, preview_print
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row

@@ -16,7 +16,7 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
-from secretariat.ui.printing import preview_print
+from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.widgets.basic_controls import (
     Pill,
     clear_layout,

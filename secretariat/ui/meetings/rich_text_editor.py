@@ -34,7 +34,7 @@ _BOLD, _ITALIC = (Qt.Key.Key_G, Qt.Key.Key_B), (Qt.Key.Key_I,)
 ENTER = (Qt.Key.Key_Return, Qt.Key.Key_Enter)
 
 
-class RichText(QTextEdit):
+class RichTextEditor(QTextEdit):
     """Edit formatted text. Ctrl+G or Ctrl+B toggles bold and « - » starts a list.
 
     Pasted text loses the formatting that Markdown cannot store.
@@ -115,6 +115,7 @@ class RichText(QTextEdit):
         return QImage()
 
     def event(self, event: QEvent) -> bool:
+        """Claim the bold and italic shortcuts, and move to the next table cell on Tab."""
         if isinstance(event, QKeyEvent) and not self.isReadOnly():
             if event.type() == QEvent.Type.ShortcutOverride and _is_ctrl_shortcut(event, (*_BOLD, *_ITALIC)):
                 event.accept()
@@ -126,6 +127,7 @@ class RichText(QTextEdit):
         return super().event(event)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Handle the bold, italic and list keys, and leave Escape to the parent."""
         if event.key() == Qt.Key.Key_Escape:
             event.ignore()
         elif self.isReadOnly():

@@ -22,13 +22,13 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import fill_layout, label
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.form_to_command import build_command_from_form
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _SIZE = QSize(520, 360)
 
 
-class SecondCallDialog(ModalDialog):
+class SecondMeetingDialog(ModalDialog):
     """Ask for the date and time of the second meeting. ``on_called`` receives the new meeting's id."""
 
     def __init__(

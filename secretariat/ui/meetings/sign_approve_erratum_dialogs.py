@@ -21,10 +21,10 @@ from secretariat.ui.actions import submit_form_command
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import ThemedIcon, fill_layout, label, row
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _SIZE = QSize(520, 340)
@@ -198,6 +198,7 @@ class SignDialog(_StepDialog):
         (self.complete if self._is_blocked else self.held if must_confirm_held else self.on).setFocus()
 
     def submit(self) -> None:
+        """Sign the minutes, unless signing is blocked or the meeting is not confirmed as held."""
         if self._is_blocked:
             return
         if "is_held" in self.form.fields and not self.held.isChecked():

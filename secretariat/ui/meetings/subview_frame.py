@@ -29,6 +29,7 @@ class MeetingSubview(QFrame):
         self.setLayout(column(head, divider_line(), (self.body, 1), spacing=0))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Leave the sub-view on Escape."""
         if event.key() == Qt.Key.Key_Escape:
             self.left.emit()
         else:

@@ -13,7 +13,7 @@ from secretariat.meetings.voting.rows import ResolutionRow
 from secretariat.meetings.voting.rules.ballot_questions import MIN_PROPOSALS, VoteQuestion, get_default_grades
 from secretariat.meetings.voting.rules.enums import VotingMethod
 from secretariat.ui.form_drafts import FormDrafts
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -67,7 +67,7 @@ def parse_question_values(values: Mapping[str, Any]) -> VoteQuestion:
     ).validate()
 
 
-class QuestionEditor(RecordEditor):
+class VotingMethodEditor(RecordEditor):
     """Edit a resolution's voting method and emit a ``VoteQuestion`` for the caller to save."""
 
     def __init__(self, drafts: FormDrafts, parent: QWidget | None = None) -> None:

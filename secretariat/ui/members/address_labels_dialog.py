@@ -30,7 +30,7 @@ _DEFAULT_LABEL_SHEET = "L7160"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class LabelsDraft:
+class AddressLabelsDraft:
     """Hold the labels to print and the names of the members without a usable address."""
 
     labels: tuple[AddressLabel, ...]
@@ -39,7 +39,7 @@ class LabelsDraft:
     is_demonstration: bool
 
 
-class LabelsDialog(LabelSheetDialog):
+class AddressLabelsDialog(LabelSheetDialog):
     """Print address labels and list the members that have no usable address."""
 
     file_name = N_("Labels {date}")
@@ -48,13 +48,14 @@ class LabelsDialog(LabelSheetDialog):
         title = ngettext("Address label of {count} member", "Address labels of {count} members", len(rows))
         super().__init__(page, page.context, title=title, default_format=_DEFAULT_LABEL_SHEET, is_cards=False)
         self._page, self._rows = page, tuple(rows)
-        self.draft: LabelsDraft | None = None
+        self.draft: AddressLabelsDraft | None = None
 
     def load(self) -> None:
+        """Load the members' address labels in the background."""
         app, ids = self._page.app, [row.id for row in self._rows]
         act(self.context, lambda progress: load_address_labels(app, ids, progress), on_done=self._on_loaded, owner=self)
 
-    def _on_loaded(self, draft: LabelsDraft) -> None:
+    def _on_loaded(self, draft: AddressLabelsDraft) -> None:
         self.draft = draft
         missing = ngettext(
             "{count} member without a usable address: {names}",
@@ -69,6 +70,7 @@ class LabelsDialog(LabelSheetDialog):
     def write_sheets(
         self, target: Path | BinaryIO, placement: LabelPlacement, progress: Progress | None, *, is_preview: bool
     ) -> int:
+        """Write the address labels as a PDF, only the first ones for a preview."""
         assert self.draft is not None
         labels = self.draft.labels[:MAX_PREVIEW_CELLS] if is_preview else self.draft.labels
         return write_labels(
@@ -84,7 +86,7 @@ class LabelsDialog(LabelSheetDialog):
         )
 
 
-def load_address_labels(app: Application, party_ids: Sequence[int], progress: Progress) -> LabelsDraft:
+def load_address_labels(app: Application, party_ids: Sequence[int], progress: Progress) -> AddressLabelsDraft:
     """Load the address labels of the members. Do not call from the GUI thread."""
     association = app.association.detail()
     home = get_address_country(association.address)
@@ -97,7 +99,7 @@ def load_address_labels(app: Application, party_ids: Sequence[int], progress: Pr
         else:
             missing.append(detail.name)
         progress.update(done, len(party_ids))
-    return LabelsDraft(
+    return AddressLabelsDraft(
         labels=tuple(labels),
         missing=tuple(missing),
         author=association.name,

@@ -19,8 +19,8 @@ from secretariat.overview.rows import MemberRow
 from secretariat.ui.actions import act
 from secretariat.ui.members.bulk_edit_dialog import BulkCommandDialog
 from secretariat.ui.widgets.basic_controls import fill_layout
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 if TYPE_CHECKING:
@@ -92,6 +92,7 @@ class AdmissionDialog(BulkCommandDialog):
         return AdmitMembers(party_ids=self.ids, admitted_on=values["admitted_on"], admitted_by=values["admitted_by"])
 
     def show_preview(self, summary: AdmissionSummary) -> None:
+        """Show how many candidates would be admitted, or name those who cannot be."""
         if summary.refused:
             names = ", ".join(summary.refused[:_MAX_NAMES]) + ("…" if len(summary.refused) > _MAX_NAMES else "")
             self.summary.set_result(

@@ -13,7 +13,7 @@ from secretariat.overview.routes import WriteToMembersRoute
 from secretariat.reports.service.member_year_summary import YEAR_SUMMARY_KEY
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.printing import find_parent_window, show_pdf
+from secretariat.ui.pdf_preview_and_printing import find_parent_window, show_pdf
 from secretariat.ui.widgets.basic_controls import button
 
 

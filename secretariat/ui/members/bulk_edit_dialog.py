@@ -20,10 +20,10 @@ from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import fill_layout
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -179,23 +179,27 @@ class BulkEditDialog(BulkCommandDialog):
         return self
 
     def build_command(self) -> BulkChange:
+        """Build the bulk change from the fields that were filled in."""
         changes = {key: value for key, value in self.form.values().items() if value is not None}
         if changes.get("college_id") == _NONE:
             changes["college_id"] = None
         return BulkChange(party_ids=self.ids, **changes)
 
     def refresh_preview(self) -> None:
+        """Show the state's extra fields only if a state is chosen, then refresh the preview."""
         for field in self._state_fields:
             field.setVisible(self.form.value("state") is not None)
         super().refresh_preview()
 
     def show_incomplete(self, validation_error: ValidationError) -> None:
+        """Show what is missing: as field errors if a state is chosen, otherwise as a hint."""
         is_wrong = self.form.value("state") is not None
         for key, error in validation_error.errors.items() if is_wrong else ():
             self.form.set_error(key, str(error))
         self.summary.set_result("bad" if is_wrong else "neutral", str(validation_error))
 
     def show_preview(self, summary: BulkSummary) -> None:
+        """Show how many members each change affects, and name those who cannot take the state."""
         lines = [
             _(
                 "{label}: “{value}” – {count}, already so for {same}",

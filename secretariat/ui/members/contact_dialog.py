@@ -21,7 +21,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.members.editor_form import CIVILITIES
-from secretariat.ui.members.form_widgets import CodeEdit, OpenChoiceField
+from secretariat.ui.members.form_widgets import FormattedCodeEdit, OpenChoiceField
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
@@ -34,7 +34,7 @@ if TYPE_CHECKING:
 _NAMESAKE_MS = 350
 
 
-class RolesEdit(QWidget):
+class ContactRolesEdit(QWidget):
     """Edit the roles of a contact, with one checkbox per role."""
 
     value_changed = Signal(object)
@@ -55,6 +55,7 @@ class RolesEdit(QWidget):
         return tuple(role for role, box in self._boxes.items() if box.isChecked())
 
     def set_value(self, roles: Sequence[ContactRoleKind]) -> None:
+        """Tick the given roles and untick the others."""
         for role, box in self._boxes.items():
             box.setChecked(role in (roles or ()))
 
@@ -70,18 +71,18 @@ def open_contact_dialog(
     """Open the dialog that edits ``contact``, or adds a contact to the organisation if it is None."""
     app, territory = page.app, page.setting.territory
 
-    def build_phone_edit() -> CodeEdit:
-        return CodeEdit(lambda text: check_phone(text, territory.value), locale_formatting.format_phone)
+    def build_phone_edit() -> FormattedCodeEdit:
+        return FormattedCodeEdit(lambda text: check_phone(text, territory.value), locale_formatting.format_phone)
 
     form = FormWidget()
     form.add("civility", _("Civility"), OpenChoiceField(CIVILITIES), 2)
     form.add("first_name", _("First name"), QLineEdit(), 4)
     form.add("last_name", _("Family name"), QLineEdit(), 6, required=True)
     form.add("function", _("Function"), QLineEdit(), 6)
-    form.add("email", _("E-mail"), CodeEdit(check_email), 6)
+    form.add("email", _("E-mail"), FormattedCodeEdit(check_email), 6)
     form.add("phone", _("Phone"), build_phone_edit(), 6)
     form.add("mobile", _("Mobile"), build_phone_edit(), 6)
-    form.add("roles", _("Roles"), RolesEdit(), 12)
+    form.add("roles", _("Roles"), ContactRolesEdit(), 12)
     form.add_section(_("Asked of the officers"))
     form.add("born_on", _("Born on"), DateEdit(DateTense.ORIGIN, today=lambda: page.setting.today), 4)
     form.add("profession", _("Profession"), QLineEdit(), 4)

@@ -24,7 +24,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.members.departing_contact_handover import ContactHandoverCard
-from secretariat.ui.members.form_widgets import CodeEdit, MemberField
+from secretariat.ui.members.form_widgets import FormattedCodeEdit, MemberPickerField
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
     KeyCap,
@@ -228,7 +228,7 @@ def _add_new_employer_fields(
         return "ok", " · ".join(filter(None, (_("No. {number}", number=firms[id_].number), firms[id_].city)))
 
     unknown = N_("No record has this name: choose one from the list. If it has none yet, first add it as a prospect.")
-    field = MemberField(names, unknown=unknown)
+    field = MemberPickerField(names, unknown=unknown)
     field.textChanged.connect(lambda _text: field.value_changed.emit(field.value()))  # also when it is completed
     card, avatar = Panel("soft", margins=(14, 6, 14, 6)), Avatar("?", 36, square=True)
     form.add_widget(wrap_layout(row(*before, (card, 1))))
@@ -249,7 +249,7 @@ def _add_new_employer_fields(
     field.value_changed.connect(show)
     form.add("since", _("From"), DateEdit(DateTense.EITHER, today=lambda: page.setting.today), 3, required=True)
     form.add("function", _("Function"), QLineEdit(), 4)
-    form.add("email", _("New e-mail"), CodeEdit(check_email), 5)
+    form.add("email", _("New e-mail"), FormattedCodeEdit(check_email), 5)
 
 
 def _ignore_error(_error: UserError) -> None:

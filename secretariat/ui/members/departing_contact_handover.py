@@ -21,8 +21,8 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel
 
 _STAYS, _FOLLOWS = "stays", "follows"
@@ -45,6 +45,8 @@ class ContactHandoverCard(CardPanel):
         self._chosen: dict[tuple[str, int], Any] = {}
 
     def value(self) -> dict[str, Any]:
+        """Return the chosen successor, and the registrations and clubs that follow the contact."""
+
         def following_ids(choices: dict[int, SegmentedControl]) -> frozenset[int]:
             return frozenset(id_ for id_, segment in choices.items() if segment.current() == _FOLLOWS)
 

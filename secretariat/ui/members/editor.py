@@ -18,6 +18,7 @@ from secretariat.members.rules.member_fields import CONTACT_DETAIL, LOCATION, RE
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
+from secretariat.ui.members.detected_tasks_preview import NoteTaskPreview
 from secretariat.ui.members.editor_form import MemberForm
 from secretariat.ui.members.form_value_conversion import (
     build_add_member_command,
@@ -25,7 +26,6 @@ from secretariat.ui.members.form_value_conversion import (
     build_member_form_values,
     build_new_member_values,
 )
-from secretariat.ui.members.note_task_detection_preview import NoteTaskPreview
 from secretariat.ui.members.page_data import MemberEditorData, format_dues_hint
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.date_time_fields import DateEdit

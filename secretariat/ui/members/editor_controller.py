@@ -14,8 +14,8 @@ from secretariat.members.commands import AddMember, EditMember
 from secretariat.members.rules import PartyKind, State
 from secretariat.overview.routes import NewMemberRoute
 from secretariat.ui.actions import act, submit_form_command
-from secretariat.ui.members.contacts_states_consents_sections import ConsentsBox, ContactsBox, StatesBox
 from secretariat.ui.members.editor import MemberEditor
+from secretariat.ui.members.editor_related_record_sections import ConsentsBox, ContactsBox, MemberStatesBox
 from secretariat.ui.members.form_value_conversion import build_headcount_command, build_member_form_values
 from secretariat.ui.members.page_data import MemberEditorData, load_member_editor_data
 from secretariat.ui.widgets.filter_chips import SegmentedControl
@@ -109,7 +109,7 @@ class MemberEditorController(QObject):
         if data.detail is not None:
             return {
                 "contacts": ContactsBox(self.page, data.detail),
-                "states": StatesBox(self.page, data.detail),
+                "states": MemberStatesBox(self.page, data.detail),
                 "consents": ConsentsBox(self.page, data.detail),
             }
         organisation, person = pgettext("kind", "Organisation"), _("Person")

@@ -34,16 +34,16 @@ from secretariat.members.rules import (
 )
 from secretariat.members.rules.extra_fields import PROGRAM_FIELDS, ExtraField, ExtraKind
 from secretariat.ui.members.form_widgets import (
-    CodeEdit,
-    MemberField,
+    FormattedCodeEdit,
+    MemberPickerField,
     OpenChoiceField,
     build_extra_field_widget,
     build_headcount_edit,
     build_legal_form_field,
 )
 from secretariat.ui.members.page_data import MemberEditorData
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
 
@@ -108,15 +108,15 @@ class MemberForm(FormWidget):
             self.add("name", _("Legal name"), QLineEdit(), 9, required=True)
         self.add("legal_form", _("Legal form"), build_legal_form_field(), 3)
         if self._territory == "caledonie":
-            self.add("ridet", "RIDET", CodeEdit(check_ridet, locale_formatting.format_ridet), 6)
+            self.add("ridet", "RIDET", FormattedCodeEdit(check_ridet, locale_formatting.format_ridet), 6)
         else:
-            self.add("siret", "SIRET", CodeEdit(check_siret, locale_formatting.format_siret), 6)
-        self.add("ape", _("APE code"), CodeEdit(check_ape, locale_formatting.format_ape), 6)
+            self.add("siret", "SIRET", FormattedCodeEdit(check_siret, locale_formatting.format_siret), 6)
+        self.add("ape", _("APE code"), FormattedCodeEdit(check_ape, locale_formatting.format_ape), 6)
         self.add("headcount", _("Headcount"), build_headcount_edit(), 4)
         self.add("headcount_on", _("Headcount on"), DateEdit(DateTense.PAST, today=lambda: data.setting.today), 4)
         self._add_college_field(4)
         self._add_declared_fields(IDENTITY)
-        parent = MemberField(names, hint=_("Type the beginning of its name"))
+        parent = MemberPickerField(names, hint=_("Type the beginning of its name"))
         if data.detail is not None:
             parent.set_stored_member(data.detail.parent_id, data.detail.parent)
         self.add("parent_id", _("Parent group"), parent, 8)
@@ -133,7 +133,9 @@ class MemberForm(FormWidget):
         """Add the declared fields of a group that need no special layout, three per line."""
         for field in BY_KEY.values():
             if field.group == group and field.form is self.data.kind:
-                control: QWidget = QLineEdit() if field.read is collapse_spaces else CodeEdit(field.read, field.write)
+                control: QWidget = (
+                    QLineEdit() if field.read is collapse_spaces else FormattedCodeEdit(field.read, field.write)
+                )
                 if field.tense is not None:
                     control = DateEdit(field.tense, today=lambda: self.data.setting.today)
                 self.add(field.key, field.label, control, 4)
@@ -165,7 +167,7 @@ class MemberForm(FormWidget):
         self.add(f"{prefix}civility", _("Civility"), OpenChoiceField(CIVILITIES), 2)
         self.add(f"{prefix}first_name", _("First name"), QLineEdit(), 3)
         self.add(f"{prefix}last_name", _("Family name"), QLineEdit(), 3)
-        self.add(f"{prefix}email", _("E-mail"), CodeEdit(check_email), 4)
+        self.add(f"{prefix}email", _("E-mail"), FormattedCodeEdit(check_email), 4)
         self.add(f"{prefix}phone", phone or _("Phone"), self._build_phone_edit(), 4)
         self.add(f"{prefix}function", _("Function"), QLineEdit(), 8)
 
@@ -212,14 +214,14 @@ class MemberForm(FormWidget):
 
     def _add_contact_details_section(self) -> None:
         self.add_section(_("Contact details"))
-        self.add("email", _("E-mail"), CodeEdit(check_email), 6)
+        self.add("email", _("E-mail"), FormattedCodeEdit(check_email), 6)
         self.add("website", _("Website"), QLineEdit(), 6)
         if not self._has_prospect_section:
             self.add("phone", _("Phone"), self._build_phone_edit(), 4)
         self.add("mobile", _("Mobile"), self._build_phone_edit(), 4)
         channels = [(channel, _(CHANNEL_LABELS[channel])) for channel in Channel]
         self.add("channel", _("Written to by"), ComboField(channels), 4)
-        self.add("iban", "IBAN", CodeEdit(check_iban, locale_formatting.format_iban), 8)
+        self.add("iban", "IBAN", FormattedCodeEdit(check_iban, locale_formatting.format_iban), 8)
         self._add_declared_fields(REACH)
 
     def _add_other_address_sections(self) -> None:
@@ -264,9 +266,9 @@ class MemberForm(FormWidget):
         territory = self.data.setting.territory.value
         return check
 
-    def _build_phone_edit(self) -> CodeEdit:
+    def _build_phone_edit(self) -> FormattedCodeEdit:
         territory = self.data.setting.territory
-        return CodeEdit(lambda text: check_phone(text, territory.value), locale_formatting.format_phone)
+        return FormattedCodeEdit(lambda text: check_phone(text, territory.value), locale_formatting.format_phone)
 
     def _add_extra_widget(self, key: str) -> None:
         widget = self._extras.get(key)

@@ -354,9 +354,9 @@ class MemberFilterController(QObject):
         """Add the saved lists with their counts to the filter menu, and actions to edit or create one."""
 
         def open_list(saved: SavedListRow | None) -> None:
-            from secretariat.ui.members import list_criteria_dialog
+            from secretariat.ui.members import filter_criteria_dialog
 
-            list_criteria_dialog.open_saved_list_dialog(self.page, saved)
+            filter_criteria_dialog.open_saved_list_dialog(self.page, saved)
 
         if self.is_archived:
             return

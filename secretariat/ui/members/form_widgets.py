@@ -16,16 +16,16 @@ from secretariat.core.text_normalization import name_key, normalize
 from secretariat.members.rules.extra_fields import ExtraField, ExtraKind, format_extra_value
 from secretariat.ui.members.formatters_and_sort_keys import LEGAL_FORMS
 from secretariat.ui.widgets.autocomplete import make_completer
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 CodeParser = Callable[[str], Any]
 _UNKNOWN_NAME_MESSAGE = N_("No member has this name: choose one from the list, or leave the field empty.")
 _PARTIAL_NAME_MESSAGE = N_("This is only a part of a name: type on, and choose from the list.")
 
 
-class CodeEdit(QLineEdit):
+class FormattedCodeEdit(QLineEdit):
     """Edit a code such as a SIRET or an IBAN, and reformat it when the focus leaves.
 
     ``value()`` returns the canonical form, or the typed text if it cannot be parsed.
@@ -39,6 +39,7 @@ class CodeEdit(QLineEdit):
         self.setPlaceholderText(hint)
 
     def value(self) -> Any:
+        """Return the validated code, or the typed text if it is invalid."""
         try:
             return self.checked_value()
         except UserError:
@@ -54,6 +55,7 @@ class CodeEdit(QLineEdit):
         self.setText("" if code is None or code == "" else self._format(code))
 
     def focusOutEvent(self, event: QFocusEvent) -> None:
+        """Reformat the code if it is valid."""
         try:
             code = self.checked_value()
         except UserError:
@@ -78,6 +80,7 @@ class OpenChoiceField(ComboField):
         self.setMinimumContentsLength(3)
 
     def set_value(self, value: Any) -> None:
+        """Select the value, adding it to the choices if it is missing."""
         value = "" if value is None else value
         if all(self.itemData(index) != value for index in range(self.count())):
             self.addItem(str(value), value)
@@ -89,7 +92,7 @@ def build_legal_form_field() -> OpenChoiceField:
     return OpenChoiceField(LEGAL_FORMS)
 
 
-class MemberField(QLineEdit):
+class MemberPickerField(QLineEdit):
     """Pick a member by name, with completion. ``value()`` returns the member's id."""
 
     value_changed = Signal(object)
@@ -116,6 +119,7 @@ class MemberField(QLineEdit):
         self._stored_member = (id_, name) if id_ is not None else None
 
     def value(self) -> int | None:
+        """Return the chosen member's id, or None if the text identifies no member."""
         try:
             return self.checked_value()
         except UserError:
@@ -135,12 +139,14 @@ class MemberField(QLineEdit):
         return member_id
 
     def set_value(self, id_: int | None) -> None:
+        """Show the name of the member with this id."""
         name = self._names.get(id_, "") if id_ is not None else ""
         if not name and self._stored_member is not None and self._stored_member[0] == id_:
             name = self._stored_member[1]
         self.setText(name)
 
     def focusInEvent(self, event: QFocusEvent) -> None:
+        """Build the completer of member names on first focus."""
         # Build the completer on first focus: there may be thousands of names to sort.
         if not self._has_completer:
             self._has_completer = True
@@ -148,10 +154,11 @@ class MemberField(QLineEdit):
         super().focusInEvent(event)
 
 
-class NamedMemberField(MemberField):
-    """Pick a member like ``MemberField``, but use the member's name as the value."""
+class MemberNamePickerField(MemberPickerField):
+    """Pick a member like ``MemberPickerField``, but use the member's name as the value."""
 
     def checked_value(self) -> Any:
+        """Validate the text and return the member's name, or an empty string if none is chosen."""
         id_ = super().checked_value()
         return "" if id_ is None else self._names.get(id_, self.text().strip())
 
@@ -159,6 +166,7 @@ class NamedMemberField(MemberField):
         return super().value() or ""
 
     def set_value(self, name: Any) -> None:
+        """Show the name and accept it as valid, even if no listed member has it."""
         self.set_stored_member(0, str(name or ""))
         self.setText(str(name or ""))
 
@@ -167,7 +175,7 @@ def build_extra_field_widget(field: ExtraField, names: Mapping[int, str], today:
     """Build the input widget that suits the type of an extra field. ``names`` maps member ids to names."""
     match field.kind:
         case ExtraKind.NUMBER:
-            return CodeEdit(lambda text: field.parse(text, today()), format_extra_value)
+            return FormattedCodeEdit(lambda text: field.parse(text, today()), format_extra_value)
         case ExtraKind.DATE:
             return DateEdit(field.tense, today=today)
         case ExtraKind.YES_NO:
@@ -175,5 +183,5 @@ def build_extra_field_widget(field: ExtraField, names: Mapping[int, str], today:
         case ExtraKind.CHOICE:
             return OpenChoiceField(field.choices, str)
         case ExtraKind.MEMBER:
-            return NamedMemberField(names, hint=_("Type the beginning of its name"))
+            return MemberNamePickerField(names, hint=_("Type the beginning of its name"))
     return QLineEdit()

@@ -31,9 +31,9 @@ from secretariat.members.importing.importable_fields import BY_KEY, FIELDS, KEPT
 from secretariat.members.importing.rows import MemberImportSource
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import clear_layout, column, fill_layout, label, row, show_added_widgets
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.text_list import TextListModel
 
 SHOWN_ROWS = 20
@@ -57,7 +57,7 @@ class _FieldChoices(TextListModel):
         return super().data(index, role)
 
 
-class FieldCombo(QComboBox):
+class ImportTargetFieldCombo(QComboBox):
     """Choose the member field of one imported column. All combos share one model."""
 
     def __init__(self, choices: _FieldChoices, name: str, parent: QWidget | None = None) -> None:
@@ -82,6 +82,7 @@ class FieldCombo(QComboBox):
         event.ignore()
 
     def paintEvent(self, event: Any) -> None:
+        """Paint the combo box with its text elided to fit."""
         option = QStyleOptionComboBox()
         self.initStyleOption(option)
         part = QStyle.SubControl.SC_ComboBoxEditField
@@ -167,7 +168,7 @@ class _SampleCellDelegate(QStyledItemDelegate):
         super().paint(painter, option, index)
 
 
-class ColumnsStep(QWidget):
+class ImportColumnMappingStep(QWidget):
     """Show sample rows, a field selector per column, and the options for parsing the file."""
 
     mapping_changed = Signal()
@@ -177,7 +178,7 @@ class ColumnsStep(QWidget):
         super().__init__(parent)
         self._source: MemberImportSource | None = None
         self._mapping = MemberColumnMapping(keys=())
-        self._combos: list[FieldCombo] = []
+        self._combos: list[ImportTargetFieldCombo] = []
         self._options = _FieldChoices(self)
         self.hint = ResultStrip("info")
         self.encoding = ComboField()
@@ -267,7 +268,7 @@ class ColumnsStep(QWidget):
         self._options.deleteLater()
         self._options = _build_field_choices(self, self._mapping.keys, self._custom_field_names)
         for position in range(len(table.headers)):
-            combo = FieldCombo(
+            combo = ImportTargetFieldCombo(
                 self._options, _("Field of the column “{column}”", column=get_column_title(table, position))
             )
             combo.setFixedWidth(current_theme.px(_COLUMN_WIDTH) - 8)

@@ -20,7 +20,7 @@ from secretariat.ui.members.import_line_panel import ImportLinePanel
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, divider_line, label, row, wrap_layout
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn, wrap_in_card
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
@@ -157,7 +157,7 @@ def _format_unmapped_columns(report: ImportReport) -> str:
     return message if titles else ""
 
 
-class ReviewStep(QWidget):
+class ImportReviewStep(QWidget):
     """Show the imported lines, filter chips with counts, and the details of the current line."""
 
     choices_changed = Signal()
@@ -182,7 +182,7 @@ class ReviewStep(QWidget):
         right = ScrollColumn(wrap_layout(self._side_column))
         right.setMinimumWidth(theme.current().px(260))
         right.setMaximumWidth(theme.current().px(376))
-        self.question = DuesQuestion()
+        self.question = ImportDuesPrompt()
         self.question.answered.connect(self.dues_answered)
         self._left = column((wrap_in_card(self.view), 1), spacing=10)
         self._side_column.addWidget(self.notes)  # moved above the list if the window is tall enough
@@ -313,7 +313,7 @@ class ReviewStep(QWidget):
                 self.panel.show_line(line)
 
 
-class DuesQuestion(Panel):
+class ImportDuesPrompt(Panel):
     """Ask whether dues marked as paid in the file become payments. Enter accepts, Delete declines."""
 
     answered = Signal(bool)
@@ -354,6 +354,7 @@ class DuesQuestion(Panel):
         self.setVisible(bool(question))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Answer no on Delete while the question is open."""
         if event.key() == Qt.Key.Key_Delete and self.is_open:
             self.answered.emit(False)
         else:

@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QPushButton, QStackedWidget, QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.progress import Progress
-from secretariat.formats.pasted_lists import convert_pasted_list
+from secretariat.formats.pasted_list_to_tsv import convert_pasted_list
 from secretariat.formats.table_reader import STATEMENT_NOT_LIST_MESSAGE
 from secretariat.members.importing.rows import (
     ImportLine,
@@ -30,12 +30,12 @@ from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.members.import_column_mapping import ColumnsStep
-from secretariat.ui.members.import_review import ReviewStep
+from secretariat.ui.members.import_column_mapping import ImportColumnMappingStep
+from secretariat.ui.members.import_review import ImportReviewStep
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, divider_line, fill_layout, label, row
-from secretariat.ui.widgets.job_progress_bar import JobBar
+from secretariat.ui.widgets.job_progress_bar import JobProgressBar
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 _TABLE_PATTERNS = "*.csv *.tsv *.txt *.xlsx *.xls *.ods"
 
@@ -87,21 +87,21 @@ _SIZE = QSize(1224, 720)
 
 def open_member_import(
     window: QWidget, context: UiContext, source: Path | bytes | None = None, payers: tuple[str, ...] = ()
-) -> ImportWizard:
+) -> MemberImportWizard:
     """Open the member import wizard.
 
     Args:
         source: File or pasted cells to read. If None, start with the choice of a file.
         payers: For a file of online orders, the payers to import.
     """
-    wizard = ImportWizard(window, context, payers)
+    wizard = MemberImportWizard(window, context, payers)
     wizard.open()
     if source is not None:
         wizard.read(source)
     return wizard
 
 
-class ImportWizard(ModalDialog):
+class MemberImportWizard(ModalDialog):
     """Guide a member import. Nothing is saved before « Importer », and one undo reverts everything."""
 
     def __init__(self, window: QWidget, context: UiContext, payers: tuple[str, ...] = ()) -> None:
@@ -115,14 +115,14 @@ class ImportWizard(ModalDialog):
         self.setAcceptDrops(True)
         self.problem = ResultStrip("bad")
         self.file_step = MemberImportFileStep()
-        self.columns_step = ColumnsStep()
-        self.review_step = ReviewStep()
+        self.columns_step = ImportColumnMappingStep()
+        self.review_step = ImportReviewStep()
         self.steps = QStackedWidget()
         for step in (self.file_step, self.columns_step, self.review_step):
             self.steps.addWidget(step)
         fill_layout(self.body, self.problem, (self.steps, 1))
         self.layout().insertWidget(1, divider_line())  # type: ignore[union-attr]
-        self.progress = JobBar()
+        self.progress = JobProgressBar()
         self.footer.insertWidget(0, self.progress, 1)
         self.save = button(_("Save the report…"), "quiet", icon="download", on=self.save_report)
         self.footer.insertWidget(0, self.save)
@@ -393,10 +393,12 @@ class ImportWizard(ModalDialog):
     # Drag and drop
 
     def dragEnterEvent(self, event: QDragEnterEvent) -> None:
+        """Accept a dragged file unless a job is running."""
         if self.job is None and _find_dropped_path(event) is not None:
             event.acceptProposedAction()
 
     def dropEvent(self, event: QDropEvent) -> None:
+        """Read the dropped file for import."""
         path = _find_dropped_path(event)
         if path is not None:
             event.acceptProposedAction()

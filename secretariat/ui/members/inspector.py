@@ -15,7 +15,7 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.members.rows import ContactRow, MemberDetail
 from secretariat.members.rules import PartyKind
 from secretariat.overview.routes import CustomFieldsRoute
-from secretariat.overview.rows import AttendedRow, FullMemberRecord, JournalLine, MemberOverview
+from secretariat.overview.rows import AttendedRow, FullMemberRecord, MemberOverview, MemberTimelineEntry
 from secretariat.ui import theme
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.charters.signatory_panels import MemberCharters
@@ -30,12 +30,16 @@ from secretariat.ui.members.inspector_list_entries import (
     build_message_entry,
     select_recent_history,
 )
-from secretariat.ui.members.inspector_optional_sections import FieldValues, MemberDraftList, PhoneSuggestionPanel
+from secretariat.ui.members.inspector_optional_sections import (
+    CustomFieldValuesPanel,
+    MemberDraftList,
+    PhoneSuggestionPanel,
+)
 from secretariat.ui.members.page_data import MemberPageSettings, build_default_page_settings
 from secretariat.ui.notes.note_composer import NoteComposer
 from secretariat.ui.notes.pinned_note_box import PinnedNoteBox
 from secretariat.ui.notes.task_list import TaskList, open_task_editor
-from secretariat.ui.notes.timeline_pane import JournalPane
+from secretariat.ui.notes.timeline_pane import MemberTimelinePane
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     button,
@@ -89,7 +93,7 @@ class MemberInspector(Inspector):
         self.setting: MemberPageSettings = build_default_page_settings()
         self._contacts: tuple[ContactRow, ...] = ()
         self._attended: tuple[AttendedRow, ...] = ()
-        self._latest: Sequence[JournalLine] = ()
+        self._latest: Sequence[MemberTimelineEntry] = ()
         self._narrow_only_sections: list[QWidget] = []  # replaced by the journal when enlarged
         self._build_identity()
         self._build_contact_details()
@@ -144,9 +148,9 @@ class MemberInspector(Inspector):
         self.panel.installEventFilter(self)
 
     @cached_property
-    def journal(self) -> JournalPane:
+    def journal(self) -> MemberTimelinePane:
         """Return the history pane, which is built when the inspector is first enlarged."""
-        pane = JournalPane()
+        pane = MemberTimelinePane()
         self._right.addWidget(pane, 1)
         self.journal_created.emit(pane)
         return pane
@@ -181,7 +185,7 @@ class MemberInspector(Inspector):
         history = SidePanelSection(_("History"), link=_("See all"), on_link=self.enlarge_requested.emit)
         history.add(self.history, self._no_history)
         self._narrow_only_sections.append(self._add_section(history))
-        self.fields = FieldValues()
+        self.fields = CustomFieldValuesPanel()
         fields = SidePanelSection(
             _("Your fields"), link=_("Choose"), on_link=lambda: self._page.context.go_to(CustomFieldsRoute())
         )

@@ -15,7 +15,7 @@ from secretariat.mailing.rows import MessageRow
 from secretariat.mailing.rules import NEEDS_REVIEW_STATES
 from secretariat.members.rows import ContactRow
 from secretariat.members.rules import ROLE_LABELS
-from secretariat.overview.rows import AttendedRow, FullMemberRecord, GatheringKind, JournalLine
+from secretariat.overview.rows import AttendedRow, FullMemberRecord, GatheringKind, MemberTimelineEntry
 from secretariat.ui.badge_and_gauge_painting import PillSpec, get_tone_text_token
 from secretariat.ui.mailing import delivery_status_text as mailing_text
 from secretariat.ui.members import formatters_and_sort_keys
@@ -103,7 +103,7 @@ def build_message_entry(message: MessageRow, setting: MemberPageSettings) -> Lis
     )
 
 
-def build_history_entry(line: JournalLine, today: date) -> ListEntry:
+def build_history_entry(line: MemberTimelineEntry, today: date) -> ListEntry:
     """Build the list entry of one line of a member's history."""
     return ListEntry(
         title=line.title,
@@ -115,7 +115,7 @@ def build_history_entry(line: JournalLine, today: date) -> ListEntry:
     )
 
 
-def select_recent_history(record: FullMemberRecord) -> list[JournalLine]:
+def select_recent_history(record: FullMemberRecord) -> list[MemberTimelineEntry]:
     """Return the most recent history lines, without the pinned one and always with the latest note."""
     pinned = record.pinned_line
     lines = [line for line in record.journal if line is not pinned]
@@ -127,7 +127,7 @@ def select_recent_history(record: FullMemberRecord) -> list[JournalLine]:
     )
 
 
-def add_delivery_status(lines: Sequence[JournalLine], setting: MemberPageSettings) -> list[JournalLine]:
+def add_delivery_status(lines: Sequence[MemberTimelineEntry], setting: MemberPageSettings) -> list[MemberTimelineEntry]:
     """Return the history lines, with the delivery status as the detail of those about a message."""
     return [
         replace(line, detail=_format_delivery_status(line.message, setting)) if line.message else line for line in lines

@@ -100,7 +100,7 @@ class PhoneSuggestionPanel(Panel):
         self.setVisible(new is not None)
 
 
-class FieldValues(QWidget):
+class CustomFieldValuesPanel(QWidget):
     """Show field titles and values in two columns."""
 
     def __init__(self) -> None:

@@ -21,11 +21,11 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.base import ModalDialog
-from secretariat.ui.printing import send_to_printer
+from secretariat.ui.pdf_preview_and_printing import send_to_printer
 from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved
 from secretariat.ui.widgets.basic_controls import fill_layout, label
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.pdf_preview import PdfPreview
 from secretariat.ui.widgets.validated_form_grid import FormWidget
@@ -50,6 +50,7 @@ class MillimetreEdit(QLineEdit):
     """Edit a length in millimetres, with a decimal comma or point."""
 
     def value(self) -> float:
+        """Return the length in millimetres, or 0 if the text is invalid."""
         try:
             return self.checked_value()
         except UserError:

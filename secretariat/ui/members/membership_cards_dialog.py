@@ -22,7 +22,7 @@ from secretariat.pdf.membership_card import write_cards
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.members.label_printing_dialog_base import MAX_PREVIEW_CELLS, LabelPlacement, LabelSheetDialog
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _DEFAULT_CARD_SHEET = "C32011"
@@ -46,11 +46,13 @@ class MembershipCardsDialog(LabelSheetDialog):
         self.draft: CardsDraft | None = None
 
     def add_options(self, form: FormWidget) -> None:
+        """Add the options for the year, one card per contact and members with late dues."""
         form.add("year", _("Year"), ComboField([(None, "")]), 12).hide()
         form.add("with_contacts", _("For whom"), QCheckBox(_("One card per contact")), 12)
         form.add("no_late", _("Late with their dues"), QCheckBox(), 12).hide()
 
     def on_option_changed(self, key: str) -> None:
+        """Reload the cards when the year or the choice of holders changes."""
         if key in ("year", "with_contacts", "no_late"):
             self.load()
         else:
@@ -61,6 +63,7 @@ class MembershipCardsDialog(LabelSheetDialog):
         return self.context.opened
 
     def load(self) -> None:
+        """Load the cards that match the chosen options, in the background."""
         app, selected_ids, year = self._app, self._party_ids, self.form.value("year")
         with_contacts, no_late = bool(self.form.value("with_contacts")), bool(self.form.value("no_late"))
 
@@ -138,6 +141,7 @@ class MembershipCardsDialog(LabelSheetDialog):
     def write_sheets(
         self, target: Path | BinaryIO, placement: LabelPlacement, progress: Progress | None, *, is_preview: bool
     ) -> int:
+        """Write the membership cards as a PDF, only the first ones for a preview."""
         draft = self.draft
         assert draft is not None
         rows = draft.cards[:MAX_PREVIEW_CELLS] if is_preview else draft.cards

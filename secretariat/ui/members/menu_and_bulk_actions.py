@@ -212,21 +212,25 @@ class MemberActions(QObject):
         AdmissionDialog(self.page, rows).begin()
 
     def change_state(self) -> None:
+        """Open the dialog that changes the current member's state."""
         from secretariat.ui.members.status_and_headcount_dialogs import open_state_change_dialog
 
         self._call_with_current_row(lambda row: open_state_change_dialog(self.page, row))
 
     def readmit(self) -> None:
+        """Open the dialog that readmits the current member."""
         from secretariat.ui.members.status_and_headcount_dialogs import open_readmission_dialog
 
         self._call_with_current_row(lambda row: open_readmission_dialog(self.page, row))
 
     def record_headcount(self) -> None:
+        """Open the dialog that records the current member's headcount."""
         from secretariat.ui.members.status_and_headcount_dialogs import open_headcount_dialog
 
         self._call_with_current_row(lambda row: open_headcount_dialog(self.page, row))
 
     def add_contact(self) -> None:
+        """Open the dialog that adds a contact person to the current member."""
         from secretariat.ui.members.contact_dialog import open_contact_dialog
 
         self._call_with_current_row(lambda row: open_contact_dialog(self.page, row.id, row.name, None))
@@ -260,7 +264,7 @@ class MemberActions(QObject):
 
     def go_to(self, route: Route) -> None:
         """Handle the routes for duplicates, unmerging and saved lists."""
-        from secretariat.ui.members import list_criteria_dialog, merge_dialog, unmerge_dialog
+        from secretariat.ui.members import filter_criteria_dialog, merge_dialog, unmerge_dialog
 
         match route:
             case DuplicatesRoute():
@@ -270,7 +274,7 @@ class MemberActions(QObject):
             case SavedListRoute(list_id):
                 self.page.filtering.show_list(list_id)
             case _:
-                list_criteria_dialog.open_saved_list_dialog(self.page)
+                filter_criteria_dialog.open_saved_list_dialog(self.page)
 
     def record_payment(self) -> None:
         """Go to the dues page to enter a payment for the current member."""
@@ -299,9 +303,9 @@ class MemberActions(QObject):
 
     def make_labels(self, rows: Sequence[MemberRow]) -> None:
         """Open the address labels dialog for these members."""
-        from secretariat.ui.members.address_labels_dialog import LabelsDialog
+        from secretariat.ui.members.address_labels_dialog import AddressLabelsDialog
 
-        LabelsDialog(self.page, rows).begin()
+        AddressLabelsDialog(self.page, rows).begin()
 
     def write_to(self, rows: Sequence[MemberRow], *, by_email: bool = False) -> None:
         """Open the mail composer to send each of these members a personalised message."""

@@ -182,6 +182,7 @@ class MergeDialog(ModalDialog):
             self.field_chooser.setFocus()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Merge on Ctrl+Enter if the merge button is enabled."""
         if not is_submit_key(event):
             super().keyPressEvent(event)
         elif self.merge_button.isEnabled():

@@ -54,6 +54,7 @@ class MergeValueButton(QAbstractButton):
         self.setMinimumHeight(theme.current().px(44))
 
     def choose(self, is_chosen: bool) -> None:
+        """Show the value as chosen, or dim it."""
         self.setChecked(is_chosen)
         set_prop(self.value_label, role="medium" if is_chosen else "muted")
 
@@ -61,6 +62,7 @@ class MergeValueButton(QAbstractButton):
         """Do not toggle on click, so that a chosen value cannot be unchecked."""
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Change field on Up and Down, choose on Left and Right, and leave Ctrl keys to the dialog."""
         key = Qt.Key(event.key())
         if event.modifiers() & Qt.KeyboardModifier.ControlModifier:
             event.ignore()
@@ -72,6 +74,7 @@ class MergeValueButton(QAbstractButton):
             super().keyPressEvent(event)
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the rounded frame, highlighted and ticked if the value is chosen."""
         current_theme, painter = theme.current(), QPainter(self)
         width = 2 if self.hasFocus() else 1
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)

@@ -21,16 +21,16 @@ from secretariat.members.commands import EditContact
 from secretariat.notes.rows import PartyFileRow
 from secretariat.notes.rules import EDITABLE_NOTE_KINDS
 from secretariat.overview.routes import LogCallRoute, MemberJournalRoute, MemberRoute, OfficerDetailsRoute
-from secretariat.overview.rows import RECORD_NOTES_KEY, FullMemberRecord, JournalLine
+from secretariat.overview.rows import RECORD_NOTES_KEY, FullMemberRecord, MemberTimelineEntry
 from secretariat.ui.actions import act
 from secretariat.ui.icons import icon
 from secretariat.ui.mailing.sent_message_dialog import open_sent_message
 from secretariat.ui.notes.file_drop_overlay import FileDropOverlay
 from secretariat.ui.notes.task_and_note_dialogs import open_note_dialog
 from secretariat.ui.notes.task_list import edit_focused_task
-from secretariat.ui.notes.timeline_entry_dialog import JournalLineAction, JournalLineDialog
-from secretariat.ui.notes.timeline_pane import JournalPane
-from secretariat.ui.notes.timeline_view import JournalView
+from secretariat.ui.notes.timeline_entry_dialog import JournalLineAction, TimelineEntryDialog
+from secretariat.ui.notes.timeline_pane import MemberTimelinePane
+from secretariat.ui.notes.timeline_view import MemberTimelineView
 from secretariat.ui.open_external import open_file
 from secretariat.ui.save_file import write_file
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
@@ -56,7 +56,7 @@ class MemberNotesController(QObject):
         page.inspector.save_phone_requested.connect(self._add_phone)
         page.inspector.composer.outgrown.connect(lambda: page.page_layout.set_large(True))
 
-    def _connect_journal(self, pane: JournalPane) -> None:
+    def _connect_journal(self, pane: MemberTimelinePane) -> None:
         pane.file_requested.connect(self.choose_file)
         pane.view.opened.connect(self.open_line)
         pane.view.remove_requested.connect(self.remove)
@@ -156,7 +156,7 @@ class MemberNotesController(QObject):
         if focused is inspector.pinned_box.note:
             self._edit_pinned()
             return True
-        line = focused.current_line() if isinstance(focused, JournalView) else None
+        line = focused.current_line() if isinstance(focused, MemberTimelineView) else None
         if line is not None and self._is_editable(line):
             self._edit(line)
             return True
@@ -164,7 +164,7 @@ class MemberNotesController(QObject):
 
     # History lines
 
-    def open_line(self, line: JournalLine) -> None:
+    def open_line(self, line: MemberTimelineEntry) -> None:
         """Open the target of a history line: a route, a message, a file, or the line's own text."""
         if line.route is not None:
             self._context.go_to(line.route)
@@ -173,9 +173,9 @@ class MemberNotesController(QObject):
         elif line.files and line.note is None:
             self._open_file(line.files[0])
         else:
-            JournalLineDialog(self._page, line, self.build_line_actions(line)).open()
+            TimelineEntryDialog(self._page, line, self.build_line_actions(line)).open()
 
-    def build_line_actions(self, line: JournalLine) -> list[JournalLineAction]:
+    def build_line_actions(self, line: MemberTimelineEntry) -> list[JournalLineAction]:
         """Return the actions of a history line, except Open, as ``(text, icon name, callback)``."""
         actions: list[JournalLineAction] = []
         note, task, record = line.note, line.task, self._inspector.record
@@ -202,7 +202,7 @@ class MemberNotesController(QObject):
             actions.append((_("Delete"), "trash", partial(self.remove, line)))
         return actions
 
-    def show_menu(self, line: JournalLine, position: QPoint) -> None:
+    def show_menu(self, line: MemberTimelineEntry, position: QPoint) -> None:
         """Show the context menu of a history line."""
         menu = PlainMenu(self._inspector)
         menu.setAttribute(Qt.WidgetAttribute.WA_DeleteOnClose)
@@ -213,7 +213,7 @@ class MemberNotesController(QObject):
             menu.addAction(icon(icon_name), text).triggered.connect(lambda _checked=False, call=call: call())
         menu.popup(position)
 
-    def remove(self, line: JournalLine) -> None:
+    def remove(self, line: MemberTimelineEntry) -> None:
         """Delete the note, completed task or file of a history line. Can be undone."""
         note, task, files = line.note, line.task, line.files
         if not self._writable_member_name():
@@ -228,11 +228,11 @@ class MemberNotesController(QObject):
             message = _("Only notes and files are deleted here: open this line to change it.")
             self._context.notify(message, kind="refused")
 
-    def _is_editable(self, line: JournalLine) -> bool:
+    def _is_editable(self, line: MemberTimelineEntry) -> bool:
         is_written = line.key == RECORD_NOTES_KEY or (line.note is not None and line.note.kind in EDITABLE_NOTE_KINDS)
         return is_written and bool(self._writable_member_name())
 
-    def _edit(self, line: JournalLine) -> None:
+    def _edit(self, line: MemberTimelineEntry) -> None:
         if self._page.member is not None:
             open_note_dialog(self._page, self._page.member.detail, line.note)
 
@@ -313,7 +313,7 @@ class MemberNotesController(QObject):
             self._build_callback(lambda app: app.members.edit_contact(command))()
 
 
-def _matches_route(line: JournalLine, route: MemberJournalRoute) -> bool:
+def _matches_route(line: MemberTimelineEntry, route: MemberJournalRoute) -> bool:
     if route.file_id is not None:
         return any(file.id == route.file_id for file in line.files[:1])
     return line.note is not None and line.note.id == route.note_id

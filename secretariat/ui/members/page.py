@@ -59,8 +59,8 @@ from secretariat.ui.members.toolbar import MembersToolbar
 from secretariat.ui.page_base import Page, SearchInput
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, make_stack
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
-from secretariat.ui.widgets.list_panel_splitter import PanelSplit
-from secretariat.ui.widgets.notice_status_bulk_bars import BulkBar, ListFooterStack, StatusFooter
+from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
+from secretariat.ui.widgets.notice_and_footer_bars import BulkActionBar, ListFooterStack, StatusFooter
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 
@@ -111,7 +111,7 @@ class MembersPage(Page):
             button(_("Import…"), "link", icon="upload", compact=True, tip="Ctrl+I", on=self.actions_.import_file),
             button(_("Export…"), "link", icon="download", compact=True, tip="Ctrl+Shift+E", on=self.export_records),
         )
-        self.bulk = BulkBar(self.actions_.build_bulk_bar_actions(), self.actions_.build_bulk_menu_actions())
+        self.bulk = BulkActionBar(self.actions_.build_bulk_bar_actions(), self.actions_.build_bulk_menu_actions())
         self.foot = ListFooterStack(self.footer, self.bulk)
         self.foot.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
         self.empty = EmptyState("people", "", tone="accent")
@@ -127,7 +127,7 @@ class MembersPage(Page):
 
         self.inspector = MemberInspector(self)
         self.right = QWidget()
-        self.split = PanelSplit(self.left, self.right)
+        self.split = ListPanelSplitter(self.left, self.right)
         self.page_layout = MembersPageLayout(self)
         self.editing, self.note_actions = MemberEditorController(self), MemberNotesController(self)
 
@@ -204,11 +204,13 @@ class MembersPage(Page):
         self.editing.open_new()
 
     def edit_record(self) -> None:
+        """Edit the focused note or task, otherwise the current member."""
         row = self.view.current_row()
         if row is not None and not self.note_actions.edit_focused_item():
             self.editing.open_edit(row.id)
 
     def build_current_record_menu(self) -> tuple[str, QMenu] | None:
+        """Return the current member's name and menu, or None without one or while editing."""
         row = self.view.current_row()
         return None if row is None or self.editing.is_open else (row.name, self.actions_.build_menu((row,)))
 
@@ -216,6 +218,7 @@ class MembersPage(Page):
         self.actions_.export_records(self.view.shown_rows())
 
     def go_to(self, route: Route) -> None:
+        """Show the member, apply the filter or start the action that the route names."""
         if not isinstance(route, MemberRoute):
             self.page_layout.set_large(False)
         match route:

@@ -11,8 +11,8 @@ from typing import Any
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.text_normalization import normalize
+from secretariat.members.importing.existing_member_values import format_field_value
 from secretariat.members.importing.importable_fields import BY_KEY
-from secretariat.members.importing.stored_values_and_edits import format_field_value
 from secretariat.members.rules import CHANNEL_LABELS, PARTY_KIND_LABELS
 from secretariat.members.rules.extra_fields import ExtraField, ExtraKind, convert_extra_to_cell, format_extra_value
 from secretariat.overview.rows import OTHER_FIELDS, MemberRow

@@ -58,6 +58,7 @@ class UnmergeDialog(ModalDialog):
         act(context, lambda _progress: service.unmerge(merge_id), on_done=self._on_done, on_refused=self._on_error)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Undo the merge on Ctrl+Enter."""
         if is_submit_key(event):
             self.unmerge_button.click()
         else:

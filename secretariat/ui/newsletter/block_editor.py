@@ -16,9 +16,9 @@ from secretariat.newsletter.rows import BlockRow, IssueDetail, TenderRow
 from secretariat.newsletter.rules import STANDARD_BLOCKS, WITH_FILE, BlockKind, IssueState
 from secretariat.overview.routes import MemberRoute
 from secretariat.ui.actions import act
-from secretariat.ui.mailing.composer_excluded_panel import format_exclusion_reason
+from secretariat.ui.mailing.composer_excluded_recipients import format_exclusion_reason
+from secretariat.ui.mailing.composer_preview_rendering import read_mail_attachment
 from secretariat.ui.mailing.composer_recipient_selection import RecipientExclusion
-from secretariat.ui.mailing.composer_rendering import read_mail_attachment
 from secretariat.ui.newsletter import page_summary_labels
 from secretariat.ui.newsletter.block_list import BlockFrame, NewsletterBlockList
 from secretariat.ui.newsletter.dates_and_newcomers_blocks import NewcomersBlock, UpcomingDatesBlock

@@ -26,12 +26,12 @@ from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.mailing.composer_base import NARROW_COMPOSER_WIDTH, BaseComposerPage
-from secretariat.ui.mailing.composer_excluded_panel import ExcludedRecipientsPanel
+from secretariat.ui.mailing.composer_excluded_recipients import ExcludedRecipientsPanel
 from secretariat.ui.mailing.composer_loaders import list_accounts_without_password
 from secretariat.ui.mailing.composer_recipient_selection import ComposerRecipient, build_composer_recipients
 from secretariat.ui.mailing.composer_validation import MailValidationResult
 from secretariat.ui.newsletter.block_editor import NewsletterBlockEditor
-from secretariat.ui.newsletter.page_header_and_footer import IssueHeader, SentIssueFooter
+from secretariat.ui.newsletter.page_header_and_footer import NewsletterIssueHeader, SentIssueFooter
 from secretariat.ui.newsletter.subject_field import SubjectField
 from secretariat.ui.newsletter.text_block_field import get_clipboard_link
 from secretariat.ui.newsletter.text_drafts import NewsletterTextDrafts
@@ -73,7 +73,7 @@ class NewsletterPage(BaseComposerPage):
         self._deferred_action: Callable[[], object] | None = None
         self._write_anyway_week: date | None = None
         self._is_new, self._is_checked = True, False
-        self.head, self.sent_footer = IssueHeader(), SentIssueFooter()
+        self.head, self.sent_footer = NewsletterIssueHeader(), SentIssueFooter()
         self.parts = NewsletterBlockEditor(self)
         self.subject = SubjectField(self.message.mail)
         self.empty = EmptyState("mail", "")
@@ -213,10 +213,12 @@ class NewsletterPage(BaseComposerPage):
     # Previewed reader
 
     def current_recipient(self) -> ComposerRecipient | None:
+        """Return the reader being previewed, by default the first selected recipient."""
         chosen = self.recipients.selected()
         return next((candidate for candidate in chosen if candidate.id == self._reader_id), next(iter(chosen), None))
 
     def preview_recipient(self, party_id: int) -> None:
+        """Preview the issue as this reader will receive it."""
         self._reader_id = party_id
         self.refresh_preview()
 
@@ -226,6 +228,7 @@ class NewsletterPage(BaseComposerPage):
         self.preview_recipient(party_id)
 
     def step(self, by: int) -> None:
+        """Move the preview by the given number of readers, stopping at either end."""
         chosen, current = self.recipients.selected(), self.current_recipient()
         if current is not None:
             self.preview_recipient(chosen[min(max(chosen.index(current) + by, 0), len(chosen) - 1)].id)
@@ -354,6 +357,7 @@ class NewsletterPage(BaseComposerPage):
     # Layout
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Adapt the layout to the new size."""
         super().resizeEvent(event)
         self._update_layout()
 
@@ -386,6 +390,7 @@ class NewsletterPage(BaseComposerPage):
         self.left.setMaximumWidth(_NO_LIMIT if is_narrow or is_empty else _WIDTH)
 
     def hideEvent(self, event: QHideEvent) -> None:
+        """Keep the draft and save the texts being edited."""
         super().hideEvent(event)
         if self.page_data is not None and self.context.app is not None:
             self.keep_draft()

@@ -18,7 +18,7 @@ from secretariat.ui.widgets.layout_containers import PageHeader
 _HEIGHT, _WEEK = 63, timedelta(weeks=1)
 
 
-class IssueHeader(QFrame):
+class NewsletterIssueHeader(QFrame):
     """Show the issue's week, readership and status, and a preview toggle in narrow windows."""
 
     def __init__(self) -> None:

@@ -33,6 +33,7 @@ class SubjectField(QLineEdit):
         self.selectAll()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Confirm the subject on Enter and restore it on Escape."""
         if event.key() == Qt.Key.Key_Escape:
             self.setText(self._subject.text())
             self.hide()
@@ -42,6 +43,7 @@ class SubjectField(QLineEdit):
             super().keyPressEvent(event)
 
     def focusOutEvent(self, event: QFocusEvent) -> None:
+        """Apply the subject if it changed and is not empty, then hide the field."""
         super().focusOutEvent(event)
         text = " ".join(self.text().split())
         if text and text != self._subject.text():

@@ -32,7 +32,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.draft_autosave_badge import DraftPill
+from secretariat.ui.widgets.draft_autosave_badge import DraftAutosavePill
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
 from secretariat.ui.widgets.inspector_items import ListEntry, ListEntryButton
 from secretariat.ui.widgets.record_editor import format_edit_conflict_message
@@ -66,7 +66,7 @@ class TenderForm(QWidget):
         )
         form.set_values(_build_form_values(tender))
         form.submitted.connect(self.save)
-        self._draft = DraftPill(context.drafts, f"tender:{tender.id or 'new'}", form)
+        self._draft = DraftAutosavePill(context.drafts, f"tender:{tender.id or 'new'}", form)
         self.save_button = button(_("Keep"), "primary", on=self.save, compact=True)
         self.remove_button = button(_("Remove"), "quiet", on=self._remove, compact=True)
         set_shown(self.remove_button, bool(tender.id))
@@ -153,6 +153,7 @@ class TenderForm(QWidget):
         )
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Close the form on Escape."""
         if event.key() == Qt.Key.Key_Escape:
             self.closed.emit()
         else:
@@ -173,6 +174,7 @@ class TenderLinkField(QLineEdit):
         theme.current().changed.connect(self._recolour)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Submit a link as soon as it is pasted."""
         if event.matches(QKeySequence.StandardKey.Paste) and (link := get_clipboard_link()):
             self.submitted.emit(link)
         else:

@@ -27,6 +27,7 @@ class FileDropOverlay(QWidget):
         target.installEventFilter(self)
 
     def eventFilter(self, _watched: QObject, event: QEvent) -> bool:
+        """Show the overlay while files are dragged over the target, and pass them on when dropped."""
         if event.type() == QEvent.Type.DragLeave:
             self.hide()
         if not isinstance(event, QDropEvent):
@@ -45,6 +46,7 @@ class FileDropOverlay(QWidget):
         return True
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint a tinted frame that names the record the files will be attached to."""
         look, painter = theme.current(), QPainter(self)
         soft = look.color("accent_soft")
         soft.setAlphaF(0.93)

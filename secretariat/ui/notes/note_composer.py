@@ -36,10 +36,10 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.double_submit_guard import FormSubmission
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.form_to_command import is_submit_key
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel
 
 _MAX_LINES = 4
@@ -85,6 +85,7 @@ class NoteTextEdit(QPlainTextEdit):
         self._key_cap.setVisible(not self._is_large and self.document().isEmpty())
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Adjust the height, and align the icon and shortcut hint with the first line."""
         super().resizeEvent(event)
         self._adjust_height()
         size, first = self._key_cap.sizeHint(), min(self.height(), self.fontMetrics().lineSpacing() + 18)
@@ -93,6 +94,7 @@ class NoteTextEdit(QPlainTextEdit):
         self._icon.move(10, (first - self._icon.height()) // 2)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Submit on Ctrl+Enter or Ctrl+S, and ignore Enter in an empty note."""
         is_enter = event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter)
         if is_submit_key(event) or (event.matches(QKeySequence.StandardKey.Save) and not event.isAutoRepeat()):
             self.submitted.emit()
@@ -263,10 +265,12 @@ class NoteComposer(Panel):
         )
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Show the time only when the composer is enlarged and wide enough."""
         super().resizeEvent(event)
         self._time_label.setVisible(self._is_large and self.width() >= theme.current().px(_MIN_WIDTH_FOR_TIME))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Submit the note on Ctrl+Enter."""
         if is_submit_key(event):
             self.submit()
         else:

@@ -8,7 +8,7 @@ from PySide6.QtCore import Qt
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
-from secretariat.overview.rows import FullMemberRecord, JournalLine
+from secretariat.overview.rows import FullMemberRecord, MemberTimelineEntry
 from secretariat.ui.notes.task_list import CaptionedTextButton, TaskList
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import ThemedIcon, button, column, divider_line
@@ -25,7 +25,7 @@ class PinnedNoteBox(Panel):
 
     def __init__(self, page: Page) -> None:
         super().__init__("soft", margins=(8, 6), spacing=4)
-        self._pinned: JournalLine | None = None
+        self._pinned: MemberTimelineEntry | None = None
         self._is_expanded, self._byline = False, ""
         self.note = CaptionedTextButton(_("Change the note"), column(1, ThemedIcon("note"), None, spacing=0))
         self.expand_button = button(_("See all"), "link", on=self._expand, compact=True)

@@ -24,8 +24,8 @@ from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
@@ -46,6 +46,7 @@ class ColleagueField(QComboBox):
         return "" if self.currentText() == _("Everybody") else self.currentText().strip()
 
     def set_value(self, name: str | None) -> None:
+        """Show the colleague's name, or "Everybody" if there is none."""
         self.setCurrentIndex(self.findText(name or _("Everybody")))
         self.setEditText(name or _("Everybody"))
 

@@ -106,6 +106,7 @@ class TaskLine(QWidget):
             self._page.context.go_to(MemberRoute(self.task.party_id))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Remove the task on Delete, unless its checkbox is disabled."""
         if event.key() != Qt.Key.Key_Delete or not self.box.isEnabled():
             super().keyPressEvent(event)
         elif not event.isAutoRepeat():
@@ -168,6 +169,7 @@ class TaskList(QWidget):
         self._ticked, self._is_expanded = {}, False
 
     def hideEvent(self, event: QHideEvent) -> None:
+        """Drop the ticked tasks from the list when the user leaves it."""
         if self._ticked and not event.spontaneous():
             self._ticked = {}
             self.set_tasks(self._open_tasks)

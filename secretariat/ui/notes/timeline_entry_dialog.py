@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QPlainTextEdit, QWidget
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
-from secretariat.overview.rows import JournalLine
+from secretariat.overview.rows import MemberTimelineEntry
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.widgets.basic_controls import button, with_accessible_name
 
@@ -19,10 +19,10 @@ JournalLineAction = tuple[str, str, Callable[[], object]]
 _SHORT_TEXT_LENGTH = 400
 
 
-class JournalLineDialog(ModalDialog):
+class TimelineEntryDialog(ModalDialog):
     """Show the full text of a journal line, with a button for each action."""
 
-    def __init__(self, parent: QWidget, line: JournalLine, actions: Sequence[JournalLineAction]) -> None:
+    def __init__(self, parent: QWidget, line: MemberTimelineEntry, actions: Sequence[JournalLineAction]) -> None:
         note = line.note
         when = ""
         if line.on is not None:

@@ -11,29 +11,29 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import matches_search_key, search_key
-from secretariat.overview.rows import JournalLine, JournalTopic
-from secretariat.ui.notes.timeline_view import JournalView
+from secretariat.overview.rows import MemberTimelineEntry, MemberTimelineTopic
+from secretariat.ui.notes.timeline_view import MemberTimelineView
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, make_stack, row
+from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, ScrollColumn, make_centred_panel
 
 _ALL = "all"
 
 
-class JournalPane(QWidget):
+class MemberTimelinePane(QWidget):
     """Combine topic filter chips, a text search, the journal list and a file drop area."""
 
     file_requested = Signal()
 
     def __init__(self) -> None:
         super().__init__()
-        self._lines: Sequence[JournalLine] = ()
+        self._lines: Sequence[MemberTimelineEntry] = ()
         self._search_keys: dict[str, str] = {}
         self._party_id, self._today, self._is_open = 0, date.min, True
         self.chips = ChipBar(wraps=True)
         self.chips.add_state(_ALL, _("All"))
-        for topic in JournalTopic:
+        for topic in MemberTimelineTopic:
             self.chips.add_state(topic, _(topic.label))
         self.search = SearchField(_("A word of a note, the name of a file…"))
         self.search.setAcceptDrops(False)
@@ -47,7 +47,7 @@ class JournalPane(QWidget):
             tip=_("Or click to choose one"),
         )
         self.drop_area.setMinimumWidth(1)
-        self.view, self.empty = JournalView(), EmptyState("note", "")
+        self.view, self.empty = MemberTimelineView(), EmptyState("note", "")
         self._pages = make_stack(self.view, ScrollColumn(make_centred_panel(self.empty)))
         top = Qt.AlignmentFlag.AlignTop
         head = row((self.chips, 1), (self.add_file_button, top), (self.search_button, top), spacing=2, margins=(6, 0))
@@ -61,7 +61,7 @@ class JournalPane(QWidget):
         self.search.searched.connect(self._on_filter_changed)
         self.search.list_focus_requested.connect(self.view.setFocus)
 
-    def set_journal(self, party_id: int, lines: Sequence[JournalLine], today: date, *, is_open: bool) -> None:
+    def set_journal(self, party_id: int, lines: Sequence[MemberTimelineEntry], today: date, *, is_open: bool) -> None:
         """Show a party's journal, resetting the filters if the party changed.
 
         Files can be added only if ``is_open``.
@@ -103,7 +103,9 @@ class JournalPane(QWidget):
         typed, topic = self.search.text().strip(), self.chips.current()
         matches = [line for line in self._lines if not typed or matches_search_key(typed, self._get_search_key(line))]
         counts = Counter(line.topic for line in matches)
-        self.chips.set_counts({_ALL: len(matches)} | {chip_topic: counts[chip_topic] for chip_topic in JournalTopic})
+        self.chips.set_counts(
+            {_ALL: len(matches)} | {chip_topic: counts[chip_topic] for chip_topic in MemberTimelineTopic}
+        )
         visible_lines = [line for line in matches if topic in (_ALL, line.topic)]
         self.view.set_lines(visible_lines, self._today, is_same=is_same)
         if typed:
@@ -112,7 +114,7 @@ class JournalPane(QWidget):
             self.empty.set_texts(_("Nothing yet."), _("Note a call, or drop a file.") if self._is_open else "")
         self._pages.setCurrentIndex(0 if visible_lines else 1)
 
-    def _get_search_key(self, line: JournalLine) -> str:
+    def _get_search_key(self, line: MemberTimelineEntry) -> str:
         if line.key not in self._search_keys:
             self._search_keys[line.key] = search_key(
                 line.title, line.detail, line.text, *(file.name for file in line.files)

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QListView, QStyle, QStyledItemDelegate, QStyleOpti
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
-from secretariat.overview.rows import JournalLine
+from secretariat.overview.rows import MemberTimelineEntry
 from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.double_click_guard import call_unless_busy
 from secretariat.ui.icons import icon_pixmap
@@ -24,7 +24,7 @@ _LINE_HEIGHT, _HEADING_HEIGHT, _ICON_TILE_SIZE, _MENU_BUTTON_WIDTH, _PADDING = 4
 _ROOT_INDEX = QModelIndex()
 
 
-def format_journal_time(line: JournalLine, today: date) -> str:
+def format_journal_time(line: MemberTimelineEntry, today: date) -> str:
     """Format the time of a journal line from today, or the date of any other line."""
     if line.on is None:
         return ""
@@ -39,16 +39,16 @@ def _format_heading(day: date | None, today: date) -> str:
     return _("Today") if day == today else _("This year") if day.year == today.year else str(day.year)
 
 
-class JournalModel(QAbstractListModel):
+class MemberTimelineModel(QAbstractListModel):
     """Supply journal lines and their date headings to the view, one page at a time."""
 
     def __init__(self, parent: QListView) -> None:
         super().__init__(parent)
-        self.items: list[JournalLine | str] = []
+        self.items: list[MemberTimelineEntry | str] = []
         self.today = date.min
         self._count = 0
 
-    def set_lines(self, lines: Sequence[JournalLine], today: date, *, keeps_pages: bool) -> None:
+    def set_lines(self, lines: Sequence[MemberTimelineEntry], today: date, *, keeps_pages: bool) -> None:
         """Replace the lines; ``keeps_pages`` preserves the number of rows already fetched."""
         self.beginResetModel()
         self.items, self.today, previous_heading = [], today, ""
@@ -68,7 +68,8 @@ class JournalModel(QAbstractListModel):
             self.fetchMore(_ROOT_INDEX)
         return self.index(position)
 
-    def line_at(self, index: Index) -> JournalLine | None:
+    def line_at(self, index: Index) -> MemberTimelineEntry | None:
+        """Return the journal line at the index, or None for a date heading or an invalid index."""
         item = self.items[index.row()] if index.isValid() else ""
         return None if isinstance(item, str) else item
 
@@ -79,6 +80,7 @@ class JournalModel(QAbstractListModel):
         return not parent.isValid() and self._count < len(self.items)
 
     def fetchMore(self, parent: Index) -> None:
+        """Expose the next page of the rows already in memory."""
         count = min(len(self.items), self._count + PAGE_SIZE)
         self.beginInsertRows(_ROOT_INDEX, self._count, count - 1)
         self._count = count
@@ -88,6 +90,7 @@ class JournalModel(QAbstractListModel):
         return super().flags(index) if self.line_at(index) else Qt.ItemFlag.NoItemFlags
 
     def data(self, index: Index, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
+        """Return a heading's text, or a line's title, detail and time."""
         item = self.items[index.row()]
         if role in (Qt.ItemDataRole.DisplayRole, Qt.ItemDataRole.AccessibleTextRole):
             if isinstance(item, str):
@@ -97,7 +100,7 @@ class JournalModel(QAbstractListModel):
 
 
 class _JournalDelegate(QStyledItemDelegate):
-    def __init__(self, view: JournalView) -> None:
+    def __init__(self, view: MemberTimelineView) -> None:
         super().__init__(view)
         self._view = view
 
@@ -117,7 +120,9 @@ class _JournalDelegate(QStyledItemDelegate):
             self._paint_line(painter, option, line, rect)
         painter.restore()
 
-    def _paint_line(self, painter: QPainter, option: QStyleOptionViewItem, line: JournalLine, rect: QRect) -> None:
+    def _paint_line(
+        self, painter: QPainter, option: QStyleOptionViewItem, line: MemberTimelineEntry, rect: QRect
+    ) -> None:
         look, ratio = theme.current(), self._view.devicePixelRatioF()
         is_current, is_hovered = (
             bool(option.state & flag) for flag in (QStyle.StateFlag.State_Selected, QStyle.StateFlag.State_MouseOver)
@@ -153,7 +158,7 @@ class _JournalDelegate(QStyledItemDelegate):
         draw_elided_text(painter, small, "text2", line.detail, QRect(left, top + half, right - left, half))
 
 
-class JournalView(QListView):
+class MemberTimelineView(QListView):
     """List journal lines: click or Enter opens one, Delete removes it, « ⋯ » shows its menu."""
 
     opened = Signal(object)
@@ -162,7 +167,7 @@ class JournalView(QListView):
 
     def __init__(self) -> None:
         super().__init__()
-        self.lines = JournalModel(self)
+        self.lines = MemberTimelineModel(self)
         self.setModel(self.lines)
         self.setItemDelegate(_JournalDelegate(self))
         self.setAccessibleName(_("Journal of the record"))
@@ -173,10 +178,10 @@ class JournalView(QListView):
         self._pressed = ""
         theme.current().changed.connect(self.doItemsLayout)
 
-    def current_line(self) -> JournalLine | None:
+    def current_line(self) -> MemberTimelineEntry | None:
         return self.lines.line_at(self.currentIndex())
 
-    def set_lines(self, lines: Sequence[JournalLine], today: date, *, is_same: bool) -> None:
+    def set_lines(self, lines: Sequence[MemberTimelineEntry], today: date, *, is_same: bool) -> None:
         """Replace the lines, keeping the scroll position and selection if it ``is_same`` journal."""
         bar, model, current = self.verticalScrollBar(), self.lines, self.current_line()
         top = self.indexAt(QPoint(1, 1))
@@ -197,11 +202,13 @@ class JournalView(QListView):
         self.scrollTo(self.currentIndex(), QListView.ScrollHint.PositionAtCenter)
 
     def focusInEvent(self, event: QFocusEvent) -> None:
+        """Select the first line if none is current, unless the focus came from the mouse."""
         if self.current_line() is None and event.reason() != Qt.FocusReason.MouseFocusReason:
             self.setCurrentIndex(self.lines.index(1))
         super().focusInEvent(event)
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
+        """Remember which line the left button pressed."""
         super().mousePressEvent(event)
         line = self.lines.line_at(self.indexAt(event.position().toPoint()))
         self._pressed = line.key if line and event.button() == Qt.MouseButton.LeftButton else ""
@@ -210,6 +217,7 @@ class JournalView(QListView):
         """Ignore the double click: its first click has already opened the line."""
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        """Open the clicked line, or its menu if the click was on the menu button."""
         super().mouseReleaseEvent(event)
         position, pressed, self._pressed = event.position().toPoint(), self._pressed, ""
         if (line := self.lines.line_at(self.indexAt(position))) is None or line.key != pressed:
@@ -220,6 +228,7 @@ class JournalView(QListView):
             call_unless_busy(self, lambda: self.opened.emit(line))
 
     def contextMenuEvent(self, event: QContextMenuEvent) -> None:
+        """Request the menu of the line under the pointer, or of the current line from the keyboard."""
         from_keyboard = event.reason() == QContextMenuEvent.Reason.Keyboard
         index = self.currentIndex() if from_keyboard else self.indexAt(event.pos())
         if line := self.lines.line_at(index):
@@ -229,6 +238,7 @@ class JournalView(QListView):
             self.menu_requested.emit(line, position)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Open the current line on Enter and request its removal on Delete."""
         line, is_removal = self.current_line(), event.key() == Qt.Key.Key_Delete
         if line is None or not (is_removal or event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter)):
             super().keyPressEvent(event)

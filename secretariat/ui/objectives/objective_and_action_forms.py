@@ -12,12 +12,12 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.meetings.decisions.rules import HORIZON_LABELS, STATE_LABELS, DecisionHorizon, DecisionState
-from secretariat.objectives.commands import SaveAction, SaveObjective
+from secretariat.objectives.commands import SaveObjective, SaveObjectiveAction
 from secretariat.objectives.rows import ActionPlan, ActionRow, ObjectiveRow, ObjectiveVoteChoice
 from secretariat.ui.meetings.decision_editors import ResponsibleField
 from secretariat.ui.meetings.master_detail import MasterDetailPage, build_identity_kwargs
+from secretariat.ui.widgets.basic_form_fields import ComboField, EnumField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 
@@ -100,11 +100,11 @@ def edit_action(
             (person for person in people if person.person_id == existing.person_id), existing.responsible
         )
 
-    def build_command(typed: dict[str, Any]) -> SaveAction:
+    def build_command(typed: dict[str, Any]) -> SaveObjectiveAction:
         person = typed.pop("responsible")
         if existing is not None and existing.person_id is None and responsible_field.text() == existing.responsible:
             person = None  # an unchanged free-text name is not linked to a person of the same name
-        return SaveAction(
+        return SaveObjectiveAction(
             **typed,
             **build_identity_kwargs("action_id", existing),
             person_id=person and person.person_id,

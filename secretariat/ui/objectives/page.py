@@ -16,22 +16,28 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.core.text_normalization import search_key
 from secretariat.meetings.decisions.rules import DecisionHorizon, DecisionState
 from secretariat.objectives import text as objectives_text
-from secretariat.objectives.commands import SaveAction
+from secretariat.objectives.commands import SaveObjectiveAction
 from secretariat.objectives.documents import get_progress_report_title
 from secretariat.objectives.rows import ActionPlan, ActionRow, ObjectiveRow
-from secretariat.overview.routes import MeetingRoute, NewActionRoute, ObjectivesRoute, PrintObjectivesRoute, Route
+from secretariat.overview.routes import (
+    MeetingRoute,
+    NewObjectiveActionRoute,
+    ObjectivesRoute,
+    PrintObjectivesRoute,
+    Route,
+)
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.meetings.decision_loader_columns_menu import get_decision_state_style
+from secretariat.ui.meetings.decisions_data_and_columns import get_decision_state_style
 from secretariat.ui.meetings.master_detail import DetailHeading, MasterDetailPage, popup_below
 from secretariat.ui.objectives.objective_and_action_forms import edit_action, edit_objective
-from secretariat.ui.printing import preview_print
+from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, divider_line, icon_button, label, make_stack, row
+from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.filter_chips import ChipBar
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
@@ -186,7 +192,8 @@ class ObjectivesPage(MasterDetailPage):
     # Page interface
 
     def go_to(self, route: Route) -> None:
-        if isinstance(route, NewActionRoute):
+        """Show the objective or action that the route names, add an action, or preview the report."""
+        if isinstance(route, NewObjectiveActionRoute):
             self.new_record()
         elif isinstance(route, PrintObjectivesRoute):
             self.preview_report()
@@ -215,6 +222,7 @@ class ObjectivesPage(MasterDetailPage):
         return self.add if self._stack.currentIndex() else self.table
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Reduce the report button to its icon when the page is narrow."""
         super().resizeEvent(event)
         is_wide = self.width() >= _WIDE
         self.report_button.setText(self.report_button.accessibleName() if is_wide else "")
@@ -382,7 +390,7 @@ class ObjectivesPage(MasterDetailPage):
 
     def set_action_state(self, action: ActionRow, state: DecisionState) -> None:
         """Save a new state for an action, dated today."""
-        command = copy_fields(SaveAction, action, action_id=action.id, state=state, closed_on=None)
+        command = copy_fields(SaveObjectiveAction, action, action_id=action.id, state=state, closed_on=None)
         self.run_action(partial(self.app.objectives.save_action, command))
 
     def _remove_action(self, rows: Sequence[ActionRow]) -> None:

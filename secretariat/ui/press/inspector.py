@@ -12,7 +12,7 @@ from secretariat.press.rows import CoverageRow, PressContactRow, ReleaseRow
 from secretariat.press.text import format_coverage_counts, format_embargo, format_quote_warning
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.charters.menu_actions import CharterMenuItem
-from secretariat.ui.dues.payment_panel import WIDTH
+from secretariat.ui.dues.payment_entry_panel import WIDTH
 from secretariat.ui.press.table_columns import build_press_contact_pill, build_release_pill
 from secretariat.ui.widgets.basic_controls import (
     Pill,

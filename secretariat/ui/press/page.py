@@ -25,7 +25,8 @@ from secretariat.ui.dues.list_card import FilteredListCard
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.open_external import open_external_url
 from secretariat.ui.page_base import Page
-from secretariat.ui.press import release_contact_coverage_forms
+from secretariat.ui.pdf_preview_and_printing import preview_print
+from secretariat.ui.press import edit_forms
 from secretariat.ui.press.inspector import summarize_article, summarize_press_contact, summarize_release
 from secretariat.ui.press.list_pane import PressListPane
 from secretariat.ui.press.table_columns import (
@@ -33,10 +34,9 @@ from secretariat.ui.press.table_columns import (
     build_press_contact_columns,
     build_release_columns,
 )
-from secretariat.ui.printing import preview_print
 from secretariat.ui.widgets.basic_controls import add_page, button, column, make_stack
+from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.filter_chips import SegmentedControl
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Toolbar
 
 _PageData = tuple[tuple[ReleaseRow, ...], tuple[PressContactRow, ...], tuple[CoverageRow, ...]]
@@ -234,13 +234,13 @@ class PressPage(Page):
             owner=self,
             on_done=lambda start: (
                 self.findChild(FormDialog)
-                or release_contact_coverage_forms.open_release_dialog(self, row, start, self.parts[RELEASES].select_row)
+                or edit_forms.open_release_dialog(self, row, start, self.parts[RELEASES].select_row)
             ),
         )
 
     def edit_contact(self, row: PressContactRow | None) -> None:
         """Open the form of a press contact, or of a new one if None."""
-        form = release_contact_coverage_forms.build_press_contact_form(self.context, row, self._contacts)
+        form = edit_forms.build_press_contact_form(self.context, row, self._contacts)
         self.parts[CONTACTS].edit_in_form(form, self.context.opened.press.save_contact)
 
     def edit_article(self, row: CoverageRow | None, release_id: int | None = None) -> None:
@@ -254,9 +254,7 @@ class PressPage(Page):
             "dispatch": [article.dispatch for article in self._coverage],
         }
         self.choice.choose(COVERAGE)
-        form = release_contact_coverage_forms.build_coverage_form(
-            self.context, row, self._releases, suggestions, release_id
-        )
+        form = edit_forms.build_coverage_form(self.context, row, self._releases, suggestions, release_id)
         self.parts[COVERAGE].edit_in_form(form, self.context.opened.press.save_coverage)
 
     def print_release(self, row: ReleaseRow) -> None:
@@ -276,6 +274,7 @@ class PressPage(Page):
         self.current_pane.list.table.setFocus()
 
     def go_to(self, route: Route) -> None:
+        """Show the list that the route names, and start a press release if it asks for one."""
         if isinstance(route, PressRoute):
             self.choice.choose(route.part or RELEASES)
             self.live.call_when_loaded(self.new_record if isinstance(route, NewPressReleaseRoute) else self.activate)
@@ -284,6 +283,7 @@ class PressPage(Page):
         return self.current_pane.list.search
 
     def new_record(self) -> None:
+        """Open a blank release, contact or mention form, depending on the list shown."""
         edit: dict[str, Callable[[None], None]] = {
             RELEASES: self.edit_release,
             CONTACTS: self.edit_contact,

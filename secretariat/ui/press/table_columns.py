@@ -112,6 +112,7 @@ def build_press_contact_columns() -> tuple[TableColumn, ...]:
 
 
 def build_coverage_columns() -> tuple[TableColumn, ...]:
+    """Build the columns of the table of press mentions."""
     return (
         _build_date_column("published_on"),
         TableColumn(key="medium", title=lambda: _("Medium"), width=170, stretch=1, is_brief=True),

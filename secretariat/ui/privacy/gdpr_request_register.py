@@ -12,7 +12,7 @@ from secretariat.core.text_normalization import is_same_name
 from secretariat.privacy.rows import DataRequestRow, DataSubjectRow
 from secretariat.privacy.text import format_request_state
 from secretariat.ui.context import UiContext
-from secretariat.ui.privacy.request_form import open_data_request_dialog
+from secretariat.ui.privacy.gdpr_request_dialog import open_data_request_dialog
 from secretariat.ui.privacy.section_base import PrivacySection, fill_remaining_height
 from secretariat.ui.widgets.basic_controls import button, label
 from secretariat.ui.widgets.table_column import TableColumn
@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from secretariat.application import Application
 
 
-class RequestsSection(PrivacySection):
+class GdprRequestsSection(PrivacySection):
     """List GDPR requests; ``wanted`` is the id to select once the list is loaded."""
 
     def __init__(self, context: UiContext, window: Any) -> None:

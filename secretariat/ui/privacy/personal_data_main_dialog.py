@@ -14,18 +14,26 @@ from secretariat.ui.settings.dialog import SectionsDialog, SectionSpec
 
 SECTIONS = (
     SectionSpec(
-        key="people", label=N_("One person"), icon="user", section="privacy.person_search_export_erase:PeopleSection"
+        key="people",
+        label=N_("One person"),
+        icon="user",
+        section="privacy.personal_data_browser:PersonalDataBrowserSection",
     ),
     SectionSpec(
         key="requests",
         label=N_("Requests received"),
         icon="mail",
-        section="privacy.gdpr_request_register:RequestsSection",
+        section="privacy.gdpr_request_register:GdprRequestsSection",
     ),
     SectionSpec(
-        key="lapsed", label=N_("List of the year"), icon="list", section="privacy.expired_records:LapsedSection"
+        key="lapsed",
+        label=N_("List of the year"),
+        icon="list",
+        section="privacy.expired_retention_list:ExpiredRetentionSection",
     ),
-    SectionSpec(key="years", label=N_("How long"), icon="clock", section="privacy.retention_periods:YearsSection"),
+    SectionSpec(
+        key="years", label=N_("How long"), icon="clock", section="privacy.retention_periods:RetentionPeriodsSection"
+    ),
 )
 
 
@@ -53,6 +61,7 @@ class PrivacyDialog(SectionsDialog):
         self._context.go_to(route)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Let the current section handle Escape before it closes the dialog."""
         # Escape first steps back within the section, and only then closes the dialog.
         current: Any = self.stack.currentWidget()
         if not (event.key() == Qt.Key.Key_Escape and current.on_escape()):

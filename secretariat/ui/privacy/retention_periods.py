@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from secretariat.application import Application
 
 
-class YearsSection(FormSection):
+class RetentionPeriodsSection(FormSection):
     """Show a number of years per retention category, with the default below it."""
 
     def __init__(self, context: UiContext, window: Any) -> None:
@@ -62,6 +62,7 @@ class YearsSection(FormSection):
         return False
 
     def build_command(self, values: dict[str, Any]) -> SaveRetentionYears:
+        """Build the command that saves each category's retention period in years."""
         return SaveRetentionYears(
             years={RetentionCategory(key): years for key, years in values.items()}, over=self._years
         )

@@ -27,7 +27,7 @@ from secretariat.ui.widgets.basic_controls import (
     show_added_widgets,
 )
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.stepper_and_timeline import StepsRail
+from secretariat.ui.widgets.stepper_and_timeline import ProgressStepper
 
 _RIGHT_WIDTH, _STACKED_BELOW, _UNLIMITED_WIDTH = 320, 820, 16_777_215
 
@@ -60,7 +60,7 @@ class ProjectView(QFrame):
         self.documents_button.setAccessibleName(_("Documents"))
         self.main = button("", "primary", on=lambda: self._request_action(self._next_action))
         self.heading = DetailHeading(self.more, self.documents_button, self.main, pill=self.pill)
-        self.rail = StepsRail()
+        self.rail = ProgressStepper()
         self.rail.chosen.connect(lambda name: self._request_action(ProjectPageAction[name]))
         head = Panel("surface", margins=(20, 12, 20, 12), spacing=14)
         head.add(self.heading, self.rail)
@@ -125,6 +125,7 @@ class ProjectView(QFrame):
             self.heading.subtitle.setText(" · ".join(filter(None, subtitle_parts)))
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Refit the heading, and stack the two columns when the view is narrow."""
         super().resizeEvent(event)
         is_narrow = self.width() < _STACKED_BELOW
         self._update_heading()

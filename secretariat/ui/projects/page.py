@@ -28,14 +28,14 @@ from secretariat.projects.rules import ProjectStage
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.meetings.master_detail import MasterDetailPage, popup_below
-from secretariat.ui.printing import preview_print
+from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.projects import workflow_display
 from secretariat.ui.projects.detail_view import ProjectsPageData, ProjectView
 from secretariat.ui.projects.workflow_display import ProjectPageAction
 from secretariat.ui.projects.workflow_step_forms import ProjectForms
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, icon_button, make_stack, row
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
+from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
@@ -93,6 +93,7 @@ class ProjectsPage(MasterDetailPage):
     # Page interface
 
     def go_to(self, route: Route) -> None:
+        """Open the project, the new project form or the label rules, depending on the route."""
         match route:
             case ProjectRoute(project_id):
                 self.leave_editor()

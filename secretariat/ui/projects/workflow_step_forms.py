@@ -20,12 +20,12 @@ from secretariat.dues.rows import PayerRow
 from secretariat.projects import text as projects_text
 from secretariat.projects.commands import (
     THRESHOLD_FIELDS,
-    GiveMarks,
     NameRapporteurs,
     SaveFollowUp,
     SaveLabelRules,
     SaveProject,
-    ScheduleProject,
+    SaveReviewScores,
+    ScheduleProjectReview,
     StopProject,
     WriteOpinion,
 )
@@ -38,9 +38,9 @@ from secretariat.ui.meetings.master_detail import MasterDetailPage, build_identi
 from secretariat.ui.projects.detail_view import ProjectsPageData
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import label
+from secretariat.ui.widgets.basic_form_fields import ComboField, EnumField
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit, ValueEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
@@ -64,6 +64,7 @@ class CarrierEdit(PayerEdit):
     """Choose the carrying member, resolving the name again when a draft is restored."""
 
     def setText(self, text: str | None) -> None:
+        """Set the text and select the payer whose label matches it, if any."""
         super().setText(text)
         if self._chosen is None or text != format_payer_label(self._chosen):
             self._chosen = next((payer for payer in self._payers if format_payer_label(payer) == text), None)
@@ -217,7 +218,7 @@ class ProjectForms:
         self._page.open_editor(
             form,
             {**dict(zip(keys, review.marks, strict=False)), "comment": review.comment},
-            lambda typed: GiveMarks(
+            lambda typed: SaveReviewScores(
                 review_id=review.id,
                 version=review.version,
                 comment=typed["comment"],
@@ -274,7 +275,7 @@ class ProjectForms:
         self._page.open_editor(
             form,
             values,
-            lambda typed: ScheduleProject(project_id=project.id, **typed),
+            lambda typed: ScheduleProjectReview(project_id=project.id, **typed),
             self._service.schedule,
             title=_("Put it to the committee"),
             subtitle=project.title,

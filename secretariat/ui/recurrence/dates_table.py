@@ -324,6 +324,7 @@ class PlannedDatesTable(CheckableTableView):
             self.focus_editor()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Handle the theme field's keys: Left at the start leaves it, Space when empty toggles the row."""
         if watched is not self._field or event.type() != QEvent.Type.KeyPress or not isinstance(event, QKeyEvent):
             return super().eventFilter(watched, event)
         if self._handle_key(event):
@@ -338,6 +339,7 @@ class PlannedDatesTable(CheckableTableView):
         return False
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Start editing the theme on a typed character, Right or F2."""
         if self._handle_key(event):
             return
         is_letter = event.text().isprintable() and bool(event.text().strip())
@@ -356,10 +358,12 @@ class PlannedDatesTable(CheckableTableView):
             self._show_field()
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
+        """Move the theme field to the clicked row."""
         super().mousePressEvent(event)
         self._show_field()
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        """Focus the theme field after a click in or beyond its column."""
         super().mouseReleaseEvent(event)
         if self.columnAt(event.position().toPoint().x()) >= _THEME_COLUMN:
             self.focus_editor()

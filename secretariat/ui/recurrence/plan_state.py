@@ -152,6 +152,7 @@ class RecurrencePlan:
         return was_empty != is_empty
 
     def set_ticked(self, lines: list[PlannedOccurrence], is_ticked: bool) -> None:
+        """Include or exclude these dates, then recompute the schedule."""
         for line in lines:
             self._edit(line, is_ticked=is_ticked)
         self.reschedule()

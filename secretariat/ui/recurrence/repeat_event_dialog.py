@@ -335,6 +335,7 @@ class RepeatDialog(ModalDialog):
             super().reject()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Submit on Ctrl+Enter and focus the theme field on Enter, unless keys are being buffered."""
         if self._type_ahead.buffer_key(event):
             return
         if is_submit_key(event):

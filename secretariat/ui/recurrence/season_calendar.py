@@ -74,6 +74,7 @@ class SeasonCalendarView(QWidget):
         return next((day for day in self._iter_dates() if self.get_cell_rect(day).contains(point)), None)
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the months and the legend, marking planned dates, skipped dates and days off."""
         plan, look = self._plan, theme.current()
         if plan is None:
             return
@@ -150,11 +151,13 @@ class SeasonCalendarView(QWidget):
             left += width + 38
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
+        """Emit ``day_chosen`` for the clicked day."""
         day = self._day_at(event.position())
         if day is not None and event.button() == Qt.MouseButton.LeftButton:
             self.day_chosen.emit(day)
 
     def event(self, event: QEvent) -> bool:
+        """Show the hovered day's date, holiday and events in a tooltip."""
         if event.type() != QEvent.Type.ToolTip or not isinstance(event, QHelpEvent) or self._plan is None:
             return super().event(event)
         plan, day = self._plan, self._day_at(QPointF(event.pos()))

@@ -18,7 +18,7 @@ _RIGHT = int(Qt.AlignmentFlag.AlignVCenter | Qt.AlignmentFlag.AlignRight)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class ChartLine:
+class FigureChartRow:
     """Hold a figure's texts and bar lengths; ``description`` is its tooltip and accessible text."""
 
     key: str
@@ -43,7 +43,7 @@ class FigureBarChart(QWidget):
 
     def __init__(self, parent: QWidget | None = None) -> None:
         super().__init__(parent)
-        self.lines: tuple[ChartLine, ...] = ()
+        self.lines: tuple[FigureChartRow, ...] = ()
         self.current_index = 0
         self._title = self._chosen = ""
         self._hovered = -1
@@ -51,7 +51,7 @@ class FigureBarChart(QWidget):
         self.setSizePolicy(QSizePolicy.Policy.Expanding, QSizePolicy.Policy.Fixed)
         theme.current().changed.connect(self.updateGeometry)
 
-    def set_lines(self, title: str, lines: tuple[ChartLine, ...]) -> None:
+    def set_lines(self, title: str, lines: tuple[FigureChartRow, ...]) -> None:
         """Replace the lines, keeping the cursor on the same figure."""
         key = self.lines[self.current_index].key if self.lines else ""
         self._title, self.lines = title, lines
@@ -80,6 +80,7 @@ class FigureBarChart(QWidget):
         return next((index for index in range(len(self.lines)) if self.get_line_rect(index).contains(point)), -1)
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the figures with their highlights, or placeholder bars when there are none."""
         look, painter = theme.current(), QPainter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         for index in range(0 if self.lines else _PLACEHOLDER_ROWS):
@@ -126,7 +127,7 @@ class FigureBarChart(QWidget):
             if self.has_bars:
                 self._paint_bar(painter, line, bar_x, box.center().y(), scale)
 
-    def _paint_bar(self, painter: QPainter, line: ChartLine, left: float, middle: float, scale: float) -> None:
+    def _paint_bar(self, painter: QPainter, line: FigureChartRow, left: float, middle: float, scale: float) -> None:
         look = theme.current()
         painter.setPen(Qt.PenStyle.NoPen)
         painter.setBrush(look.color("accent"))
@@ -150,6 +151,7 @@ class FigureBarChart(QWidget):
         self.update()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Move between figures with the arrows, Home and End; open one with Enter or Space."""
         key, last = Qt.Key(event.key()), len(self.lines) - 1
         targets = {
             **dict.fromkeys((Qt.Key.Key_Up, Qt.Key.Key_Left), max(0, self.current_index - 1)),
@@ -166,6 +168,7 @@ class FigureBarChart(QWidget):
             super().keyPressEvent(event)
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
+        """Select and open the clicked figure."""
         if event.button() is Qt.MouseButton.LeftButton and (index := self.line_at(event.position())) >= 0:
             self._set_current(index)
             self.opened.emit(self.lines[index].key)
@@ -186,6 +189,7 @@ class FigureBarChart(QWidget):
             self.update()
 
     def event(self, event: QEvent) -> bool:
+        """Show the hovered figure's description in a tooltip."""
         if isinstance(event, QHelpEvent) and (index := self.line_at(QPointF(event.pos()))) >= 0:
             QToolTip.showText(event.globalPos(), self.lines[index].description, self)
             return True
@@ -215,12 +219,14 @@ class StackedFigureBar(FigureBarChart):
         self.updateGeometry()
 
     def get_line_rect(self, index: int) -> QRectF:
+        """Return the rectangle of a figure's legend item."""
         height, widths = theme.current().px(_ROW_HEIGHT), self._measure_legend_items()
         if self._is_wrapped():
             return QRectF(index % 2 * self.width() / 2, 24 + index // 2 * height, widths[index], height)
         return QRectF(sum(widths[:index]), 24, widths[index], height)
 
     def line_at(self, point: QPointF) -> int:
+        """Return the index of the bar segment or legend item at the point."""
         left = (point.x() - _EDGE) / (self.width() - 2 * _EDGE) * sum(line.value for line in self.lines)
         for index, line in enumerate(self.lines if point.y() < 24 else ()):
             if line.value and (left := left - line.value) < 0:
@@ -253,6 +259,7 @@ class YearsLegend(QWidget):
         self.setSizePolicy(QSizePolicy.Policy.Fixed, QSizePolicy.Policy.Fixed)
 
     def set_years(self, this: str, other: str) -> None:
+        """Set the labels of the reported year and of the year it is compared with."""
         self._years = this, other
         self.updateGeometry()
         self.update()
@@ -264,6 +271,7 @@ class YearsLegend(QWidget):
         return QSize(44 + sum(map(self._measure_text, self._years)), 20)
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint a sample bar for the reported year and a mark for the compared year."""
         look, painter, (this, other) = theme.current(), QPainter(self), self._years
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
         painter.setPen(Qt.PenStyle.NoPen)

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QApplication, QPlainTextEdit, QSizePolicy, QWidget
 from secretariat.core.errors import StaleRecordError, UserError
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import collapse_spaces
-from secretariat.reports.commands import SaveSentence
+from secretariat.reports.commands import SaveReportSentence
 from secretariat.reports.rows import AnnualReport, CardSentence
 from secretariat.reports.rules import ReportCard
 from secretariat.reports.text.suggested_sentences import has_outdated_numbers, suggest_card_sentence
@@ -27,8 +27,8 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     with_accessible_name,
 )
+from secretariat.ui.widgets.basic_form_fields import FieldMessage
 from secretariat.ui.widgets.double_submit_guard import FormSubmission
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldMessage
 
 
 class ReportSentenceField(QWidget):
@@ -65,6 +65,7 @@ class ReportSentenceField(QWidget):
         set_prop(self.text, state="error" if message else "")
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Save on Enter, cancel on Escape and detect when the focus leaves the editor."""
         if event.type() == QEvent.Type.FocusOut:
             QTimer.singleShot(0, self, self._check_focus_lost)
         elif isinstance(event, QKeyEvent) and event.type() in (QEvent.Type.KeyPress, QEvent.Type.ShortcutOverride):
@@ -105,6 +106,7 @@ class ReportSentenceBox(QWidget):
 
     @cached_property
     def field(self) -> ReportSentenceField:
+        """Return the sentence editor, building it on first use."""
         field = ReportSentenceField(self)
         self._main_layout.addWidget(field)
         after: QWidget = self.pencil
@@ -156,7 +158,7 @@ class ReportSentenceBox(QWidget):
             self._discard_and_close()
             return
         try:
-            command = SaveSentence(
+            command = SaveReportSentence(
                 year=self._year, card=self._card, text=field.text.toPlainText(), over=self._last_seen_text
             )
         except UserError as error:
@@ -186,7 +188,7 @@ class ReportSentenceBox(QWidget):
             )
         self.field.show_error(message)
 
-    def _on_saved(self, name: str, command: SaveSentence) -> None:
+    def _on_saved(self, name: str, command: SaveReportSentence) -> None:
         self._context.drafts.discard(name)
         if name == self._get_draft_key():
             self._sentence = CardSentence(command.text, is_typed=True)

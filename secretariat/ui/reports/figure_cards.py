@@ -16,7 +16,13 @@ from secretariat.reports.rows import AnnualReport, IndicatorFigure, ReportDetail
 from secretariat.reports.rules import CARDS_WITH_SENTENCE, FACT_CARDS, FigureUnit, ReportCard
 from secretariat.reports.rules.indicators import INDICATORS
 from secretariat.ui.context import UiContext
-from secretariat.ui.reports.bar_charts import ChartLine, FigureBarChart, FigureValueList, StackedFigureBar, YearsLegend
+from secretariat.ui.reports.bar_charts import (
+    FigureBarChart,
+    FigureChartRow,
+    FigureValueList,
+    StackedFigureBar,
+    YearsLegend,
+)
 from secretariat.ui.reports.commentary_editor import ReportSentenceBox
 from secretariat.ui.widgets.basic_controls import button, column, label, row, set_layout_spacing, set_shown
 from secretariat.ui.widgets.elided_label import ElidedLabel
@@ -64,6 +70,7 @@ class FigureTile(QPushButton):
         self.setSizePolicy(QSizePolicy.Policy.Ignored, QSizePolicy.Policy.Fixed)
 
     def show_figure(self, report: AnnualReport, figure: IndicatorFigure) -> None:
+        """Show the figure's value with its comparison or, failing that, the basis of a rate."""
         self.figure.setText(reports_text.format_headline_value(report, figure))
         basis = reports_text.format_figure_basis(report, figure) if figure.unit is FigureUnit.RATE else ""
         self.before.setText(reports_text.format_compared_value_with_year(report, figure) or basis)
@@ -71,6 +78,7 @@ class FigureTile(QPushButton):
         self.setToolTip(self.accessibleName())
 
     def show_unknown(self) -> None:
+        """Show "No data" in place of the figure."""
         self.figure.setText(NOTHING)
         self.before.setText(_("No data"))
         self.setAccessibleName(_("{name}: {figures}", name=self.title.whole_text(), figures=_("No data")))
@@ -81,6 +89,7 @@ class FigureTile(QPushButton):
         return layout.sizeHint() if layout is not None else super().sizeHint()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Click the tile on Enter."""
         if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             self.click()
         else:
@@ -114,6 +123,7 @@ class ReportFigureCard(Panel):
             widget.hide()
 
     def show_figures(self, detail: ReportDetail) -> None:
+        """Fill the card's title, chart, link, legend and commentary from the report."""
         report, card = detail.report, self.card
         figures, max_lines = report.get_card_figures(card), _MAX_LINES.get(card, _DEFAULT_MAX_LINES)
         chart_lines = tuple(
@@ -139,9 +149,9 @@ class ReportFigureCard(Panel):
         self.sentence.show_sentence(report)
 
 
-def _build_chart_line(report: AnnualReport, figure: IndicatorFigure, aside: str) -> ChartLine:
+def _build_chart_line(report: AnnualReport, figure: IndicatorFigure, aside: str) -> FigureChartRow:
     is_fact = figure.indicator.card in FACT_CARDS
-    return ChartLine(
+    return FigureChartRow(
         key=figure.key,
         label=reports_text.format_figure_label(report, figure),
         aside="" if is_fact else aside,
@@ -241,6 +251,7 @@ class ReportCardGrid(QWidget):
             )
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Arrange the cards in one or two columns to suit the width."""
         super().resizeEvent(event)
         self._lay_out()
 

@@ -22,8 +22,8 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel
 
 _MIN_WIDTH_FOR_LABELS = 1120
@@ -77,6 +77,7 @@ class ReportHeaderBar(Panel):
             widget.hide()
 
     def show_detail(self, detail: ReportDetail) -> None:
+        """Update the title, status, comparison years and buttons for the report."""
         report, assembly = detail.report, find_assembly_to_attach(detail)
         title = _("Year’s report {year}", year=report.label)
         self.title.setText(f"{title} · v{report.number}" if len(detail.versions) > 1 else title)
@@ -101,6 +102,7 @@ class ReportHeaderBar(Panel):
         set_icon(self.pdf, "file")
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Shorten the export buttons and the subtitle when the bar is narrow."""
         super().resizeEvent(event)
         for export_button, text in ((self.excel, "Excel"), (self.pdf, "PDF")):
             _set_button_text(export_button, text, is_short=self.width() < _MIN_WIDTH_FOR_LABELS)

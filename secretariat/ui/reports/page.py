@@ -24,7 +24,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.double_click_guard import call_unless_busy
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
-from secretariat.ui.printing import preview_print
+from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.reports.drill_down import CHANGED, DrillDownPanel
 from secretariat.ui.reports.figure_cards import ReportCardGrid
 from secretariat.ui.reports.header_bar import ReportHeaderBar, find_assembly_to_attach
@@ -69,6 +69,7 @@ class ReportPage(Page):
 
     @cached_property
     def panel(self) -> DrillDownPanel:
+        """Return the drill-down panel, building it on first use."""
         panel = DrillDownPanel(self.context)
         self._body.addWidget(panel)
         panel.closed.connect(self.close_panel)
@@ -78,6 +79,7 @@ class ReportPage(Page):
     # Page interface called by the window
 
     def go_to(self, route: Route) -> None:
+        """Show the report of the route's year, then its portrait if the route asks for it."""
         if isinstance(route, YearReportRoute):
             self.show_year(route.year, meeting_id=route.meeting_id)
             self.cards.tiles["members"].setFocus()
@@ -85,6 +87,7 @@ class ReportPage(Page):
                 self._live.call_when_loaded(self.show_portrait)
 
     def activate(self) -> None:
+        """Give the focus back to the page's last focused widget, or to the members tile."""
         if not self.isAncestorOf(QApplication.focusWidget() or self.window()):
             (self.focusWidget() or self.cards.tiles["members"]).setFocus()
 

@@ -11,12 +11,12 @@ from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
-from secretariat.pdf.concatenation_and_reading import is_pdf, sanitize_pdf
+from secretariat.pdf.merge_and_sanitize import is_pdf, sanitize_pdf
 from secretariat.search.rows import StoredFilePage
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.open_external import open_file
-from secretariat.ui.printing import show_pdf
+from secretariat.ui.pdf_preview_and_printing import show_pdf
 
 
 def open_search_document(context: UiContext, window: QWidget, file: StoredFilePage, title: str) -> None:

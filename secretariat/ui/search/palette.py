@@ -17,7 +17,7 @@ from secretariat.search.rules import SearchGroup
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
-from secretariat.ui.search.action_collection_and_matching import PaletteAction
+from secretariat.ui.search.action_index import PaletteAction
 from secretariat.ui.search.palette_controller import PaletteController, PaletteResults
 from secretariat.ui.search.palette_items import PaletteItem
 from secretariat.ui.search.preview_panel import WIDTH, SearchPreviewPanel
@@ -325,6 +325,7 @@ class SearchPalette(QWidget):
     # Keys and clicks
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Follow the window's size, and keep the keys and the focus in the open palette."""
         kind = event.type()
         if self._window is None or self.isHidden():
             return False
@@ -381,10 +382,12 @@ class SearchPalette(QWidget):
         return True
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
+        """Close the palette on a click outside its frame."""
         if not self.frame.geometry().contains(event.position().toPoint()):
             self.dismiss()
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Dim the window behind the palette."""
         painter = QPainter(self)
         painter.fillRect(event.rect(), theme.current().color("scrim"))
         painter.end()

@@ -19,8 +19,8 @@ from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.menus import Menus
-from secretariat.ui.search.action_collection_and_matching import (
+from secretariat.ui.main_window_menus import Menus
+from secretariat.ui.search.action_index import (
     DynamicPaletteActions,
     PaletteAction,
     collect_palette_actions,

@@ -14,7 +14,7 @@ from secretariat.search.rows import SearchResult, SearchResults
 from secretariat.search.rules import MatchQuality, SearchGroup, SearchRank, compute_group_rank
 from secretariat.search.rules.excerpts import HighlightedText, highlight_matches
 from secretariat.search.rules.query_parser import SearchQuery
-from secretariat.ui.search.action_collection_and_matching import PaletteAction
+from secretariat.ui.search.action_index import PaletteAction
 
 _ICONS = {
     SearchGroup.PHONES: "phone",
@@ -60,6 +60,7 @@ class PaletteItem:
 
     @cached_property
     def title(self) -> HighlightedText:
+        """Return the title with the query's matches highlighted."""
         return (
             self.target.line
             if isinstance(self.target, SearchResult)

@@ -112,6 +112,7 @@ class PaletteResultsView(QAbstractScrollArea):
         return None if isinstance(target, PaletteSection) and not self._listing.has_more(target) else target
 
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
+        """Highlight the hovered result and show a hand cursor over clickable items."""
         # Hovering does not select, because the pointer crosses other rows on its way to the buttons.
         target = self._hit_test(event)
         self.viewport().setCursor(Qt.CursorShape.ArrowCursor if target is None else Qt.CursorShape.PointingHandCursor)
@@ -120,6 +121,7 @@ class PaletteResultsView(QAbstractScrollArea):
             self._repaint_changes()
 
     def leaveEvent(self, event: QEvent) -> None:
+        """Clear the hover highlight."""
         self._hovered_index = -1
         self._repaint_changes()
 
@@ -137,6 +139,7 @@ class PaletteResultsView(QAbstractScrollArea):
             self.chosen.emit()
 
     def mouseDoubleClickEvent(self, event: QMouseEvent) -> None:
+        """Open the current result when it is double-clicked."""
         if self._hit_test(event) == self.current_index:
             self.opened.emit()
 
@@ -154,6 +157,7 @@ class PaletteResultsView(QAbstractScrollArea):
         self._repaint_changes()
 
     def changeEvent(self, event: QEvent) -> None:
+        """Lay out the results again when the style or font changes."""
         super().changeEvent(event)
         if event.type() in (QEvent.Type.StyleChange, QEvent.Type.FontChange):
             self._listing = PaletteResultsLayout(self.sections, has_see_all=self._listing.has_see_all)

@@ -19,8 +19,8 @@ from secretariat.association.rules import (
     PARAMETERS_BY_NAME,
     RULE_GROUP_LABELS,
     MeetingKind,
-    RuleGroup,
     StatuteParameterSpec,
+    StatuteRuleGroup,
     Statutes,
     resolve_statutes,
 )
@@ -34,7 +34,7 @@ from secretariat.overview.rows import MembershipCounts
 from secretariat.ui.context import UiContext
 from secretariat.ui.settings.section_base import SettingsSection
 from secretariat.ui.settings.statute_explanations import explain_statute_rule, format_statute_value, has_explanation
-from secretariat.ui.settings.statute_rule_input_fields import build_statute_control
+from secretariat.ui.settings.statute_rule_fields import build_statute_control
 from secretariat.ui.widgets.basic_controls import (
     button,
     clear_layout,
@@ -46,12 +46,12 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
     wrap_layout,
 )
+from secretariat.ui.widgets.basic_form_fields import EnumField, SearchField
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.draft_autosave_badge import DraftPill
+from secretariat.ui.widgets.draft_autosave_badge import DraftAutosavePill
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
-from secretariat.ui.widgets.labelled_search_combo_fields import EnumField, SearchField
 from secretariat.ui.widgets.layout_containers import CardPanel
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
@@ -64,7 +64,7 @@ _NARROW = 700
 # Height of seven rules and a heading; the list scrolls independently of the selected rule.
 _MIN_LIST_HEIGHT = 264
 _ADVISED = ("notice_days", "documents_days", "days_to_pay", "admissions_watch", "proxies_watch")
-_CHAPTERS = {group: rank for rank, group in enumerate(RuleGroup)}
+_CHAPTERS = {group: rank for rank, group in enumerate(StatuteRuleGroup)}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -214,6 +214,7 @@ class StatutesSection(SettingsSection):
         )
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Stack the two panes vertically when the section is narrow."""
         super().resizeEvent(event)
         self._sides.setDirection(
             QBoxLayout.Direction.TopToBottom if self.width() < _NARROW else QBoxLayout.Direction.LeftToRight
@@ -295,7 +296,7 @@ class StatuteRuleCard(CardPanel):
         fill_layout(self._form_layout, form)
         clear_layout(self._pill_layout)
         fill_layout(
-            self._pill_layout, DraftPill(self._section.context.drafts, _draft_name(self._kind, parameter), form)
+            self._pill_layout, DraftAutosavePill(self._section.context.drafts, _draft_name(self._kind, parameter), form)
         )
 
     def save(self) -> None:

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 
 from secretariat.association.commands import UpdateAssociation
 from secretariat.association.rows import AssociationDetail
-from secretariat.association.rules import TERRITORY_LABELS, YEAR_KIND_LABELS, Territory, YearKind
+from secretariat.association.rules import TERRITORY_LABELS, YEAR_KIND_LABELS, MembershipYearKind, Territory
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.identifier_validation import (
@@ -25,8 +25,8 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.home.new_association_steps import CURRENCY_LABELS, month_name
 from secretariat.ui.settings.section_base import FormSection
 from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.basic_form_fields import ComboField, EnumField
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
 
@@ -56,7 +56,7 @@ class IdentitySection(FormSection):
         super().__init__(context, window, _("Association"), _("What letters, cards and minutes say of you."))
         self._detail: AssociationDetail | None = None
         self.territory = EnumField(Territory, TERRITORY_LABELS)
-        self.kind = EnumField(YearKind, YEAR_KIND_LABELS)
+        self.kind = EnumField(MembershipYearKind, YEAR_KIND_LABELS)
         self.month = ComboField([(month, month_name(month)) for month in range(1, 13)])
         self._add_identity_fields(self.form)
         self._add_address_fields(self.form)
@@ -164,8 +164,9 @@ class IdentitySection(FormSection):
         self._update_ridet_field()
 
     def build_command(self, values: dict[str, Any]) -> UpdateAssociation:
+        """Build the update, resetting the start month to January unless the year kind is fixed."""
         assert self._detail is not None
-        if values["year_kind"] is not YearKind.FIXED:
+        if values["year_kind"] is not MembershipYearKind.FIXED:
             values["year_start_month"] = 1
         return UpdateAssociation(version=self._detail.version, **values)
 
@@ -179,7 +180,7 @@ class IdentitySection(FormSection):
             self.window().close()
 
     def _update_month_field(self) -> None:
-        self.month.setEnabled(self.kind.value() is YearKind.FIXED)
+        self.month.setEnabled(self.kind.value() is MembershipYearKind.FIXED)
 
     def _update_ridet_field(self) -> None:
         is_caledonian = self.territory.value() is Territory.CALEDONIE

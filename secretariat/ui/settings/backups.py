@@ -18,7 +18,7 @@ from secretariat.ui.home.unsafe_database_location_banner import SUFFIX
 from secretariat.ui.settings.section_base import SettingsSection
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label, row
 from secretariat.ui.widgets.layout_containers import EmptyState
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

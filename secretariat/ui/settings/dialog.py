@@ -72,9 +72,7 @@ SECTIONS = (
         icon="columns",
         section="settings.custom_fields:CustomFieldsSection",
     ),
-    SectionSpec(
-        key="events", label=N_("Events"), icon="calendar", section="settings.season_closures_event_kinds:EventsSection"
-    ),
+    SectionSpec(key="events", label=N_("Events"), icon="calendar", section="settings.event_settings:EventsSection"),
     SectionSpec(
         key="account", label=N_("Sending account"), icon="send", section="settings.mail_account:AccountSection"
     ),
@@ -135,12 +133,14 @@ class SectionsDialog(ModalDialog):
         return self._sections[key]
 
     def showEvent(self, event: QShowEvent) -> None:
+        """Focus the button of the current section."""
         super().showEvent(event)
         current = self._group.checkedButton()
         if current is not None:
             current.setFocus(Qt.FocusReason.OtherFocusReason)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Ignore Enter, so that it does not close the dialog."""
         # Enter is for the section's fields, and never closes the dialog.
         if event.key() in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             return

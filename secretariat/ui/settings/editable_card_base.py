@@ -15,7 +15,7 @@ from secretariat.core.i18n import _
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.settings.section_base import SettingsSection
 from secretariat.ui.widgets.basic_controls import Pill, button, column, icon_button, label, row
-from secretariat.ui.widgets.draft_autosave_badge import DraftPill
+from secretariat.ui.widgets.draft_autosave_badge import DraftAutosavePill
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.validated_form_grid import FormWidget
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 class RecordEditCard(CardPanel):
     """Edit ``record``, or a new one if it is None. Subclasses fill the form, then create ``draft``."""
 
-    draft: DraftPill
+    draft: DraftAutosavePill
 
     def __init__(self, section: SettingsSection, record: Any | None, position: int, **options: Any) -> None:
         super().__init__(**options)
@@ -39,7 +39,7 @@ class RecordEditCard(CardPanel):
     def add_footer(self, draft: str, usage_text: str, boxes: Mapping[str, QCheckBox]) -> QPushButton:
         """Add the card's footer once its fields hold the saved values, and return the remove button."""
         record = self.record
-        self.draft = DraftPill(self.section.context.drafts, draft, self.form, boxes)
+        self.draft = DraftAutosavePill(self.section.context.drafts, draft, self.form, boxes)
         save = button(_("Save"), "primary" if record is None else "secondary", on=self.save, compact=True)
         name = _("Remove “{name}”", name=record.name if record else "")
         remove = icon_button("trash", name, on=self.remove, compact=True)

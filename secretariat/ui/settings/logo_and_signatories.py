@@ -21,7 +21,7 @@ from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.settings.editable_card_base import CardList, RecordEditCard
 from secretariat.ui.settings.section_base import SettingsSection
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, label, row
-from secretariat.ui.widgets.draft_autosave_badge import DraftPill
+from secretariat.ui.widgets.draft_autosave_badge import DraftAutosavePill
 from secretariat.ui.widgets.layout_containers import SectionTitle
 
 if TYPE_CHECKING:
@@ -93,6 +93,7 @@ class ImagePreview(QWidget):
         return self._pixmap.size()
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the image scaled to fit its frame, or a placeholder icon."""
         look = theme.current()
         painter = QPainter(self)
         painter.setRenderHints(QPainter.RenderHint.Antialiasing | QPainter.RenderHint.SmoothPixmapTransform)
@@ -174,7 +175,7 @@ class SignatoryCard(RecordEditCard):
         self.default.setChecked(record.is_default if record is not None else not section.has_default)
         if record is not None:
             self.form.set_values({"name": record.name, "title": record.title})
-        self.draft = DraftPill(section.context.drafts, draft, self.form, {"is_default": self.default})
+        self.draft = DraftAutosavePill(section.context.drafts, draft, self.form, {"is_default": self.default})
         holder.setLayout(row(None, self.draft, save, remove))
         self.add(self.form, row(self.default, None, holder))
         if record is not None:

@@ -29,6 +29,7 @@ class AccountSection(SettingsSection):
         context.postman.changed.connect(self.load)
 
     def load(self) -> None:
+        """Rebuild the list of this computer's e-mail accounts."""
         clear_layout(self._lines)
         accounts = load_mail_accounts(self.context.settings)
         for account in accounts:

@@ -16,7 +16,7 @@ from secretariat.members.rules import parse_exact_share
 from secretariat.ui.context import UiContext
 from secretariat.ui.settings.editable_card_base import CardList, RecordEditCard
 from secretariat.ui.settings.section_base import SettingsSection
-from secretariat.ui.settings.statute_rule_input_fields import StatuteCountField
+from secretariat.ui.settings.statute_rule_fields import StatuteCountField
 from secretariat.ui.widgets.basic_controls import button, label, row
 from secretariat.ui.widgets.validated_form_grid import make_field_validator
 

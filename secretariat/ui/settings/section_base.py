@@ -18,10 +18,10 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.notice_and_progress_overlay import focus_into
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, fill_layout, label, row
+from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 if TYPE_CHECKING:
@@ -182,6 +182,7 @@ class FormSection(SettingsSection):
             self.submit(self.form, command, self.execute_command, lambda _result: self.context.drafts.discard(name))
 
     def show_error(self, error: UserError) -> None:
+        """Show the error on its fields and focus the first, or else as a general message."""
         if show_field_errors(self.form, error):
             self.form.focus(self.form.invalid_keys()[0])
         else:

@@ -9,17 +9,17 @@ from typing import Any
 from secretariat.association.rules import (
     MAJORITY_BASE_LABELS,
     NOTICE_MODE_LABELS,
-    BlankProxies,
+    BlankProxyPolicy,
     ConveningOrgan,
     EmptyCollegePolicy,
     HolderDeparturePolicy,
     NoticeMode,
     ParameterType,
     QuorumBase,
-    ReferenceDay,
     StatuteParameterSpec,
     Statutes,
     TieBreak,
+    VotingRightsCutoff,
     compute_quorum_threshold,
 )
 from secretariat.core import locale_formatting
@@ -229,19 +229,19 @@ CHOICE_EXPLANATIONS: Mapping[str, Mapping[Any, str]] = {
         ConveningOrgan.MEMBERS: N_("Members may ask for a meeting themselves"),
     },
     "reference_day": {
-        ReferenceDay.CONVOCATION: N_("Who has paid by the day of the convocation votes"),
-        ReferenceDay.MEETING: N_("Who has paid by the day of the meeting votes"),
-        ReferenceDay.MONTH_BEFORE: N_("Who has paid more than a month before the meeting votes"),
-        ReferenceDay.FIXED: N_("Who has paid by the day chosen for the meeting votes"),
+        VotingRightsCutoff.CONVOCATION: N_("Who has paid by the day of the convocation votes"),
+        VotingRightsCutoff.MEETING: N_("Who has paid by the day of the meeting votes"),
+        VotingRightsCutoff.MONTH_BEFORE: N_("Who has paid more than a month before the meeting votes"),
+        VotingRightsCutoff.FIXED: N_("Who has paid by the day chosen for the meeting votes"),
     },
     "empty_college": {
         EmptyCollegePolicy.LOST: N_("The weight of a college in which nobody voted is lost"),
         EmptyCollegePolicy.REDISTRIBUTED: N_("The weight of a college in which nobody voted goes to the others"),
     },
     "blank_proxies": {
-        BlankProxies.VOID: N_("A proxy without a holder is not counted"),
-        BlankProxies.TO_PRESIDENT: N_("A proxy without a holder goes to the president"),
-        BlankProxies.SHARED: N_("Proxies without a holder are shared among those present"),
+        BlankProxyPolicy.VOID: N_("A proxy without a holder is not counted"),
+        BlankProxyPolicy.TO_PRESIDENT: N_("A proxy without a holder goes to the president"),
+        BlankProxyPolicy.SHARED: N_("Proxies without a holder are shared among those present"),
     },
     "holder_leaves": {
         HolderDeparturePolicy.LAPSE: N_("When a holder leaves, the proxies held no longer count"),

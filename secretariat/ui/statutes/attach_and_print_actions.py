@@ -37,7 +37,7 @@ def attach_statutes(context: UiContext, owner: QWidget, since: date, on_refused:
 
 def open_statutes_page(context: UiContext, owner: QWidget, file_name: str, page: int) -> None:
     """Show the attached PDF of the statutes at a given page."""
-    from secretariat.ui.printing import show_pdf
+    from secretariat.ui.pdf_preview_and_printing import show_pdf
 
     app = context.opened
 

@@ -9,11 +9,11 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLineEdit, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.meetings.statutes.rules import BlankValue, FilledBlanks, SentenceBlank, StatuteSentence
+from secretariat.meetings.statutes.rules import BlankValue, FilledBlanks, FillInSentence, SentenceBlank
 from secretariat.ui import theme
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import label, show_added_widgets
-from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
 
 _ALT = Qt.KeyboardModifier.AltModifier
@@ -45,6 +45,7 @@ class BlankField(ComboField):
         self.updateGeometry()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Fill an empty blank with the suggested answer on Up or Down."""
         is_step = event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down) and not event.modifiers() & _ALT
         if self.is_empty and is_step:
             self.setCurrentIndex(self._proposed)
@@ -52,6 +53,7 @@ class BlankField(ComboField):
             super().keyPressEvent(event)
 
     def showPopup(self) -> None:
+        """Open the choices, highlighting the suggested answer if the blank is empty."""
         super().showPopup()
         if self.is_empty:
             self.view().setCurrentIndex(self.model().index(self._proposed, 0))
@@ -64,6 +66,7 @@ class BlankField(ComboField):
         self.setCurrentIndex(self._values.index(value))
 
     def sizeHint(self) -> QSize:
+        """Fit the width to the current text rather than to the longest choice."""
         text = self.currentText() or self.placeholderText()
         return QSize(self.fontMetrics().horizontalAdvance(text) + 52, super().sizeHint().height())
 
@@ -71,12 +74,12 @@ class BlankField(ComboField):
         return QSize(60, super().minimumSizeHint().height())
 
 
-class SentenceEdit(QWidget):
+class FillInBlanksEdit(QWidget):
     """Show a sentence with a field per blank. Fields keep their values when a choice changes the wording."""
 
     changed = Signal()
 
-    def __init__(self, line: StatuteSentence, filled: FilledBlanks, unread: Collection[str] = ()) -> None:
+    def __init__(self, line: FillInSentence, filled: FilledBlanks, unread: Collection[str] = ()) -> None:
         super().__init__()
         self.line = line
         self._flow = FlowLayout(self, spacing=5)

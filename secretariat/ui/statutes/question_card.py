@@ -16,13 +16,13 @@ from secretariat.meetings.statutes.commands import AnswerQuestion
 from secretariat.meetings.statutes.rules import (
     UNSPECIFIED,
     FilledBlanks,
+    FillInSentence,
     StatuteAnswer,
     StatuteQuestion,
-    StatuteSentence,
 )
 from secretariat.meetings.statutes.rules.interview_answers import build_initial_values
 from secretariat.meetings.statutes.rules.passage_search import StatutesPassage
-from secretariat.ui.statutes.fill_in_blanks_editor import SentenceEdit
+from secretariat.ui.statutes.fill_in_blanks_editor import FillInBlanksEdit
 from secretariat.ui.statutes.highlighted_text import HighlightedStatutesText
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
@@ -68,7 +68,7 @@ class QuestionCard(CardPanel):
         self.setProperty("chosen", True)
         self.question, self._board = question, board
         self.is_edited = self._is_narrow = False
-        self.sentences: dict[str, SentenceEdit] = {}
+        self.sentences: dict[str, FillInBlanksEdit] = {}
         self.articles: dict[str, QLineEdit] = {}
         self._rows: dict[str, QWidget] = {}
         main = question.main
@@ -150,6 +150,7 @@ class QuestionCard(CardPanel):
         self._update_widgets()
 
     def show_effect(self, text: str) -> None:
+        """Set the text about the answer's effect, which is visible only in the narrow layout."""
         self.effect.setText(text)
         self.effect.setVisible(self._is_narrow and bool(text))
 
@@ -169,6 +170,7 @@ class QuestionCard(CardPanel):
         self.sentences[key].fields()[0].setFocus(Qt.FocusReason.OtherFocusReason)
 
     def remove_line(self, key: str) -> None:
+        """Remove a rule's sentence and article field from the card."""
         self.focus_first()
         del self.sentences[key], self.articles[key]
         removed_row = self._rows.pop(key)
@@ -176,7 +178,7 @@ class QuestionCard(CardPanel):
         removed_row.deleteLater()
         self._on_edited()
 
-    def _add_sentence_row(self, added: StatuteSentence, filled: FilledBlanks, article: str) -> None:
+    def _add_sentence_row(self, added: FillInSentence, filled: FilledBlanks, article: str) -> None:
         remove = icon_button("x", _("Remove this sentence"), on=partial(self.remove_line, added.key), compact=True)
         layout = row(
             (self._build_sentence_edit(added, filled), 1),
@@ -188,13 +190,13 @@ class QuestionCard(CardPanel):
         self._sentences.insertWidget(order.index(added.key), self._rows[added.key])
 
     def _build_sentence_edit(
-        self, question_line: StatuteSentence, filled: FilledBlanks, unread: Sequence[str] = ()
-    ) -> SentenceEdit:
-        editor = self.sentences[question_line.key] = SentenceEdit(question_line, filled, unread)
+        self, question_line: FillInSentence, filled: FilledBlanks, unread: Sequence[str] = ()
+    ) -> FillInBlanksEdit:
+        editor = self.sentences[question_line.key] = FillInBlanksEdit(question_line, filled, unread)
         editor.changed.connect(self._on_edited)
         return editor
 
-    def _build_article_field(self, question_line: StatuteSentence, text: str) -> QLineEdit:
+    def _build_article_field(self, question_line: FillInSentence, text: str) -> QLineEdit:
         field = self.articles[question_line.key] = make_placeholder_edit(_("Article"), width=104)
         field.setText(text)
         field.setCursorPosition(0)

@@ -70,6 +70,7 @@ class AnswerLine(QAbstractButton):
         self.setAccessibleName(" ".join(filter(None, (self.summary.text(), self.article.text(), self.pill.text))))
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the hover background, the bottom border and the focus ring."""
         look, painter = theme.current(), QPainter(self)
         if self.underMouse() and self.isEnabled():
             painter.fillRect(self.rect(), look.color("hover"))

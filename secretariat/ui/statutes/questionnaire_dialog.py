@@ -335,6 +335,7 @@ class StatutesDialog(StatutesDialogBase):
         attach_and_print_actions.attach_statutes(self._context, self, self._since, self.show_error)
 
     def open_pdf_page(self, page: int = 1) -> None:
+        """Open the attached statutes, if any, at this page."""
         if self._text is not None:
             attach_and_print_actions.open_statutes_page(self._context, self, self._text.file_name, page)
 
@@ -359,11 +360,13 @@ class StatutesDialog(StatutesDialogBase):
             self.accept()
 
     def reject(self) -> None:
+        """Ask to close, dropping an interview answer that shows an error."""
         if self.card is not None and self.is_asking and not self.card.error_label.isHidden():
             self.card.is_edited = False  # The user has already seen why this cannot be saved.
         self.request_close()
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Save and continue on Enter, go back on Shift+Enter, and cancel a rule change on Escape."""
         if event.key() not in (Qt.Key.Key_Return, Qt.Key.Key_Enter):
             if event.key() == Qt.Key.Key_Escape and self.change is not None:
                 self.cancel()

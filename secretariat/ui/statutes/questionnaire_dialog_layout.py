@@ -22,7 +22,7 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.notice_and_progress_overlay import focus_into
 from secretariat.ui.statutes.question_list import QuestionList
 from secretariat.ui.statutes.rule_change_footer import RuleChangeFooter
-from secretariat.ui.statutes.rule_effects_panel import EffectsPanel
+from secretariat.ui.statutes.rule_effects_panel import StatuteEffectsPanel
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     button,
@@ -35,12 +35,12 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
+from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.date_time_fields import DateEdit
-from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import ScrollColumn
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
-from secretariat.ui.widgets.tab_order_focus_ring import TabKeyWatcher, focus_next_tab_stop
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+from secretariat.ui.widgets.tab_key_navigation import TabKeyWatcher, focus_next_tab_stop
 
 _SIZE = QSize(1224, 720)
 _NARROW_WIDTH, _SIDE_WIDTH = 1000, 330
@@ -59,7 +59,7 @@ class StatutesDialogBase(ModalDialog):
         self.file = button("", icon="file", on=self.attach_pdf)
         self.since = with_accessible_name(DateEdit(DateTense.ENTRY, today=self.today), _("In force since"), width=132)
         self._interview_tools = wrap_layout(row(self.file, label(_("In force since"), "small"), self.since, spacing=10))
-        self.list, self.effects = QuestionList(), EffectsPanel()
+        self.list, self.effects = QuestionList(), StatuteEffectsPanel()
         self.search = SearchField(_("Quorum, proxies…"), key="Ctrl+F", scope=self, widths=(220, 220))
         self.search.setAccessibleName(_("Find a rule"))
         self.search.searched.connect(self.list.filter_questions)
@@ -121,10 +121,12 @@ class StatutesDialogBase(ModalDialog):
         """Close the dialog after dealing with unsaved edits."""
 
     def showEvent(self, event: QShowEvent) -> None:
+        """Start watching the window for Tab key presses."""
         super().showEvent(event)
         self.windowHandle().installEventFilter(self._tab_key)
 
     def focusNextPrevChild(self, is_forward: bool) -> bool:
+        """Move the focus in reading order when Tab was pressed."""
         # Cards and sentences are created on the fly, so Tab follows reading order, not creation order.
         return (self._tab_key.consume_press() and focus_next_tab_stop(self, is_forward)) or super().focusNextPrevChild(
             is_forward

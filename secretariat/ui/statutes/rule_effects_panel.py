@@ -33,7 +33,7 @@ from secretariat.ui.widgets.layout_containers import CardPanel, Panel
 _NUMBERS = {key: number for number, key in enumerate(QUESTIONS_BY_KEY, start=1)}
 
 
-class EffectsPanel(Panel):
+class StatuteEffectsPanel(Panel):
     """Show the effects of the rules. ``delete_requested`` carries the date of the answer to delete."""
 
     delete_requested = Signal(object)

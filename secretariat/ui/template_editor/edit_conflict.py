@@ -12,7 +12,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_time
 from secretariat.ui.context import UiContext
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 
 class TemplateConflictStrip(ResultStrip):

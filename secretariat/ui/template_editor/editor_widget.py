@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QFrame, QWidget
 
 from secretariat.mailing.text.template_engine import BOX, BOX_END, TemplateType
 from secretariat.mailing.text.template_parser import Paragraph, parse_paragraphs, parse_template, unparse_template
-from secretariat.ui.template_editor.conditional_popup import (
+from secretariat.ui.template_editor.conditional_passage_popup import (
     ConditionalCasesPopup,
     find_channel_passage,
     replace_case_body,
@@ -265,6 +265,7 @@ class LetterTemplateEditor(ScrollColumn):
             self.changed.emit()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Handle undo, redo, menu and cross-paragraph keys, and fit a small editor to its content."""
         if self._is_small and watched is self.surface and event.type() == QEvent.Type.LayoutRequest:
             self.setFixedHeight(self.surface.sizeHint().height())
         if isinstance(event, QKeyEvent) and event.type() in (QEvent.Type.KeyPress, QEvent.Type.ShortcutOverride):

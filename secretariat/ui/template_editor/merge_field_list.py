@@ -64,6 +64,7 @@ class MergeFieldList(TextList):
         self._is_second_click = True
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        """Ignore the second release of a double click, so that the field is inserted once."""
         is_second, self._is_second_click = self._is_second_click, False
         if not is_second:
             super().mouseReleaseEvent(event)

@@ -56,7 +56,7 @@ def tile_width(text: str, tone: str, *, strong: bool = False) -> float:
     return QFontMetricsF(tile_font(tone, strong=strong)).horizontalAdvance(text) + 2 * _PADDING
 
 
-class TileObject(QPyTextObject):
+class MergeFieldTileRenderer(QPyTextObject):
     """Draw tiles in a text document; a tile without a name is a currently empty conditional passage."""
 
     def intrinsicSize(self, _document: QTextDocument, _position: int, text_format: QTextFormat) -> QSizeF:

@@ -36,7 +36,7 @@ from secretariat.ui.template_editor.merge_field_tiles import (
     RAW,
     STRONG,
     TILE,
-    TileObject,
+    MergeFieldTileRenderer,
     build_tile_format,
     describe_tile,
 )
@@ -78,7 +78,7 @@ class ParagraphEditor(QTextEdit):
         self._values: Mapping[str, Any] = {}
         self._is_faint = False
         self._initial_signature = self._hint = ""
-        self._tiles = TileObject(self)
+        self._tiles = MergeFieldTileRenderer(self)
         self.document().documentLayout().registerHandler(TILE, self._tiles)
         self.document().setDocumentMargin(0)
         self.setUndoRedoEnabled(False)  # the template editor keeps one undo history for all paragraphs
@@ -229,6 +229,10 @@ class ParagraphEditor(QTextEdit):
     # Typing
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Handle the keys that split, join or leave the paragraph, toggle bold or open the « / » menu.
+
+        Block characters that would form template syntax.
+        """
         key, cursor = event.key(), self.textCursor()
         if key in (Qt.Key.Key_Return, Qt.Key.Key_Enter) and not event.modifiers() & Qt.KeyboardModifier.ControlModifier:
             self._split_at_cursor()
@@ -280,6 +284,7 @@ class ParagraphEditor(QTextEdit):
         self.setTextCursor(cursor)
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        """Request the popup of the clicked conditional passage or merge field, or select the hint."""
         super().mouseReleaseEvent(event)
         if self.is_hint():
             self.selectAll()
@@ -291,12 +296,14 @@ class ParagraphEditor(QTextEdit):
                 self.tile_requested.emit(name)
 
     def focusInEvent(self, event: QFocusEvent) -> None:
+        """Select the hint text, if shown, and emit ``focused``."""
         super().focusInEvent(event)
         if self.is_hint():
             self.selectAll()
         self.focused.emit()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Fit the height to the rewrapped text."""
         super().resizeEvent(event)
         self._fit_height()
 

@@ -45,6 +45,7 @@ class EditorPopup(QFrame):
         app.focusChanged.connect(self._on_focus_changed)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Close the popup on Escape."""
         if event.key() == Qt.Key.Key_Escape:
             self.close()
         else:

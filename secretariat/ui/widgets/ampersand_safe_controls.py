@@ -34,6 +34,7 @@ class PlainButton(QPushButton):
         return super().text().replace("&&", "&")
 
     def keyReleaseEvent(self, event: QKeyEvent) -> None:
+        """Let Enter click the button once it has been reached with Tab."""
         # The focus reason is unreliable: Qt also reports Tab when the focus leaves a widget that was hidden.
         self._accepts_enter |= event.key() in (Qt.Key.Key_Tab, Qt.Key.Key_Backtab)
         super().keyReleaseEvent(event)
@@ -51,6 +52,7 @@ class PlainButton(QPushButton):
         self._accepts_enter = True
 
     def focusOutEvent(self, event: QFocusEvent) -> None:
+        """Stop accepting Enter as a click."""
         self._accepts_enter = False
         if self._enter_timer is not None:
             self._enter_timer.stop()

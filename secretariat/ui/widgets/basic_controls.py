@@ -276,6 +276,7 @@ class KeyCap(QWidget):
         return QSize(width + 12, look.px(18))
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the key's name in a rounded outline."""
         look = theme.current()
         painter = QPainter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
@@ -343,6 +344,7 @@ class Avatar(QWidget):
         self.update()
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the name's avatar, or a generic user icon when there is no name."""
         painter = QPainter(self)
         ratio = self.devicePixelRatioF()
         if self._name:

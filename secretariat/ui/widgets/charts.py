@@ -86,6 +86,7 @@ class Legend(QWidget):
         return QSize(max(width - 16, 10), max(metrics.height(), 16))
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint a colour swatch and a label for each part, on one line."""
         look = theme.current()
         painter = QPainter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
@@ -141,6 +142,7 @@ class Gauge(_DescribedChart):
         return QSize(self._width + 16, self._width // 2 + 8 + look.px(22))
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the half-circle gauge with its threshold, figure and caption."""
         look = theme.current()
         painter = QPainter(self)
         half = self._width / 2

@@ -21,6 +21,7 @@ class SelectOnFocusEdit(QLineEdit):
     """Select the text on focus, and when it is set while focused, so that typing replaces it."""
 
     def setText(self, text: str | None) -> None:
+        """Replace the text if it differs, showing its start and selecting it when focused."""
         if text == self.text():
             return  # do not disturb typing
         super().setText(text)
@@ -29,6 +30,7 @@ class SelectOnFocusEdit(QLineEdit):
             self.selectAll()
 
     def focusInEvent(self, event: QFocusEvent) -> None:
+        """Select all the text."""
         super().focusInEvent(event)
         self.selectAll()
 
@@ -58,6 +60,7 @@ class ValueEdit(SelectOnFocusEdit, Generic[T]):
         self.setText("" if value is None else self._format(value))
 
     def focusOutEvent(self, event: QFocusEvent) -> None:
+        """Reformat the text if it holds a valid value."""
         value = self.value()
         if value is not None:
             self.set_value(value)
@@ -108,6 +111,7 @@ class MoneyEdit(ValueEdit[Decimal]):
         self.set_value(amount)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Insert a decimal comma when a full stop is typed."""
         if event.text() == "." and not event.modifiers() & ~Qt.KeyboardModifier.KeypadModifier:
             self.insert(",")
             self.textEdited.emit(self.text())

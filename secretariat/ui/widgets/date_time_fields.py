@@ -64,6 +64,7 @@ class DateEdit(ValueEdit[date]):
         return locale_formatting.format_short_date(value) if isinstance(value, date) else value
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Step a day on Up or Down, open the calendar on Alt+Down, and enter today on Ctrl+; or Ctrl+comma."""
         control = event.modifiers() & Qt.KeyboardModifier.ControlModifier
         if control and event.key() in (Qt.Key.Key_Semicolon, Qt.Key.Key_Comma):
             self._choose(self._today())
@@ -125,6 +126,7 @@ class TimeEdit(ValueEdit[time]):
         return locale_formatting.format_time(value)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Step by quarter hours on Up and Down."""
         current = self.value()
         if event.key() in (Qt.Key.Key_Up, Qt.Key.Key_Down) and current is not None and not self.isReadOnly():
             minutes = (current.hour * 60 + current.minute) // 15 * 15 + (15 if event.key() == Qt.Key.Key_Up else -15)

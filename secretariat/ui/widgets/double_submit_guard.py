@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from PySide6.QtCore import QObject
 from PySide6.QtWidgets import QApplication, QWidget
 
-from secretariat.db.idempotency import Operation
+from secretariat.db.idempotency import RetryableOperation
 
 if TYPE_CHECKING:
     from secretariat.ui.background_jobs import Job
@@ -20,16 +20,16 @@ class FormSubmission(QObject):
     def __init__(self, form: QWidget) -> None:
         super().__init__(form)
         self._form = form
-        self._sent: tuple[Any, Operation] | None = None
+        self._sent: tuple[Any, RetryableOperation] | None = None
         self._focused: QWidget | None = None
         self.job: Job | None = None
         # Deletes the draft if the command succeeds after the form was closed.
         self.forget_draft: Callable[[], object] = lambda: None
 
-    def get_operation(self, command: Any) -> Operation:
+    def get_operation(self, command: Any) -> RetryableOperation:
         """Return the operation for a command, reusing the previous one if the same command got no result."""
         if self._sent is None or self._sent[0] != command:
-            self._sent = command, Operation()
+            self._sent = command, RetryableOperation()
         return self._sent[1]
 
     def finish(self) -> None:

@@ -14,7 +14,7 @@ from secretariat.ui.widgets.basic_controls import Pill, set_shown
 from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY, FormWidget, build_draft_diff
 
 
-class DraftPill(Pill):
+class DraftAutosavePill(Pill):
     """Keep the input of a form and its check boxes as a draft, and show a badge while one exists.
 
     Create it after filling the form with the saved values: an existing draft is restored over them.

@@ -20,6 +20,7 @@ class ElidedLabel(QLabel):
         self.setText(text)
 
     def setText(self, text: str) -> None:
+        """Store the full text and show as much of it as fits."""
         self._full_text = text
         self.setAccessibleName(text)
         if self.testAttribute(Qt.WidgetAttribute.WA_PendingResizeEvent):
@@ -33,6 +34,7 @@ class ElidedLabel(QLabel):
         return self._full_text
 
     def sizeHint(self) -> QSize:
+        """Return the size that the full text needs."""
         self.ensurePolished()
         return QSize(self.fontMetrics().horizontalAdvance(self._full_text) + 2, super().sizeHint().height())
 

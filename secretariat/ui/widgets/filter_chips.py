@@ -50,6 +50,7 @@ class Chip(QPushButton):
         menu.popup(self.mapToGlobal(self.rect().bottomLeft()))
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the chip; a field chip also gets a cross when set and a down arrow when empty."""
         if self._kind != "field":
             super().paintEvent(event)
             return
@@ -60,6 +61,7 @@ class Chip(QPushButton):
         painter.end()
 
     def mouseReleaseEvent(self, event: QMouseEvent) -> None:
+        """Emit ``removed`` when the cross is clicked."""
         if self._value and self._get_icon_rect().adjusted(-6, -8, 10, 8).contains(event.position().toPoint()):
             self.setDown(False)
             self.removed.emit()
@@ -67,6 +69,7 @@ class Chip(QPushButton):
         super().mouseReleaseEvent(event)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Emit ``removed`` on Delete or Backspace if the chip has a value."""
         if self._value and event.key() in (Qt.Key.Key_Delete, Qt.Key.Key_Backspace):
             self.removed.emit()
             return
@@ -217,6 +220,7 @@ class SegmentedControl(QFrame):
         self._buttons[key].setVisible(bool(text))
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Choose the previous or next segment on Left or Right, wrapping around."""
         keys = [key for key, part in self._buttons.items() if part.isChecked() or (part.isEnabled() and part.text())]
         step = {Qt.Key.Key_Left: -1, Qt.Key.Key_Right: 1}.get(Qt.Key(event.key()))
         if step is None:

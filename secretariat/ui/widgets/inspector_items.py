@@ -53,6 +53,7 @@ class FactButton(QAbstractButton):
         return QSize(60, self.sizeHint().height())
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the icon and one or two lines of elided text."""
         look = theme.current()
         painter = QPainter(self)
         _draw_focus_ring(painter, self)
@@ -110,6 +111,7 @@ class ListEntryButton(QAbstractButton):
         return QSize(200, theme.current().px(32 if self._entry.detail or self._entry.avatar else 22) + 2 * _PADDING)
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the entry's avatar or icon, its texts and as many badges as fit."""
         look, entry, ratio = theme.current(), self._entry, self.devicePixelRatioF()
         painter = QPainter(self)
         _draw_focus_ring(painter, self)
@@ -188,6 +190,7 @@ class WrappedEntryButton(ListEntryButton):
         )
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the icon, the badges, and the word-wrapped title and detail."""
         look, entry, ratio = theme.current(), self._entry, self.devicePixelRatioF()
         painter = QPainter(self)
         _draw_focus_ring(painter, self)

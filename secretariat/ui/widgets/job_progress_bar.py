@@ -9,7 +9,7 @@ from secretariat.ui.background_jobs import Job, JobRunner
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, row
 
 
-class JobBar(QWidget):
+class JobProgressBar(QWidget):
     """Show the progress of a job and a Stop button, once the job has lasted 600 ms.
 
     Use :meth:`follow` for one job, or :meth:`watch` for every slow job of a runner.

@@ -54,6 +54,7 @@ class KeystrokeBuffer(QObject):
             application.removeEventFilter(self)
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Buffer key presses, stopping on Escape or when the user moves elsewhere."""
         if event.type() in _CANCEL_EVENTS:
             self._stop()
         if event.type() != QEvent.Type.KeyPress or not isinstance(event, QKeyEvent) or not isinstance(watched, QWidget):

@@ -204,6 +204,7 @@ class ScrollColumn(QScrollArea):
         self._content = content
 
     def event(self, event: QEvent) -> bool:
+        """Attach the content when first polished, and adjust its minimum height for wrapped text."""
         # Defer measuring the content until the scroll area has its final parent; see add_page().
         if event.type() == QEvent.Type.Polish and self.widget() is None:
             self.setWidget(self._content)
@@ -249,6 +250,7 @@ class SidePanel(QFrame):
         self.body.content.addWidget(section)
 
     def keyPressEvent(self, event: Any) -> None:
+        """Emit ``closed`` on Escape."""
         if event.key() == Qt.Key.Key_Escape:
             self.closed.emit()
             return

@@ -11,7 +11,7 @@ from secretariat.ui.widgets.basic_controls import column, divider_line
 NARROW, WIDE = 1200, 1600
 
 
-class PanelSplit(QWidget):
+class ListPanelSplitter(QWidget):
     """Split a list and its panel. Emits ``layout_changed`` on switching between narrow, plain and wide.
 
     The panel is hidden until :meth:`show_panel`. A width set by dragging is kept until the page requests another.
@@ -91,6 +91,7 @@ class PanelSplit(QWidget):
         self._edge.hide()
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Switch between the side-by-side and overlapping layouts to suit the width."""
         super().resizeEvent(event)
         is_narrow = self.width() < NARROW
         if is_narrow != self._is_narrow:

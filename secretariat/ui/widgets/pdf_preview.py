@@ -157,11 +157,13 @@ class PdfPreview(QWidget):
         self._render()
 
     def resizeEvent(self, event: Any) -> None:
+        """Schedule a new rendering when the page is fitted to the view."""
         super().resizeEvent(event)
         if self._source is not None and not self._zoom:
             self._delay.start()
 
     def wheelEvent(self, event: QWheelEvent) -> None:
+        """Zoom on Ctrl+wheel."""
         if event.modifiers() & Qt.KeyboardModifier.ControlModifier:
             self.step_zoom(1 if event.angleDelta().y() > 0 else -1)
             event.accept()
@@ -169,6 +171,7 @@ class PdfPreview(QWidget):
             super().wheelEvent(event)
 
     def keyPressEvent(self, event: Any) -> None:
+        """Turn the page on Page Up and Page Down."""
         if event.key() in (Qt.Key.Key_PageDown, Qt.Key.Key_PageUp):
             self.turn(1 if event.key() == Qt.Key.Key_PageDown else -1)
         else:

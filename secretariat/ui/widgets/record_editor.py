@@ -242,6 +242,7 @@ class RecordEditor(QFrame):
             self._show_draft(True)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Submit on Ctrl+Enter, and close on Escape while keeping the draft."""
         if event.key() == Qt.Key.Key_Escape:
             self.close_keeping()
         elif is_submit_key(event):

@@ -32,7 +32,7 @@ class ProgressStep:
     state: StepState = "later"
 
 
-class StepsRail(QWidget):
+class ProgressStepper(QWidget):
     """Show steps as numbered discs joined by lines. ``chosen`` emits a step's key on click or Enter."""
 
     chosen = Signal(str)
@@ -66,6 +66,7 @@ class StepsRail(QWidget):
         return QSize(96 * max(1, len(self._steps)), self.sizeHint().height())
 
     def paintEvent(self, event: QPaintEvent) -> None:
+        """Paint the steps, with their details if the width allows."""
         look = theme.current()
         painter = QPainter(self)
         painter.setRenderHint(QPainter.RenderHint.Antialiasing)
@@ -133,6 +134,7 @@ class StepsRail(QWidget):
             painter.drawLine(QPointF(start, 14.5), QPointF(end, 14.5))
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
+        """Emit ``chosen`` for the clicked step."""
         x = int(event.position().x())
         index = next((index for index, after in enumerate(self._compute_offsets()[1:]) if x < after), len(self._steps))
         if index < len(self._steps):
@@ -141,6 +143,7 @@ class StepsRail(QWidget):
             self.chosen.emit(self._steps[index].key)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Move between steps on Left and Right, and choose one on Enter or Space."""
         by = {Qt.Key.Key_Left: -1, Qt.Key.Key_Right: 1}.get(Qt.Key(event.key()))
         if by is not None and self._steps:
             self._focus_index = (self._focus_index + by) % len(self._steps)

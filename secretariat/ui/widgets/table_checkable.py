@@ -31,6 +31,7 @@ class CheckableTableView(RowTableView):
         return True
 
     def is_all_selected(self) -> bool:
+        """Return whether there are visible rows and all of them are ticked."""
         rows = self.shown_rows()
         return bool(rows) and all(map(self._is_ticked, rows))
 

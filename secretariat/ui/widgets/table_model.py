@@ -288,6 +288,7 @@ class RowTableModel(QAbstractTableModel):
         return 0 if parent.isValid() else len(self.columns)
 
     def data(self, index: QModelIndex | QPersistentModelIndex, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
+        """Return a cell's text, tooltip or accessible text, or a group's heading."""
         if role not in _SUPPORTED_ROLES or not index.isValid():
             return None
         column = self.columns[index.column()]
@@ -303,6 +304,7 @@ class RowTableModel(QAbstractTableModel):
         return text
 
     def headerData(self, section: int, orientation: Qt.Orientation, role: int = Qt.ItemDataRole.DisplayRole) -> Any:
+        """Return a column's title or alignment."""
         if orientation != Qt.Orientation.Horizontal or not 0 <= section < len(self.columns):
             return None
         if role == Qt.ItemDataRole.DisplayRole:
@@ -314,6 +316,7 @@ class RowTableModel(QAbstractTableModel):
         return None
 
     def flags(self, index: QModelIndex | QPersistentModelIndex) -> Qt.ItemFlag:
+        """Make rows selectable, but not group headings."""
         if index.isValid() and self.row_at(index.row()) is None:
             return Qt.ItemFlag.ItemIsEnabled
         return _ROW_FLAGS

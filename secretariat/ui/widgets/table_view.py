@@ -26,9 +26,9 @@ from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_column_layout import ColumnLayout
 from secretariat.ui.widgets.table_delegate import TablePainter
 from secretariat.ui.widgets.table_header import ColumnChooser, TableHeader
-from secretariat.ui.widgets.table_keyboard_search import TableKeyboardSearch
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_state import TableSelectionState
+from secretariat.ui.widgets.table_type_to_select import TableKeyboardSearch
 
 
 class RowTableView(QTableView):
@@ -253,6 +253,7 @@ class RowTableView(QTableView):
     # Keyboard and mouse
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Open on Enter, edit on F2, remove on Delete, tick on Space, and handle copying and navigation."""
         key, row = event.key(), self.current_row()
         line = self.currentIndex().row()
         is_heading = line >= 0 and row is None
@@ -288,6 +289,7 @@ class RowTableView(QTableView):
     def selectionCommand(
         self, index: QModelIndex | QPersistentModelIndex, event: QEvent | None = None
     ) -> QItemSelectionModel.SelectionFlag:
+        """Leave the selection unchanged on plain clicks and moves while ticks are being kept."""
         command = super().selectionCommand(index, event)
         if (
             event is None
@@ -314,6 +316,7 @@ class RowTableView(QTableView):
         self._keyboard_search.add(search)
 
     def mousePressEvent(self, event: QMouseEvent) -> None:
+        """Collapse or expand a clicked group, toggle a clicked check box, or select the row."""
         index = self.indexAt(event.position().toPoint())
         if event.button() == Qt.MouseButton.LeftButton and index.isValid():
             model = self.rows_model()
@@ -327,14 +330,17 @@ class RowTableView(QTableView):
         self._selection_state.handle_input(super().mousePressEvent, event)
 
     def mouseMoveEvent(self, event: QMouseEvent) -> None:
+        """Highlight the hovered row."""
         self._painter.set_hovered(self.rowAt(event.position().toPoint().y()))
         super().mouseMoveEvent(event)
 
     def leaveEvent(self, event: Any) -> None:
+        """Clear the hover highlight."""
         self._painter.set_hovered(-1)
         super().leaveEvent(event)
 
     def contextMenuEvent(self, event: QContextMenuEvent) -> None:
+        """Emit ``menu_requested`` with the menu's position and the rows to act on."""
         position = event.globalPos()
         if event.reason() == QContextMenuEvent.Reason.Keyboard:
             position = self.viewport().mapToGlobal(self.visualRect(self.currentIndex()).center())
@@ -343,6 +349,7 @@ class RowTableView(QTableView):
             self.menu_requested.emit(position, rows)
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Fit the columns to the new width."""
         super().resizeEvent(event)
         self.column_layout.fit()
 

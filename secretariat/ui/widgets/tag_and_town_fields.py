@@ -151,6 +151,7 @@ class TagsEdit(QFrame):
         completer.activated.connect(lambda _text: QTimer.singleShot(0, self._field, self.add_typed))
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Add the typed tag on Enter or focus loss; remove the last on Backspace in an empty field."""
         if event.type() in (QEvent.Type.FocusIn, QEvent.Type.FocusOut):
             set_prop(self, within=event.type() == QEvent.Type.FocusIn)
             if event.type() == QEvent.Type.FocusOut:

@@ -21,6 +21,7 @@ class TextListModel(QStringListModel):
         self.setStringList(texts)
 
     def flags(self, index: QModelIndex | QPersistentModelIndex) -> Qt.ItemFlag:
+        """Disable the headings and allow drops between rows."""
         if not index.isValid():
             return Qt.ItemFlag.ItemIsDropEnabled  # a dragged row lands between rows, never on one
         return Qt.ItemFlag.NoItemFlags if index.row() in self._headings else _ROW_FLAGS

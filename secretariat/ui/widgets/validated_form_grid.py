@@ -23,9 +23,9 @@ from secretariat.core.i18n import _
 from secretariat.core.postcode_lookup import find_communes
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.widgets.basic_controls import divider_line, label, set_layout_spacing
+from secretariat.ui.widgets.basic_form_fields import FieldRow
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.double_submit_guard import FormSubmission
-from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.tag_and_town_fields import CommuneCompleter
 
 FieldValidator = Callable[[Any], tuple[str, str] | None]
@@ -298,6 +298,7 @@ class FormWidget(QWidget):
             self.focus((empty or usable)[0])
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
+        """Validate a filled or previously checked field on focus loss, and handle navigation keys."""
         if not isinstance(event, (QFocusEvent, QKeyEvent)) or (key := self._keys.get(watched)) is None:
             return False
         if isinstance(event, QFocusEvent) and event.lostFocus():

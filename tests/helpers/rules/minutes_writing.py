@@ -15,7 +15,7 @@ from secretariat.meetings.minutes.rules.meeting_facts import (
 )
 from secretariat.meetings.minutes.rules.name_formatting import FormattedName, build_formatted_name
 from secretariat.meetings.voting.rules.enums import ResolutionState
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.members.rules import Channel
 
 WOMAN, MAN = build_formatted_name("Hélène Fournier", "Madame"), build_formatted_name("Karim Khelifi", "Monsieur")

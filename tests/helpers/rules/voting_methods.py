@@ -6,7 +6,7 @@ from secretariat.meetings.voting.rules.ballot_questions import (
     PROPOSAL_LETTERS,
     build_grade_key,
 )
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 
 
 def versions(*votes: int, **others: int) -> VoteTally:

@@ -6,7 +6,7 @@ from decimal import Decimal
 
 from secretariat.application import Application
 from secretariat.bank.commands import MatchLine
-from secretariat.bank.rows import MatchRow
+from secretariat.bank.rows import ReconciliationLineRow
 
 BRUME = "03/05/2027;VIR SEPA RECU ATELIER BRUME COT-2027-0001;;600,00"
 CAILLOU = "04/05/2027;VIR INST CAILLOU ET FILS COT 2027 0002;;300,00"
@@ -23,12 +23,12 @@ def import_into_account(app: Application, content: bytes, name: str) -> None:
     app.bank.import_file(content, file_name=name, answers=answers, account_id=account_id)
 
 
-def import_bank_lines(app: Application, *lines: str) -> tuple[MatchRow, ...]:
+def import_bank_lines(app: Application, *lines: str) -> tuple[ReconciliationLineRow, ...]:
     """Import statement lines and return all unmatched lines."""
     import_into_account(app, statement(*lines), "mai.csv")
     return app.bank.unmatched_lines()
 
 
-def accept_first_proposals(app: Application, *rows: MatchRow) -> Decimal:
+def accept_first_proposals(app: Application, *rows: ReconciliationLineRow) -> Decimal:
     """Accept the first match proposal of each row."""
     return app.bank.match([MatchLine(line_id=row.id, shares=row.proposals[0].shares) for row in rows])

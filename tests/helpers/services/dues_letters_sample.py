@@ -11,7 +11,7 @@ from secretariat.application import Application
 from secretariat.association.commands import SaveSignatory, UpdateAssociation
 from secretariat.association.rules import Territory
 from secretariat.dues.commands import RecordPayment, SaveScale
-from secretariat.dues.rules.reminders import REMINDER
+from secretariat.dues.rules.reminder_schedule import REMINDER
 from secretariat.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.mailing.documents import Correspondence
 from secretariat.mailing.models import Mailing, Message

@@ -10,7 +10,7 @@ from secretariat.association.models import Association
 from secretariat.core.text_normalization import normalize, sort_name
 from secretariat.dues.commands import CallDues, SaveScale
 from secretariat.dues.rules import Prorata
-from secretariat.dues.rules.reminders import ReminderHoldReason
+from secretariat.dues.rules.reminder_schedule import ReminderHoldReason
 from secretariat.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.members.models import Category, Headcount, Membership, Party
 from secretariat.members.rules import State

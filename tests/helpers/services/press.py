@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from secretariat.application import Application
-from secretariat.press.commands import SavePressContact, SaveRelease
+from secretariat.press.commands import SavePressContact, SavePressRelease
 from tests.helpers.services.clock import NOON
 
 TODAY = NOON.date()
@@ -19,4 +19,4 @@ def contact(app: Application, medium: str, **overrides: Any) -> int:
 
 def release(app: Application, **overrides: Any) -> int:
     usual = {"title": "Quarante entreprises testent", "lead": "Du 9 au 12 juin.", "dated_on": TODAY}
-    return app.press.save_release(SaveRelease(**usual | overrides))
+    return app.press.save_release(SavePressRelease(**usual | overrides))

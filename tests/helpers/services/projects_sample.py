@@ -18,10 +18,16 @@ from secretariat.core.clock import FixedClock
 from secretariat.mailing.documents import Correspondence
 from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.meetings.voting.commands import RecordCounts
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally, VoteFigures
 from secretariat.members.commands import SaveCategory
-from secretariat.projects.commands import GiveMarks, NameRapporteurs, SaveProject, ScheduleProject, WriteOpinion
+from secretariat.projects.commands import (
+    NameRapporteurs,
+    SaveProject,
+    SaveReviewScores,
+    ScheduleProjectReview,
+    WriteOpinion,
+)
 from secretariat.projects.rows import OpinionRow
 from secretariat.projects.rules import Opinion
 from tests.helpers.services.board_sample import NAMES, PARIS, WOMEN
@@ -102,12 +108,12 @@ class CommitteeSample:
             NameRapporteurs(project_id=project, first_id=self.people["Alizé"], second_id=self.people["Borée"])
         )
         for review, review_marks in zip(service.project(project).reviews, marks, strict=False):
-            service.give_marks(GiveMarks(review_id=review.id, marks=review_marks))
+            service.give_marks(SaveReviewScores(review_id=review.id, marks=review_marks))
         return project
 
     def schedule(self, project: int) -> int:
         self.meeting = self.app.projects.schedule(
-            ScheduleProject(
+            ScheduleProjectReview(
                 project_id=project, meeting_id=self.meeting, body_id=self.body, held_on=HELD_ON, starts=time(10)
             )
         )

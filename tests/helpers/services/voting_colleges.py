@@ -9,7 +9,7 @@ from secretariat.association.rules import MeetingKind
 from secretariat.core.clock import FixedClock
 from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.meetings.voting.commands import RecordCounts
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.members.models import College, Membership
 from tests.helpers.services.meetings_sample import HELD_ON, prepare

@@ -11,7 +11,7 @@ from secretariat.association.rules import MeetingKind
 from secretariat.core.clock import FixedClock
 from secretariat.meetings.voting.commands import RecordCounts, SaveResolution
 from secretariat.meetings.voting.rules.enums import VoteChannel, VoteProcedure
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 from tests.helpers.services.board_sample import check_in_all_and_open, prepare_board
 from tests.helpers.setup_cache import cached_setup

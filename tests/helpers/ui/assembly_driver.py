@@ -30,7 +30,7 @@ from secretariat.ui.live_meeting.page import LiveMeetingPage
 from secretariat.ui.mailing import composer_sending
 from secretariat.ui.mailing.composer import MailComposerPage
 from secretariat.ui.main_window import POLL_INTERVAL_MS, MainWindow
-from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
+from secretariat.ui.meetings.election_setup_dialog import ElectionSetupDialog
 from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.meetings.sign_approve_erratum_dialogs import ApproveDialog, SignDialog
 from secretariat.ui.statutes.fill_in_blanks_editor import BlankField
@@ -225,7 +225,7 @@ class AssemblyDriver:
 
     def enter_candidates(self, *names: str, **values: Any) -> None:
         """Fill in and save the open candidates dialog."""
-        candidates_dialog = dialog(CandidatesDialog)
+        candidates_dialog = dialog(ElectionSetupDialog)
         self.fill(candidates_dialog.form, **values)
         self.click(candidates_dialog.person)
         for name in names:

@@ -51,15 +51,15 @@ from secretariat.ui.charters.charter_and_signature_forms import (
     open_charter_dialog,
 )
 from secretariat.ui.committees.committee_and_mandate_editors import CommitteeEditor, MandateEditor
-from secretariat.ui.committees.hours_suggestions_rates_printing import RateEditor
 from secretariat.ui.committees.person_field import CommitteePersonField
 from secretariat.ui.committees.volunteer_hours_page import HoursEditor
-from secretariat.ui.dues.headcounts_entry import HeadcountEntryForm
+from secretariat.ui.committees.volunteer_hours_widgets import RateEditor
+from secretariat.ui.dues.headcount_entry_form import HeadcountEntryForm
 from secretariat.ui.dues.invoice_actions import build_invoice_form
 from secretariat.ui.dues.member_search_field import PayerEdit
 from secretariat.ui.dues.page import DuesPage
-from secretariat.ui.dues.payment_panel import PaymentPanel
-from secretariat.ui.dues.request_dues_dialog import CallDuesDialog
+from secretariat.ui.dues.payment_entry_panel import PaymentPanel
+from secretariat.ui.dues.request_dues_dialog import RequestDuesDialog
 from secretariat.ui.dues.scale_editor import ScaleView
 from secretariat.ui.dues.side_form import build_adjust_due_form, build_debtor_note_form, build_instalments_form
 from secretariat.ui.events.editor import EventForm
@@ -74,14 +74,14 @@ from secretariat.ui.mailing.failed_deliveries import FailedDeliveryRow
 from secretariat.ui.mailing.page import MailPage
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.decision_editors import DecisionEditor
-from secretariat.ui.meetings.election_setup_dialog import CandidatesDialog
-from secretariat.ui.meetings.meeting_agenda_document_forms import AgendaItemEditor, DocumentEditor, MeetingForm
+from secretariat.ui.meetings.election_setup_dialog import ElectionSetupDialog
+from secretariat.ui.meetings.meeting_and_agenda_forms import AgendaItemEditor, DocumentTitleEditor, MeetingForm
 from secretariat.ui.meetings.minutes_generic_fact_dialog import FactDialog
 from secretariat.ui.meetings.minutes_sign_approve_actions import MinutesWorkflow
 from secretariat.ui.meetings.related_voters_dialog import RelatedVotersDialog
 from secretariat.ui.meetings.resolution_editor import ResolutionEditor
-from secretariat.ui.meetings.second_meeting_dialog import SecondCallDialog
-from secretariat.ui.meetings.voting_method_form import QuestionEditor
+from secretariat.ui.meetings.second_meeting_dialog import SecondMeetingDialog
+from secretariat.ui.meetings.voting_method_form import VotingMethodEditor
 from secretariat.ui.members import status_and_headcount_dialogs
 from secretariat.ui.members.admission_dialog import AdmissionDialog
 from secretariat.ui.members.bulk_edit_dialog import BulkEditDialog
@@ -89,20 +89,20 @@ from secretariat.ui.members.consent_history_and_dialog import open_consent_dialo
 from secretariat.ui.members.contact_dialog import open_contact_dialog
 from secretariat.ui.members.contact_transfer_death_dialogs import open_death_dialog, open_employer_change_dialog
 from secretariat.ui.members.editor_form import MemberForm
-from secretariat.ui.members.form_widgets import MemberField
-from secretariat.ui.members.list_criteria_dialog import open_saved_list_dialog
+from secretariat.ui.members.filter_criteria_dialog import open_saved_list_dialog
+from secretariat.ui.members.form_widgets import MemberPickerField
 from secretariat.ui.members.status_and_headcount_dialogs import open_headcount_dialog
 from secretariat.ui.newsletter.tenders_block import TenderForm
 from secretariat.ui.notes.task_and_note_dialogs import open_note_dialog, open_task_dialog
 from secretariat.ui.notes.task_list import open_task_editor
 from secretariat.ui.objectives.objective_and_action_forms import edit_action, edit_objective
-from secretariat.ui.press.release_contact_coverage_forms import (
+from secretariat.ui.press.edit_forms import (
     build_coverage_form,
     build_press_contact_form,
     open_release_dialog,
 )
+from secretariat.ui.privacy.gdpr_request_dialog import open_data_request_dialog
 from secretariat.ui.privacy.personal_data_main_dialog import open_privacy
-from secretariat.ui.privacy.request_form import open_data_request_dialog
 from secretariat.ui.settings.advanced_statute_rules import StatuteRuleCard
 from secretariat.ui.settings.dialog import open_settings
 from secretariat.ui.settings.editable_card_base import RecordEditCard
@@ -425,7 +425,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
     "dues, instalments": [(build_instalments_form, instalments)],
     "dues, exchange": [(build_debtor_note_form, an_exchange)],
     "dues, invoice": [(build_invoice_form, an_invoice)],
-    "dues, call": [(CallDuesDialog, lambda window: window.go_to(NewCampaignRoute()))],
+    "dues, call": [(RequestDuesDialog, lambda window: window.go_to(NewCampaignRoute()))],
     "dues, headcounts": [(HeadcountEntryForm, in_headcounts)],
     "dues, scale": [(ScaleView, in_scales)],
     "dues, unlocking": [(open_unlock_dialog, unlocking)],
@@ -446,7 +446,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
             lambda window: call_on_last_agenda_item(window, lambda page, _item: page.editing.edit_item(None)),
         ),
         (
-            DocumentEditor,
+            DocumentTitleEditor,
             lambda window: call_on_last_agenda_item(window, lambda page, _item: page.editing.edit_document(None)),
         ),
         (
@@ -467,7 +467,7 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         (edit_objective, projects.open_new_objective),
         (edit_action, lambda window: window.new_record()),
     ],
-    "meetings, election": [(CandidatesDialog, an_election)],
+    "meetings, election": [(ElectionSetupDialog, an_election)],
     "meetings, minutes": [
         (
             secretariat.ui.meetings.sign_approve_erratum_dialogs._StepDialog,
@@ -483,9 +483,9 @@ OPENERS: dict[str, list[tuple[FormBuilder, WindowAction]]] = {
         ),
     ],
     "meetings, fact": [(FactDialog, a_fact)],
-    "meetings, second": [(SecondCallDialog, a_second_call)],
+    "meetings, second": [(SecondMeetingDialog, a_second_call)],
     "meetings, sitting": [(NewResolutionEditor, lambda window: a_sitting(window).meeting_actions.begin_resolution())],
-    "meetings, versions": [(QuestionEditor, the_versions)],
+    "meetings, versions": [(VotingMethodEditor, the_versions)],
     "home, personal data": [
         (
             open_data_request_dialog,
@@ -537,7 +537,7 @@ def fill(control: QWidget, today: date, member: int) -> None:
         control.set_value(12)
     elif isinstance(control, CommitteePersonField):
         control.setText(next(iter(control._choices)))
-    elif isinstance(control, MemberField | PayerEdit):
+    elif isinstance(control, MemberPickerField | PayerEdit):
         control.set_value(member)
     elif isinstance(control, QComboBox):
         control.setCurrentIndex(next(at for at in range(control.count()) if control.itemData(at) is not None))

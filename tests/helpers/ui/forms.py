@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QApplication, QDialog, QPushButton, QScrollArea
 
 from secretariat.overview.routes import ChartersRoute, PressRoute
 from secretariat.ui.charters.page import ChartersPage
-from secretariat.ui.committees.view import CommitteesView
+from secretariat.ui.committees.main_view import CommitteesView
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.members.page import MembersPage

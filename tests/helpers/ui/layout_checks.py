@@ -20,7 +20,7 @@ from PySide6.QtWidgets import (
 
 from secretariat.ui.mailing.composer_options_and_checklist import ComposerOptionsPanel
 from secretariat.ui.widgets.elided_label import ElidedLabel
-from secretariat.ui.widgets.list_panel_splitter import PanelSplit
+from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
 
 
 def assert_accessible(widget: QWidget) -> None:
@@ -82,7 +82,7 @@ def _find_reach_problem(button: QWidget, window: QWidget) -> str:
 def _is_open_panel(covering: QWidget) -> bool:
     """Return whether a widget is part of a panel that intentionally covers the page in a narrow window."""
     ancestor: QWidget | None = covering
-    while ancestor is not None and not isinstance(ancestor, (PanelSplit, ComposerOptionsPanel)):
+    while ancestor is not None and not isinstance(ancestor, (ListPanelSplitter, ComposerOptionsPanel)):
         ancestor = ancestor.parentWidget()
     return isinstance(ancestor, ComposerOptionsPanel) or (
         ancestor is not None and ancestor.is_narrow and ancestor.is_panel_shown

@@ -19,7 +19,7 @@ from secretariat.members.commands import AddMember
 from secretariat.members.rules import PartyKind
 from secretariat.overview.routes import AccountingRoute, DuesRoute, PaymentRoute
 from secretariat.projects.models import Project
-from secretariat.projects.queries.conflicts_and_committee_meetings import load_conflicted_people
+from secretariat.projects.queries.interest_conflicts_and_meetings import load_conflicted_people
 from secretariat.ui.accounting.unlock_and_accounts_dialogs import open_account_numbers_dialog
 from secretariat.ui.charters.charter_and_signature_forms import build_bulk_signature_form, build_withdrawal_form
 from secretariat.ui.dues.invoice_actions import build_credit_note_form

@@ -19,6 +19,7 @@ from secretariat.overview.routes import (
     DataRequestsRoute,
     DecisionsRoute,
     DuesRoute,
+    DuesScalesRoute,
     EventsRoute,
     GrantsRoute,
     HeadcountsRoute,
@@ -35,7 +36,6 @@ from secretariat.overview.routes import (
     ObjectivesRoute,
     PressRoute,
     ProjectsRoute,
-    ScalesRoute,
     SendConvocationRoute,
     StatutesRoute,
     YearReportRoute,
@@ -127,7 +127,7 @@ SCREENS: dict[str, ScreenOpener] = {
     "accountant": lambda window: window.go_to(AccountingRoute()),
     "headcounts": lambda window: window.go_to(HeadcountsRoute()),
     "bank": _open_bank,
-    "scales": lambda window: window.go_to(ScalesRoute()),
+    "scales": lambda window: window.go_to(DuesScalesRoute()),
     **{
         step.value: _make_step_opener(step)
         for step in (

@@ -12,7 +12,7 @@ from PySide6.QtCore import Qt, QTimer
 from PySide6.QtWidgets import QAbstractButton, QApplication, QLabel, QMenu, QWidget
 
 from secretariat.core.clock import FixedClock
-from secretariat.ui.dues.campaign_card import CardFigure
+from secretariat.ui.dues.campaign_summary_card import CardFigure
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.home.dashboard_page import HomePage
 from secretariat.ui.main_window import MainWindow

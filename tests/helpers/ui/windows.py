@@ -22,7 +22,7 @@ from secretariat.ui.app import make_window
 from secretariat.ui.home.dashboard_page import DashboardLoader
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.page_base import Page
-from secretariat.ui.printing import PrintPreview
+from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from tests.helpers.setup_cache import build_file_once
 
 

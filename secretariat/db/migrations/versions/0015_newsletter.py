@@ -1,4 +1,4 @@
-"""The weekly letter, its parts, and the calls for tenders that it tells."""
+"""Add newsletter issues, their blocks, and calls for tenders."""
 
 import sqlalchemy as sa
 from alembic import op

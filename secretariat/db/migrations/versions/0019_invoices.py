@@ -1,4 +1,4 @@
-"""Invoices and credit notes; which of them a message bears, and the file in which a mailing was written."""
+"""Add invoices and credit notes, link messages to them, and record the file where a mailing was created."""
 
 import sqlalchemy as sa
 from alembic import op

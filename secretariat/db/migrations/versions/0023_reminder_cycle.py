@@ -1,4 +1,4 @@
-"""When members are reminded, and how often, is the association's to say."""
+"""Add the settings for the timing and number of dues reminders."""
 
 import sqlalchemy as sa
 from alembic import op

@@ -34,7 +34,7 @@ from secretariat.events.rules.participant_import.plan_types import (
     ParticipantImportStep,
     PlannedRegistration,
 )
-from secretariat.events.rules.ticket_prices_and_balances import ZERO, PricingStatus, RegistrationChannel
+from secretariat.events.rules.ticket_prices_and_balances import ZERO, ParticipantPriceCategory, RegistrationChannel
 
 _CANCELLED = RegistrationState.CANCELLED
 _COMING = EXPECTED | {RegistrationState.WAITING}
@@ -257,7 +257,7 @@ class _ParticipantImportPlanner:
             action=ParticipantImportAction.PRESENT if is_present else ParticipantImportAction.REGISTER,
             before=before,
         )
-        step = replace(step, is_late=footing is PricingStatus.LATE)
+        step = replace(step, is_late=footing is ParticipantPriceCategory.LATE)
         return _add_payment(
             step, replace(registration, state=RegistrationState.PRESENT) if is_present else registration
         )

@@ -19,7 +19,7 @@ from secretariat.events.rules.participant_import.person_matching import (
 from secretariat.events.rules.ticket_prices_and_balances import (
     ZERO,
     EventPrices,
-    PricingStatus,
+    ParticipantPriceCategory,
     RegistrationChannel,
     TicketPaymentEntry,
 )
@@ -125,21 +125,22 @@ class ParticipantImportContext:
     today: date
     is_over: bool = False
     promotes_waiting: bool = True
-    footings: Mapping[tuple[int | None, date], PricingStatus] = field(default_factory=dict)
+    footings: Mapping[tuple[int | None, date], ParticipantPriceCategory] = field(default_factory=dict)
     visits: Mapping[int | None, int] = field(default_factory=dict)
 
     def get_order_date(self, line: ParticipantLine) -> date:
         """Return the order date of a line, or today if it is missing or in the future."""
         return min(line.ordered_on or self.today, self.today)
 
-    def get_pricing_status(self, candidate: ParticipantCandidate, line: ParticipantLine) -> PricingStatus:
+    def get_pricing_status(self, candidate: ParticipantCandidate, line: ParticipantLine) -> ParticipantPriceCategory:
         """Return whether a candidate is priced as a member, late member or guest on the order date."""
         parties = (candidate.organisation_id, candidate.person_id)
         return max(
-            self.footings.get((party_id, self.get_order_date(line)), PricingStatus.GUEST) for party_id in parties
+            self.footings.get((party_id, self.get_order_date(line)), ParticipantPriceCategory.GUEST)
+            for party_id in parties
         )
 
-    def compute_price(self, line: ParticipantLine, pricing_status: PricingStatus) -> tuple[Decimal, str]:
+    def compute_price(self, line: ParticipantLine, pricing_status: ParticipantPriceCategory) -> tuple[Decimal, str]:
         """Return (price after discount, tariff name) for a line; the name is empty for standard prices.
 
         A ticket sold at neither the member nor the guest price is taken as a tariff created on the ticket site, unless

@@ -24,7 +24,7 @@ from secretariat.events.rules.participant_import.participant_line import (
     parse_email_or_note,
 )
 from secretariat.events.rules.ticket_prices_and_balances import ZERO, EventPrices, is_affirmative_answer
-from secretariat.formats.statements.cell_parsing import (
+from secretariat.formats.statements.date_and_amount_parsing import (
     DAY_FIRST,
     detect_date_order,
     detect_decimal_mark,

@@ -29,6 +29,7 @@ class MinutesLetters(LetterCorrespondence):
         return LetterParagraphs(paragraphs=self.marks, is_boxed=True) if self.marks else None
 
     def build_enclosures(self, addressee: Addressee, keys: Collection[str]) -> tuple[MailAttachment, ...]:
+        """Return the cover letter PDF and the accompanying documents that ``keys`` selects."""
         return (
             *super().build_enclosures(addressee, keys),
             *(file for key, file in self.documents.items() if key in keys),

@@ -52,9 +52,9 @@ from secretariat.meetings.service.base_and_state_checks import MeetingsServiceBa
 from secretariat.meetings.text.letter_templates import MINUTES
 from secretariat.members.rows import MemberAddressee
 from secretariat.pdf.atomic_output import Target, open_pdf_output
-from secretariat.pdf.concatenation_and_reading import count_pdf_pages
+from secretariat.pdf.merge_and_sanitize import count_pdf_pages
 from secretariat.pdf.minutes import MinutesContent, write_minutes
-from secretariat.pdf.officers_list import write_officers
+from secretariat.pdf.prefecture_officers_list import write_officers
 
 
 class MinutesNotSignedError(UserError):

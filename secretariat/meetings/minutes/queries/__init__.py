@@ -43,7 +43,7 @@ from secretariat.meetings.models import Annex, Attendance, Meeting
 from secretariat.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.meetings.rules import AttendanceStatus, MeetingState, QuorumFigures
 from secretariat.meetings.voting.queries import add_advance_voters, load_advance_voter_ids, load_imported_voters
-from secretariat.meetings.voting.queries.vote_imports import describe_vote_imports, load_voters_imported_after
+from secretariat.meetings.voting.queries.evoting_imports import describe_vote_imports, load_voters_imported_after
 from secretariat.members.rules import Channel
 
 

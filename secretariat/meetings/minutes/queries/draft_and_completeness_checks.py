@@ -15,13 +15,13 @@ from secretariat.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.meetings.minutes.queries import load_annexes, load_meeting_facts
 from secretariat.meetings.minutes.queries.participant_names import ParticipantNames
 from secretariat.meetings.minutes.queries.speakers import load_speakers
-from secretariat.meetings.minutes.rows import MinutesPage
+from secretariat.meetings.minutes.rows import MinutesEditorData
 from secretariat.meetings.minutes.rules import completeness_checks
 from secretariat.meetings.minutes.rules.chronological_entries import build_minutes_entries, render_minutes
 from secretariat.meetings.minutes.rules.meeting_facts import MeetingFacts
-from secretariat.meetings.minutes.rules.speaker_completion import SpeakerIndex
+from secretariat.meetings.minutes.rules.speaker_autocomplete import SpeakerIndex
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
-from secretariat.meetings.rules.subjects_and_standard_resolutions import get_standard_resolution_text
+from secretariat.meetings.rules.agenda_subjects import get_standard_resolution_text
 from secretariat.meetings.text import format_reasons
 from secretariat.meetings.voting.models import Candidate, Election, Resolution
 from secretariat.meetings.voting.queries import elections as election_queries
@@ -32,11 +32,11 @@ __all__ = ["load_annexes", "load_minutes_checks", "load_checks_for_facts", "load
 _DECLARED_COMMITTEE_KINDS = (CommitteeKind.BOARD, CommitteeKind.BUREAU)
 
 
-def load_minutes_page(session: Session, meeting: Meeting, *, now: datetime, today: date) -> MinutesPage:
+def load_minutes_page(session: Session, meeting: Meeting, *, now: datetime, today: date) -> MinutesEditorData:
     """Load all the data of the minutes editor except the typed text."""
     facts = load_meeting_facts(session, meeting, now=now, today=today)
     sitting = live_meeting_queries.load_live_meeting_detail(session, meeting, now=now, today=today)
-    return MinutesPage(
+    return MinutesEditorData(
         facts=facts,
         entries=build_minutes_entries(facts),
         check_context=_load_check_context(session, meeting, today),

@@ -19,7 +19,7 @@ from secretariat.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.meetings.minutes.queries.arrivals_and_departures import AttendanceTimeline
 from secretariat.meetings.minutes.queries.candidate_withdrawals import find_round_withdrawals
 from secretariat.meetings.minutes.queries.participant_names import ParticipantNames
-from secretariat.meetings.minutes.queries.quorum_restatements import QuorumTracker
+from secretariat.meetings.minutes.queries.quorum_change_tracker import QuorumTracker
 from secretariat.meetings.minutes.rules.meeting_facts import (
     CandidateFact,
     CollegeFact,
@@ -49,7 +49,7 @@ from secretariat.meetings.voting.queries import (
     load_named_votes,
     load_resolutions,
 )
-from secretariat.meetings.voting.queries.vote_imports import (
+from secretariat.meetings.voting.queries.evoting_imports import (
     count_imported_votes_before,
     describe_imported_round_ballots,
 )
@@ -68,7 +68,7 @@ from secretariat.meetings.voting.rules.enums import (
     VoteChannel,
     VoteProcedure,
 )
-from secretariat.meetings.voting.rules.majority import MajorityRule, VoteTally, deserialize_fraction
+from secretariat.meetings.voting.rules.for_against_majority import MajorityRule, VoteTally, deserialize_fraction
 from secretariat.meetings.voting.rules.result_snapshots import VoteFigures
 
 _MAX_NAMES = 20

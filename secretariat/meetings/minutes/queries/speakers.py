@@ -13,7 +13,7 @@ from secretariat.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.meetings.live_meeting.rules import ParticipationMode
 from secretariat.meetings.minutes.queries.participant_names import ParticipantNames, build_surname_sort_key
 from secretariat.meetings.minutes.queries.presence_and_proxy_periods import compute_presence_spans
-from secretariat.meetings.minutes.rules.speaker_completion import Speaker, SpeakerPresence
+from secretariat.meetings.minutes.rules.speaker_autocomplete import Speaker, SpeakerPresence
 from secretariat.meetings.rules import AttendanceStatus
 
 _MODES = {AttendanceStatus.PRESENT: ParticipationMode.ROOM, AttendanceStatus.REMOTE: ParticipationMode.REMOTE}

@@ -25,7 +25,7 @@ from secretariat.meetings.minutes.rules.quorum_text import (
 )
 from secretariat.meetings.text import capitalise_first, format_vote_count, join_clauses
 from secretariat.meetings.voting.rules.enums import ResolutionState, VoteProcedure, VotingMethod
-from secretariat.meetings.voting.rules.majority import Verdict, VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import Verdict, VoteTally
 from secretariat.meetings.voting.text.multi_option_vote_results import format_short_outcome
 from secretariat.members.rules import Gender
 

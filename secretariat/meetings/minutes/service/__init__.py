@@ -13,18 +13,18 @@ from secretariat.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.meetings.minutes import queries
 from secretariat.meetings.minutes.documents import build_decisions_listing
 from secretariat.meetings.minutes.documents.attendance_sheet import build_attendance_sheet
-from secretariat.meetings.minutes.documents.ballots import build_election_ballots, build_resolution_ballots
+from secretariat.meetings.minutes.documents.printable_ballots import build_election_ballots, build_resolution_ballots
 from secretariat.meetings.minutes.queries import draft_and_completeness_checks
 from secretariat.meetings.minutes.queries.arrivals_and_departures import AttendanceTimeline
 from secretariat.meetings.minutes.queries.participant_names import ParticipantNames
 from secretariat.meetings.minutes.queries.resolutions_and_elections import load_ballot_choices
 from secretariat.meetings.minutes.queries.searchable_text import iter_meeting_texts
-from secretariat.meetings.minutes.rows import MinutesPage
+from secretariat.meetings.minutes.rows import MinutesEditorData
 from secretariat.meetings.minutes.rules.completeness_checks import MinutesCheck, find_missing_content
 from secretariat.meetings.minutes.rules.meeting_facts import MeetingFacts, ResolutionFact
 from secretariat.meetings.minutes.service.attendance_and_timeline_corrections import ProceedingsCorrectionActions
-from secretariat.meetings.minutes.service.count_corrections import RecountActions
 from secretariat.meetings.minutes.service.resolution_and_mandate_corrections import VoteCorrectionActions
+from secretariat.meetings.minutes.service.vote_count_corrections import RecountActions
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.queries.minutes_data import load_minutes_draft
 from secretariat.meetings.rows import MinutesDraft
@@ -55,7 +55,7 @@ class MinutesService(ProceedingsCorrectionActions, VoteCorrectionActions, Recoun
                 texts[meeting_id] = texts.get(meeting_id, "") + build_full_text_key(text)
         return texts
 
-    def page(self, meeting_id: int) -> MinutesPage:
+    def page(self, meeting_id: int) -> MinutesEditorData:
         """Load all the data of the minutes editor except the typed text."""
         with self._store.read() as unit:
             meeting = unit.get(Meeting, meeting_id)

@@ -24,7 +24,7 @@ from secretariat.meetings.voting.queries.live_vote_detail import build_tie_reaso
 from secretariat.meetings.voting.rules.ballot_questions import VoteStage
 from secretariat.meetings.voting.rules.electorate import Electorate
 from secretariat.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel
-from secretariat.meetings.voting.rules.majority import VoteTally, serialize_fraction
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally, serialize_fraction
 from secretariat.meetings.voting.rules.resolution_outcome import find_missing_grades
 from secretariat.meetings.voting.rules.result_snapshots import (
     GroupTally,
@@ -33,7 +33,7 @@ from secretariat.meetings.voting.rules.result_snapshots import (
     VoteFigures,
     compute_turnout_by_channel,
 )
-from secretariat.meetings.voting.service.open_recuse_and_proclaim import (
+from secretariat.meetings.voting.service.resolution_vote_lifecycle import (
     TooManyVotesError,
     UnsettledTieError,
     VoteCountMismatchError,

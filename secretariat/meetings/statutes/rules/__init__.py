@@ -37,7 +37,7 @@ class SentenceBlank:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class StatuteSentence:
+class FillInSentence:
     """Describe one sentence about one kind of meeting; ``add_label`` names it if it is optional.
 
     ``otherwise`` maps some values of the first blank to another text with fewer blanks.
@@ -92,7 +92,7 @@ class StatuteQuestion:
     key: str
     chapter: str
     title: str
-    lines: Sequence[StatuteSentence]
+    lines: Sequence[FillInSentence]
     silence: str
     effect: str
     cue: str
@@ -101,11 +101,11 @@ class StatuteQuestion:
     links: Sequence[tuple[str, Sequence[str]]] = ()
 
     @property
-    def main(self) -> StatuteSentence:
+    def main(self) -> FillInSentence:
         """Return the first, mandatory sentence of the question."""
         return self.lines[0]
 
-    def line(self, key: str) -> StatuteSentence:
+    def line(self, key: str) -> FillInSentence:
         """Return the sentence of the question that has the given key."""
         return next(line for line in self.lines if line.key == key)
 

@@ -11,10 +11,10 @@ from secretariat.association.rules.statutes_in_force import DatedParameter, form
 from secretariat.meetings.statutes.rules import (
     UNSPECIFIED,
     BlankValue,
+    FillInSentence,
     SentenceBlank,
     StatuteAnswer,
     StatuteQuestion,
-    StatuteSentence,
 )
 
 
@@ -52,7 +52,7 @@ def build_answer(
     return StatuteAnswer(lines=lines, articles=articles, since=max(days) if is_answered else None)
 
 
-def build_initial_values(line: StatuteSentence, board: Mapping[str, Any]) -> dict[str, BlankValue]:
+def build_initial_values(line: FillInSentence, board: Mapping[str, Any]) -> dict[str, BlankValue]:
     """Return the initial value of each blank of a sentence: from the board if known, else the default."""
     return {
         key: tuple(board[name] for name in blank.names) if board.keys() >= set(blank.names) else blank.default

@@ -15,9 +15,9 @@ from secretariat.meetings.statutes.rules import (
     UNSPECIFIED,
     BlankValue,
     FilledBlanks,
+    FillInSentence,
     SentenceBlank,
     StatuteQuestion,
-    StatuteSentence,
 )
 from secretariat.meetings.statutes.rules.question_blanks import EXCEPT_ELECTIONS_PATTERN, NO_REQUESTERS, REQUEST_PATTERN
 
@@ -55,7 +55,7 @@ class StatutesPassage:
     added: Mapping[str, FilledBlanks]  # Values found for the question's optional sentences, by sentence key.
     marks: tuple[tuple[int, int], ...]
 
-    def fill_blanks(self, line: StatuteSentence, defaults: FilledBlanks) -> dict[str, BlankValue]:
+    def fill_blanks(self, line: FillInSentence, defaults: FilledBlanks) -> dict[str, BlankValue]:
         """Return the values of a sentence's blanks, preferring those extracted from the passage.
 
         A blank that was not found is left unspecified if it allows that, else taken from ``defaults``.

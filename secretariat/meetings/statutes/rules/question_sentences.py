@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from secretariat.association.rules import MeetingKind
 from secretariat.core.i18n import N_
-from secretariat.meetings.statutes.rules import UNSPECIFIED, SentenceBlank, StatuteSentence, question_blanks
+from secretariat.meetings.statutes.rules import UNSPECIFIED, FillInSentence, SentenceBlank, question_blanks
 from secretariat.meetings.statutes.rules.question_blanks import build_choice_blank
 
 _EXTRA, _BOARD = MeetingKind.EXTRAORDINARY, MeetingKind.BOARD
@@ -17,7 +17,7 @@ _ALLOWED = r"(?:admis|autorise|permis|accepte|possible)\w*"
 _FORBIDDEN = rf"(?:(?:interdit|exclu|prohibe|proscrit)e?s?\b|pas {_ALLOWED})"
 
 
-def build_extraordinary_variant(line: StatuteSentence, text: str) -> StatuteSentence:
+def build_extraordinary_variant(line: FillInSentence, text: str) -> FillInSentence:
     """Copy a question's sentence, with a new text, so that it applies to extraordinary assemblies."""
     menu_label = N_("Otherwise at an extraordinary assembly")
     return replace(line, key=f"extraordinary_{line.key}", text=text, kind=_EXTRA, add_label=menu_label, otherwise={})
@@ -46,7 +46,7 @@ def _build_voting_method_blank(name: str, method_pattern: str) -> SentenceBlank:
     )
 
 
-CONVENER = StatuteSentence(
+CONVENER = FillInSentence(
     key="convener",
     text=N_("The assembly is convened by {organ}."),
     blanks={
@@ -62,7 +62,7 @@ CONVENER = StatuteSentence(
         ),
     },
 )
-REQUEST = StatuteSentence(
+REQUEST = FillInSentence(
     key="request",
     text=N_("An assembly may be demanded by {share} of the members."),
     add_label=N_("Members may demand an assembly"),
@@ -72,7 +72,7 @@ EXTRAORDINARY_REQUEST = replace(
     build_extraordinary_variant(REQUEST, N_("An extraordinary assembly may be demanded by {share} of the members.")),
     add_label=N_("Members may demand an extraordinary one"),
 )
-AGENDA = StatuteSentence(
+AGENDA = FillInSentence(
     key="agenda",
     text=N_("An item may be added to the agenda by {who}, {until}."),
     add_label=N_("Members may add an item"),
@@ -82,7 +82,7 @@ EXTRAORDINARY_AGENDA = replace(
     build_extraordinary_variant(AGENDA, N_("A change of the statutes may be proposed by {who}, {until}.")),
     add_label=N_("Members may propose a change of the statutes"),
 )
-UNANNOUNCED = StatuteSentence(
+UNANNOUNCED = FillInSentence(
     key="unannounced",
     text=N_("An item that was not announced {voted}."),
     add_label=N_("Items that were not announced"),
@@ -90,13 +90,13 @@ UNANNOUNCED = StatuteSentence(
         "voted": build_choice_blank("agenda_binds", {True: (N_("is not voted"), ""), False: (N_("may be voted"), "")})
     },
 )
-WITHIN = StatuteSentence(
+WITHIN = FillInSentence(
     key="within",
     text=N_("The ordinary assembly meets within {months} of the end of the year."),
     add_label=N_("Time after the end of the year"),
     blanks={"months": question_blanks.HELD_WITHIN},
 )
-NOTICE = StatuteSentence(
+NOTICE = FillInSentence(
     key="notice",
     text=N_("Convocations leave at least {delay} before, {mode}."),
     blanks={
@@ -111,7 +111,7 @@ NOTICE = StatuteSentence(
         ),
     },
 )
-CHANNEL = StatuteSentence(
+CHANNEL = FillInSentence(
     key="channel",
     text=N_("They leave {how}."),
     add_label=N_("By letter or by e-mail"),
@@ -121,13 +121,13 @@ CHANNEL = StatuteSentence(
         ),
     },
 )
-CLAUSE = StatuteSentence(
+CLAUSE = FillInSentence(
     key="clause",
     text=N_("The convocation recalls: {clause}"),
     add_label=N_("Clause printed as it is"),
     blanks={"clause": question_blanks.CLAUSE},
 )
-VOTERS = StatuteSentence(
+VOTERS = FillInSentence(
     key="voters",
     text=N_("Those who vote are {who} {day}."),
     otherwise={(False,): N_("Those who vote are {who}.")},
@@ -150,7 +150,7 @@ VOTERS = StatuteSentence(
         ),
     },
 )
-LEGAL_PERSONS = StatuteSentence(
+LEGAL_PERSONS = FillInSentence(
     key="legal_persons",
     text=N_("A legal person {votes}."),
     add_label=N_("Legal persons"),
@@ -164,18 +164,18 @@ LEGAL_PERSONS = StatuteSentence(
         ),
     },
 )
-ATTENDANCE = StatuteSentence(
+ATTENDANCE = FillInSentence(
     key="attendance",
     text=N_("To have come to an assembly within the year {is_needed}."),
     add_label=N_("To have come last year"),
     blanks={"is_needed": build_choice_blank("requires_attendance", _NEEDED)},
 )
-SENIORITY = StatuteSentence(
+SENIORITY = FillInSentence(
     key="seniority",
     text=N_("To vote, one has been a member for at least {months}."),
     blanks={"months": question_blanks.build_months_blank("voting_seniority_months")},
 )
-VOTES = StatuteSentence(
+VOTES = FillInSentence(
     key="votes",
     text=N_("Each member has {votes}."),
     blanks={
@@ -188,7 +188,7 @@ VOTES = StatuteSentence(
         ),
     },
 )
-QUORUM = StatuteSentence(
+QUORUM = FillInSentence(
     key="quorum",
     text=N_("The assembly deliberates only if {share} of the {base} are {who}."),
     otherwise={question_blanks.NO_QUORUM: N_("The assembly deliberates {share}.")},
@@ -221,7 +221,7 @@ EXTRAORDINARY_QUORUM = replace(
     text=N_("The extraordinary assembly deliberates only if {share} of the {base} are {who}."),
     otherwise={question_blanks.NO_QUORUM: N_("The extraordinary assembly deliberates {share}.")},
 )
-BOUNDS = StatuteSentence(
+BOUNDS = FillInSentence(
     key="bounds",
     text=N_("Minimum: {floor}; maximum: {cap}."),
     add_label=N_("Minimum or maximum"),
@@ -230,7 +230,7 @@ BOUNDS = StatuteSentence(
         "cap": question_blanks.build_bound_blank("quorum_cap", None),
     },
 )
-HALVED = StatuteSentence(
+HALVED = FillInSentence(
     key="halved",
     text=N_("The minimum {holds}."),
     add_label=N_("A minimum that stops at half"),
@@ -244,26 +244,26 @@ HALVED = StatuteSentence(
         ),
     },
 )
-STATUTES_QUORUM = StatuteSentence(
+STATUTES_QUORUM = FillInSentence(
     key="statutes_quorum",
     text=N_("To change the statutes, it takes {share} of the members."),
     kind=_EXTRA,
     add_label=N_("Quorum to change the statutes"),
     blanks={"share": question_blanks.build_share_blank("statutes_quorum statutes_quorum_plus_one", "1/2")},
 )
-DISSOLUTION_QUORUM = StatuteSentence(
+DISSOLUTION_QUORUM = FillInSentence(
     key="dissolution_quorum",
     text=N_("To dissolve, it takes {share} of the members."),
     kind=_EXTRA,
     add_label=N_("Quorum to dissolve"),
     blanks={"share": question_blanks.build_share_blank("dissolution_quorum dissolution_quorum_plus_one", "2/3")},
 )
-SECOND = StatuteSentence(
+SECOND = FillInSentence(
     key="second",
     text=N_("Failing that, a second assembly meets {gap}, {quorum}."),
     blanks={"gap": question_blanks.SECOND_MEETING_DELAY, "quorum": question_blanks.SECOND_MEETING_QUORUM},
 )
-SECOND_BOUNDS = StatuteSentence(
+SECOND_BOUNDS = FillInSentence(
     key="second_bounds",
     text=N_("At the second assembly, minimum: {floor}; maximum: {cap}."),
     add_label=BOUNDS.add_label,
@@ -278,7 +278,7 @@ EXTRAORDINARY_SECOND_BOUNDS = replace(
     ),
     add_label=N_("Minimum or maximum at an extraordinary one"),
 )
-REMOTE = StatuteSentence(
+REMOTE = FillInSentence(
     key="remote",
     text=N_("Members on video {count}."),
     blanks={
@@ -292,7 +292,7 @@ REMOTE = StatuteSentence(
         ),
     },
 )
-HOLDER = StatuteSentence(
+HOLDER = FillInSentence(
     key="holder",
     text=N_("A member may be represented by {holder}."),
     blanks={
@@ -309,13 +309,13 @@ HOLDER = StatuteSentence(
         ),
     },
 )
-PROXIES_DUE = StatuteSentence(
+PROXIES_DUE = FillInSentence(
     key="proxies_due",
     text=N_("Proxies are handed in {days} before."),
     add_label=N_("Last day for proxies"),
     blanks={"days": question_blanks.build_days_blank("proxies_days", 2)},
 )
-PROXY_CARRY_OVER = StatuteSentence(
+PROXY_CARRY_OVER = FillInSentence(
     key="carried",
     text=N_("For a second assembly, a proxy {holds}."),
     add_label=N_("Proxies at a second assembly"),
@@ -325,13 +325,13 @@ PROXY_CARRY_OVER = StatuteSentence(
         )
     },
 )
-CAP = StatuteSentence(
+CAP = FillInSentence(
     key="cap",
     text=N_("Nobody holds more than {count}."),
     blanks={"count": question_blanks.PROXIES},
     otherwise={(None,): N_("The number of proxies is {count}.")},
 )
-PRESIDENT_CAP = StatuteSentence(
+PRESIDENT_CAP = FillInSentence(
     key="president_cap",
     text=N_("For the president, this limit {holds}."),
     add_label=N_("The president’s proxies"),
@@ -341,7 +341,7 @@ PRESIDENT_CAP = StatuteSentence(
         )
     },
 )
-BLANK_PROXY = StatuteSentence(
+BLANK_PROXY = FillInSentence(
     key="blank",
     text=N_("A proxy without a name is {what}."),
     blanks={
@@ -355,7 +355,7 @@ BLANK_PROXY = StatuteSentence(
         ),
     },
 )
-MAJORITY = StatuteSentence(
+MAJORITY = FillInSentence(
     key="majority",
     text=N_("Decisions are taken by {share} of the {base}."),
     otherwise={question_blanks.SIMPLE_MAJORITY: N_("Decisions are taken by {share}: more for than against.")},
@@ -364,7 +364,7 @@ MAJORITY = StatuteSentence(
         "base": question_blanks.build_majority_base_blank("majority_base"),
     },
 )
-TIE = StatuteSentence(
+TIE = FillInSentence(
     key="tie",
     text=N_("On a tie, the president’s vote {decides}."),
     blanks={
@@ -377,13 +377,13 @@ TIE = StatuteSentence(
         ),
     },
 )
-SECRET = StatuteSentence(
+SECRET = FillInSentence(
     key="secret",
     text=N_("The ballot is secret at the request {who}."),
     blanks={"who": question_blanks.SECRET_BALLOT_REQUESTERS},
 )
 _SECRECY = {True: (N_("by secret ballot"), ""), False: (N_("by show of hands"), "")}
-SECRET_ELECTIONS = StatuteSentence(
+SECRET_ELECTIONS = FillInSentence(
     key="secret_elections",
     text=N_("Elections are held {how}."),
     add_label=N_("Secret elections"),
@@ -397,14 +397,14 @@ SECRET_ELECTIONS = StatuteSentence(
         )
     },
 )
-SECRET_STATUTES = StatuteSentence(
+SECRET_STATUTES = FillInSentence(
     key="secret_statutes",
     text=N_("The statutes are changed {how}."),
     add_label=N_("Secret vote on the statutes"),
     kind=_EXTRA,
     blanks={"how": build_choice_blank("statutes_vote_secret", _SECRECY)},
 )
-ADVANCE = StatuteSentence(
+ADVANCE = FillInSentence(
     key="advance",
     text=N_("Voting online {online}; voting by post {postal}."),
     blanks={
@@ -412,7 +412,7 @@ ADVANCE = StatuteSentence(
         "postal": _build_voting_method_blank("postal_vote_allowed", "par correspondance"),
     },
 )
-ADVANCE_FOR = StatuteSentence(
+ADVANCE_FOR = FillInSentence(
     key="advance_for",
     text=N_("It holds {what}."),
     add_label=N_("For elections only"),
@@ -430,7 +430,7 @@ _ASSEMBLY_KIND_OPTIONS = {
     True: (N_("at an extraordinary assembly"), "assemblee (?:generale )?extraordinaire"),
     False: (N_("at any assembly"), ""),
 }
-CHANGE = StatuteSentence(
+CHANGE = FillInSentence(
     key="change",
     text=N_("The statutes are changed {where}, by {share} of the {base}."),
     kind=_EXTRA,
@@ -441,7 +441,7 @@ CHANGE = StatuteSentence(
         "where": build_choice_blank("statutes_reserved", _ASSEMBLY_KIND_OPTIONS),
     },
 )
-DISSOLUTION = StatuteSentence(
+DISSOLUTION = FillInSentence(
     key="dissolution",
     text=N_("Dissolution is decided {where}, by {share} of the {base}."),
     kind=_EXTRA,
@@ -454,7 +454,7 @@ DISSOLUTION = StatuteSentence(
         "where": build_choice_blank("dissolution_reserved", _ASSEMBLY_KIND_OPTIONS),
     },
 )
-BOARD = StatuteSentence(
+BOARD = FillInSentence(
     key="board",
     text=N_("{board} {least}, {most}, elected {term}, renewed {lots}."),
     kind=_BOARD,
@@ -469,7 +469,7 @@ BOARD = StatuteSentence(
         "lots": question_blanks.LOTS,
     },
 )
-ELECTION = StatuteSentence(
+ELECTION = FillInSentence(
     key="election",
     text=N_("Candidates are elected {how}."),
     add_label=N_("How one is elected"),
@@ -484,7 +484,7 @@ ELECTION = StatuteSentence(
         ),
     },
 )
-TIE_BREAK = StatuteSentence(
+TIE_BREAK = FillInSentence(
     key="tie_break",
     text=N_("With as many votes, {who}."),
     add_label=N_("Candidates with as many votes"),
@@ -499,13 +499,13 @@ TIE_BREAK = StatuteSentence(
         )
     },
 )
-CANDIDATE_SENIORITY = StatuteSentence(
+CANDIDATE_SENIORITY = FillInSentence(
     key="standing",
     text=N_("To stand, one has been a member for at least {months}."),
     add_label=N_("Seniority of candidates"),
     blanks={"months": question_blanks.build_months_blank("standing_seniority_months")},
 )
-AGE = StatuteSentence(
+AGE = FillInSentence(
     key="age",
     text=N_("One may stand from the age of {age}."),
     add_label=N_("Age of candidates"),
@@ -513,26 +513,26 @@ AGE = StatuteSentence(
         "age": question_blanks.AGE,
     },
 )
-CANDIDACIES = StatuteSentence(
+CANDIDACIES = FillInSentence(
     key="candidacies",
     text=N_("Candidates declare themselves at least {delay} before."),
     add_label=N_("Last day for candidacies"),
     blanks={"delay": question_blanks.build_delay_blank("candidacies_days candidacies_months", 7)},
 )
-CANDIDATES_DUES = StatuteSentence(
+CANDIDATES_DUES = FillInSentence(
     key="candidates_dues",
     text=N_("To stand, being up to date {is_needed}."),
     add_label=N_("Dues of candidates"),
     blanks={"is_needed": build_choice_blank("candidates_up_to_date", _NEEDED)},
 )
-BOARD_MEETING = StatuteSentence(
+BOARD_MEETING = FillInSentence(
     key="board_meeting",
     text=N_("The board meets {notice}, with {share} of its members."),
     kind=_BOARD,
     otherwise={question_blanks.NO_QUORUM: N_("The board meets {notice}, {share}.")},
     blanks={"share": question_blanks.build_quorum_blank("1/2"), "notice": question_blanks.BOARD_NOTICE},
 )
-VACANCY = StatuteSentence(
+VACANCY = FillInSentence(
     key="vacancy",
     text=N_("A vacant seat {filled} until the assembly."),
     kind=_BOARD,

@@ -15,7 +15,7 @@ from secretariat.meetings.rules import Ballot
 from secretariat.meetings.voting import queries
 from secretariat.meetings.voting.models import Candidate, Election, OnlineBox, Resolution
 from secretariat.meetings.voting.queries.elections import load_rounds
-from secretariat.meetings.voting.queries.vote_imports import has_imported_ballots, map_givers_to_holders
+from secretariat.meetings.voting.queries.evoting_imports import has_imported_ballots, map_givers_to_holders
 from secretariat.meetings.voting.rules.enums import ResolutionState, VoteProcedure
 from secretariat.members.models import Party
 

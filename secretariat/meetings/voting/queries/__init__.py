@@ -10,7 +10,7 @@ from fractions import Fraction
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.association.rules import ASSEMBLIES, PARAMETERS, MeetingKind, RuleGroup, Statutes
+from secretariat.association.rules import ASSEMBLIES, PARAMETERS, MeetingKind, StatuteRuleGroup, Statutes
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.db.statement_cache import load_records_by
 from secretariat.meetings import queries as meeting_queries
@@ -36,12 +36,12 @@ from secretariat.meetings.voting.rows import RecusalRow, ResolutionRow
 from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion, VoteStage
 from secretariat.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate, build_electorate
 from secretariat.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel
-from secretariat.meetings.voting.rules.majority import MajorityRule, VoteTally, deserialize_fraction
+from secretariat.meetings.voting.rules.for_against_majority import MajorityRule, VoteTally, deserialize_fraction
 from secretariat.meetings.voting.rules.resolution_outcome import CountingRules, decide_stage
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision, VoteFigures
 from secretariat.members.models import Party
 
-_QUORUM_RULE_NAMES = tuple(parameter.name for parameter in PARAMETERS if parameter.group is RuleGroup.QUORUM)
+_QUORUM_RULE_NAMES = tuple(parameter.name for parameter in PARAMETERS if parameter.group is StatuteRuleGroup.QUORUM)
 
 
 def build_majority_rule(statutes: Statutes) -> MajorityRule:

@@ -12,7 +12,11 @@ from secretariat.meetings.proxies.queries import load_proxy_holders, load_receiv
 from secretariat.meetings.voting import queries
 from secretariat.meetings.voting.models import Election, OnlineBox, OnlineVote, Resolution
 from secretariat.meetings.voting.queries.elections import load_rounds
-from secretariat.meetings.voting.queries.vote_imports import RULING_KEY_PREFIX, get_box_poll_key, map_givers_to_holders
+from secretariat.meetings.voting.queries.evoting_imports import (
+    RULING_KEY_PREFIX,
+    get_box_poll_key,
+    map_givers_to_holders,
+)
 from secretariat.meetings.voting.rows import AdvanceVoteIssue
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.members.models import Party

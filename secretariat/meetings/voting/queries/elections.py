@@ -11,7 +11,7 @@ from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
 from secretariat.association import queries as association_queries
-from secretariat.association.rules import ASSEMBLIES, MeetingKind, ReferenceDay, Statutes
+from secretariat.association.rules import ASSEMBLIES, MeetingKind, Statutes, VotingRightsCutoff
 from secretariat.committees.models import Committee, Mandate
 from secretariat.committees.queries import load_committee_mandates, load_mandates_in_office
 from secretariat.committees.rules import do_periods_overlap, get_mandate_end
@@ -98,6 +98,7 @@ def needs_another_round(election: Election, candidates: Sequence[Candidate], rou
 
 
 def load_candidates(session: Session, election_id: int) -> list[Candidate]:
+    """Load an election's candidates, sorted by list, position and name."""
     order = Candidate.list_name, Candidate.position, Candidate.name
     return load_records_by(session, Candidate.election_id, election_id, *order)
 
@@ -232,7 +233,7 @@ def _check_memberships(
 ) -> dict[int | None, list[Reason]]:
     """Return the warnings about seniority and unpaid dues by party id; parties that are not members have no entry."""
     paid_by = held_on
-    if statutes.reference_day is ReferenceDay.MONTH_BEFORE:
+    if statutes.reference_day is VotingRightsCutoff.MONTH_BEFORE:
         paid_by = compute_roll_reference_date(statutes, held_on=held_on, convened_on=None, fixed_on=None, today=today)
     dues_statuses = load_dues_statuses(session, min(today, paid_by), party_ids) if party_ids else {}
     months = statutes.standing_seniority_months

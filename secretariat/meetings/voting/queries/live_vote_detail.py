@@ -17,7 +17,7 @@ from secretariat.meetings.voting.models import BallotMark, NamedVote, Resolution
 from secretariat.meetings.voting.rows import VoteDetail, VoterRow
 from secretariat.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate
 from secretariat.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.resolution_outcome import TOO_MANY_IN_FILE, find_missing_grades, sum_by_college
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision, compute_turnout_by_channel
 

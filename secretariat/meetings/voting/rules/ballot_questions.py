@@ -10,7 +10,7 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import N_, _
 from secretariat.core.text_normalization import collapse_spaces, normalize
 from secretariat.meetings.voting.rules.enums import VotingMethod
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 
 PROPOSAL_LETTERS = "ABCDEFGH"
 DEFAULT_GRADES = (N_("Very good"), N_("Good"), N_("Passable"), N_("Insufficient"), N_("To be rejected"))
@@ -91,6 +91,7 @@ class VoteQuestion:
 
     @classmethod
     def from_json(cls, data: Mapping[str, Any] | None) -> VoteQuestion:
+        """Rebuild a stored question, or return the default question if ``data`` is None."""
         if data is None:
             return cls()
         lists = {

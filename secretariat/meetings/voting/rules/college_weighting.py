@@ -10,7 +10,7 @@ from secretariat.association.rules import EmptyCollegePolicy
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.meetings.voting.rules.enums import BallotChoice
-from secretariat.meetings.voting.rules.majority import HALF, MajorityRule, Verdict, VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import HALF, MajorityRule, Verdict, VoteTally
 
 
 class CollegeWeightsError(UserError):

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from secretariat.association.rules import Statutes
 from secretariat.meetings.live_meeting.rules import Elector, ParticipationMode, PresenceSnapshot
 from secretariat.meetings.voting.rules.enums import VoteChannel
-from secretariat.meetings.voting.rules.majority import MajorityBaseTotals
+from secretariat.meetings.voting.rules.for_against_majority import MajorityBaseTotals
 
 ADVANCE_CHANNELS = (VoteChannel.ELECTRONIC, VoteChannel.POSTAL)
 """The channels for voting without attending the meeting."""
@@ -41,6 +41,7 @@ class Electorate:
         return sum(self.electors[party_id].votes for party_id in self.channels)
 
     def count_channel_votes(self, channel: VoteChannel) -> int:
+        """Sum the votes held by the voters who take part through this channel."""
         return sum(
             self.electors[party_id].votes
             for party_id, voter_channel in self.channels.items()
@@ -51,6 +52,7 @@ class Electorate:
         return sum(voter_channel is channel for voter_channel in self.channels.values())
 
     def count_college_votes(self, college: str) -> int:
+        """Sum the votes held by this college's voters who take part, through any channel."""
         return sum(
             self.electors[party_id].votes for party_id in self.channels if self.electors[party_id].college == college
         )

@@ -13,7 +13,7 @@ from secretariat.meetings.rules import Reason
 from secretariat.meetings.voting.rules.ballot_questions import VoteStage
 from secretariat.meetings.voting.rules.college_weighting import decide_by_college
 from secretariat.meetings.voting.rules.enums import BallotChoice, VotingMethod
-from secretariat.meetings.voting.rules.majority import (
+from secretariat.meetings.voting.rules.for_against_majority import (
     MajorityBaseTotals,
     MajorityRule,
     Verdict,

@@ -12,7 +12,7 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.meetings.voting.rules.college_weighting import CollegesOutcome
 from secretariat.meetings.voting.rules.electorate import Electorate
 from secretariat.meetings.voting.rules.enums import BallotChoice, VoteChannel
-from secretariat.meetings.voting.rules.majority import (
+from secretariat.meetings.voting.rules.for_against_majority import (
     MajorityOutcome,
     MajorityRule,
     Verdict,

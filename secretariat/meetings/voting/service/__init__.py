@@ -2,22 +2,22 @@
 
 from __future__ import annotations
 
-from secretariat.meetings.voting.service.advance_vote_rulings import AdvanceVoteActions
-from secretariat.meetings.voting.service.election_setup import ElectionActions
+from secretariat.meetings.voting.service.advance_vote_rulings import AdvanceVoteRulingActions
+from secretariat.meetings.voting.service.election_setup import ElectionSetupActions
 from secretariat.meetings.voting.service.evoting_import import EvotingActions
-from secretariat.meetings.voting.service.method_changes_and_ties import VotingMethodActions
-from secretariat.meetings.voting.service.resolution_setup import ResolutionActions
-from secretariat.meetings.voting.service.secret_ballot_request import SecrecyActions
+from secretariat.meetings.voting.service.resolution_setup import ResolutionSetupActions
+from secretariat.meetings.voting.service.secret_ballot_request import SecretBallotRequestActions
 from secretariat.meetings.voting.service.vote_count_entry import CountActions
+from secretariat.meetings.voting.service.voting_method_and_ties import VotingMethodActions
 
 
 class VotingService(
-    ResolutionActions,
-    SecrecyActions,
+    ResolutionSetupActions,
+    SecretBallotRequestActions,
     CountActions,
-    ElectionActions,
+    ElectionSetupActions,
     EvotingActions,
     VotingMethodActions,
-    AdvanceVoteActions,
+    AdvanceVoteRulingActions,
 ):
     """Combine all actions on votes, which the sibling modules implement."""

@@ -14,7 +14,7 @@ from secretariat.meetings.voting import queries
 from secretariat.meetings.voting.models import Election, OnlineBox, OnlineVote, Resolution
 from secretariat.meetings.voting.queries import advance_votes_needing_ruling as advance_vote_queries
 from secretariat.meetings.voting.rows import AdvanceVoteIssue
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.service.base_and_state_checks import VoteStateError, VotingServiceBase
 from secretariat.meetings.voting.service.imported_election_ballots import delete_imported_boxes
 from secretariat.meetings.voting.service.vote_reset import clear_resolution_votes
@@ -25,7 +25,7 @@ class ChairRulingRequiredError(UserError):
     """Raised when advance votes still need the chair's ruling."""
 
 
-class AdvanceVoteActions(VotingServiceBase):
+class AdvanceVoteRulingActions(VotingServiceBase):
     """Read and rule on the advance votes of polls that are not open yet."""
 
     advance_vote_issues = query_method(advance_vote_queries.find_advance_vote_issues)

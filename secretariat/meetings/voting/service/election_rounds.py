@@ -48,7 +48,7 @@ from secretariat.meetings.voting.service.imported_election_ballots import (
     add_advance_ballots,
     check_count_includes_online_votes,
 )
-from secretariat.meetings.voting.service.open_recuse_and_proclaim import AnotherVoteOpenError, build_quorum_snapshot
+from secretariat.meetings.voting.service.resolution_vote_lifecycle import AnotherVoteOpenError, build_quorum_snapshot
 
 
 class NoCandidatesError(UserError):

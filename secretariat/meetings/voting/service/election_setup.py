@@ -22,7 +22,7 @@ from secretariat.meetings.voting import queries
 from secretariat.meetings.voting.commands import SaveCandidate, SaveElection
 from secretariat.meetings.voting.models import Candidate, Election, OnlineBox, Resolution
 from secretariat.meetings.voting.queries import elections as election_queries
-from secretariat.meetings.voting.queries.vote_imports import has_imported_ballots, load_round_ballot_boxes
+from secretariat.meetings.voting.queries.evoting_imports import has_imported_ballots, load_round_ballot_boxes
 from secretariat.meetings.voting.rows import ElectionRow
 from secretariat.meetings.voting.rules.enums import ElectionKind, ResolutionState
 from secretariat.meetings.voting.service.base_and_state_checks import VoteStateError, VotingServiceBase
@@ -49,7 +49,7 @@ class IneligibleCandidateError(UserError):
     """Raised when the statutes reject a candidate that does not meet their conditions."""
 
 
-class ElectionActions(VotingServiceBase):
+class ElectionSetupActions(VotingServiceBase):
     """Prepare elections and their candidates."""
 
     def elections(self, meeting_id: int) -> tuple[ElectionRow, ...]:

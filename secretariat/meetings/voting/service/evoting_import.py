@@ -32,7 +32,7 @@ from secretariat.meetings.voting.models import (
     VoteCount,
 )
 from secretariat.meetings.voting.queries import elections as election_queries
-from secretariat.meetings.voting.queries import vote_imports as vote_import_queries
+from secretariat.meetings.voting.queries import evoting_imports as vote_import_queries
 from secretariat.meetings.voting.queries.advance_votes_needing_ruling import build_ruling_key, compute_text_digest
 from secretariat.meetings.voting.rules.electorate import ADVANCE_CHANNELS
 from secretariat.meetings.voting.rules.enums import VoteChannel, VoteProcedure
@@ -46,7 +46,7 @@ from secretariat.meetings.voting.rules.evoting.import_preview import (
 )
 from secretariat.meetings.voting.rules.evoting.summary_text import format_late_count_note
 from secretariat.meetings.voting.rules.evoting.voter_list_export import VotingTool, build_invited_voters
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.service.base_and_state_checks import VotingNotAllowedError, check_quorum_reached
 from secretariat.meetings.voting.service.election_closing import end_election
 from secretariat.meetings.voting.service.election_rounds import RoundActions
@@ -56,7 +56,7 @@ from secretariat.meetings.voting.service.imported_election_ballots import (
     delete_imported_boxes,
     remove_box_from_round,
 )
-from secretariat.meetings.voting.service.open_recuse_and_proclaim import (
+from secretariat.meetings.voting.service.resolution_vote_lifecycle import (
     ResolutionVotingActions,
     check_resolution_votable,
 )

@@ -12,7 +12,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.meetings.voting import queries
 from secretariat.meetings.voting.models import BallotMark, CandidateVotes, ElectionRound, OnlineBox, OnlineVote
 from secretariat.meetings.voting.queries import elections as election_queries
-from secretariat.meetings.voting.queries.vote_imports import load_imported_boxes, load_round_ballot_boxes
+from secretariat.meetings.voting.queries.evoting_imports import load_imported_boxes, load_round_ballot_boxes
 from secretariat.meetings.voting.rules.election_winners import InconsistentCountsError, RoundCount
 from secretariat.meetings.voting.rules.enums import VoteChannel
 

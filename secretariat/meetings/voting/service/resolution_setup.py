@@ -17,15 +17,15 @@ from secretariat.meetings import queries as meeting_queries
 from secretariat.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.rules import AssemblyPart, Ballot, MeetingState
-from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.meetings.voting import queries
 from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.models import Election, NamedVote, OnlineBox, Resolution, VoteCount
 from secretariat.meetings.voting.queries import elections as election_queries
-from secretariat.meetings.voting.queries.vote_imports import has_imported_ballots
+from secretariat.meetings.voting.queries.evoting_imports import has_imported_ballots
 from secretariat.meetings.voting.rules.electorate import ADVANCE_CHANNELS
 from secretariat.meetings.voting.rules.enums import ElectionKind, ResolutionState, VoteProcedure
-from secretariat.meetings.voting.rules.majority import MajorityRule, serialize_fraction
+from secretariat.meetings.voting.rules.for_against_majority import MajorityRule, serialize_fraction
 from secretariat.meetings.voting.service.base_and_state_checks import (
     VoteStateError,
     VotingNotAllowedError,
@@ -46,7 +46,7 @@ class VoteSkipReasonRequiredError(UserError):
     """Raised when a vote is skipped without the reason that the minutes must give."""
 
 
-class ResolutionActions(VotingServiceBase):
+class ResolutionSetupActions(VotingServiceBase):
     """Prepare resolutions before they are voted on."""
 
     resolutions = query_method(queries.load_resolution_rows)

@@ -19,7 +19,7 @@ class TooManyRequestersError(UserError):
     """Raised when more voters request a secret ballot than take part in the vote."""
 
 
-class SecrecyActions(VotingServiceBase):
+class SecretBallotRequestActions(VotingServiceBase):
     """Handle requests for a secret ballot."""
 
     def request_secret_ballot(self, resolution_id: int, requester_count: int, version: int | None = None) -> None:

@@ -17,7 +17,7 @@ from secretariat.meetings.voting.models import BallotMark, NamedVote, Resolution
 from secretariat.meetings.voting.rules.concurrent_count_merge import merge_edited_counts
 from secretariat.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate
 from secretariat.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel, VoteProcedure
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.meetings.voting.service.base_and_state_checks import (
     VoteStateError,

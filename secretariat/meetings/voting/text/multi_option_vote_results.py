@@ -10,7 +10,7 @@ from secretariat.core.locale_formatting import format_list, format_percent
 from secretariat.meetings.text import format_vote_count, join_clauses
 from secretariat.meetings.voting.rules.ballot_questions import VoteStage
 from secretariat.meetings.voting.rules.enums import VotingMethod
-from secretariat.meetings.voting.rules.majority import Verdict, VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import Verdict, VoteTally
 from secretariat.meetings.voting.rules.majority_judgment import (
     compute_majority_grade,
     find_grade_difference,

@@ -207,6 +207,7 @@ class ParticipantImportDialog(ParticipantImportFrame):
         self._show_current()
 
     def eventFilter(self, _watched: QObject, event: QEvent) -> bool:
+        """Update the layout when a watched widget gains the focus."""
         if event.type() == QEvent.Type.FocusIn:
             self.update_layout()
         return False

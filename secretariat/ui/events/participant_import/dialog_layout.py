@@ -21,7 +21,7 @@ from secretariat.ui import theme
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.events.participant_import.match_candidates_pane import ParticipantCandidatesPane
 from secretariat.ui.events.participant_import.pasted_text_pane import PastedPane
-from secretariat.ui.events.participant_import.preview_table import EventCapacityCard, ParticipantStepsTable
+from secretariat.ui.events.participant_import.preview_table import EventCapacityCard, ParticipantPreviewTable
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     button,
@@ -36,7 +36,7 @@ from secretariat.ui.widgets.basic_controls import (
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel, wrap_in_card
-from secretariat.ui.widgets.notice_status_bulk_bars import ResultStrip
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 
 ALL, NEW = "all", "new"
 FILTERS = {
@@ -76,7 +76,7 @@ class ParticipantImportFrame(ModalDialog):
         self.plan = ParticipantImportPlan()
         self.pasted, self.table, self.choices, self.capacity_card = (
             PastedPane(),
-            ParticipantStepsTable(),
+            ParticipantPreviewTable(),
             ParticipantCandidatesPane(),
             EventCapacityCard(),
         )
@@ -186,6 +186,7 @@ class ParticipantImportFrame(ModalDialog):
         theme.set_prop(self.footer_hint, tone="warn" if undecided or staying else "")
 
     def current_step(self) -> ParticipantImportStep | None:
+        """Return the imported line that is current in the preview table, if any."""
         step: ParticipantImportStep | None = self.table.current_row()
         return step
 
@@ -225,5 +226,6 @@ class ParticipantImportFrame(ModalDialog):
         )
 
     def resizeEvent(self, event: QResizeEvent) -> None:
+        """Adapt the layout to the new size."""
         super().resizeEvent(event)
         self.update_layout()

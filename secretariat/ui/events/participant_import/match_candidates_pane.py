@@ -20,7 +20,7 @@ from secretariat.events.rules.participant_import.person_matching import (
     ParticipantMatchReason,
 )
 from secretariat.events.rules.participant_import.plan_types import ParticipantImportStep
-from secretariat.events.rules.ticket_prices_and_balances import PricingStatus
+from secretariat.events.rules.ticket_prices_and_balances import ParticipantPriceCategory
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
     KeyCap,
@@ -142,7 +142,7 @@ def _iter_hints(
         yield (_POSITIVE, came) if count else (_NEUTRAL, _("At no event within a year"))
     pricing_status = context.get_pricing_status(candidate, line)
     price, _tariff = context.compute_price(line, pricing_status)
-    kind = _("Member price") if pricing_status is PricingStatus.MEMBER else _("Guest price")
+    kind = _("Member price") if pricing_status is ParticipantPriceCategory.MEMBER else _("Guest price")
     values = {
         "kind": kind,
         "price": format_money(price, detail.currency),

@@ -26,7 +26,7 @@ from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
 
 
-class ParticipantStepsTable(CheckableTableView):
+class ParticipantPreviewTable(CheckableTableView):
     """List the import steps; ``digit_typed`` carries the number of a candidate, from 1."""
 
     digit_typed = Signal(int)
@@ -47,10 +47,12 @@ class ParticipantStepsTable(CheckableTableView):
             self.column_layout.reset()
 
     def is_all_selected(self) -> bool:
+        """Return whether tickable lines are shown and all of them are ticked."""
         tickable = [step for step in self.shown_rows() if step.can_tick]
         return bool(tickable) and all(step.is_ticked for step in tickable)
 
     def keyPressEvent(self, event: QKeyEvent) -> None:
+        """Emit `digit_typed` when a digit key is pressed."""
         if digit := get_key_digit(event):
             if not event.isAutoRepeat():
                 self.digit_typed.emit(int(digit))

@@ -23,7 +23,7 @@ from secretariat.meetings.voting.rules.evoting.import_context import (
     Poll,
     VoteImportContext,
 )
-from secretariat.meetings.voting.rules.majority import VoteTally
+from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.resolution_outcome import decide_stage
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision
 

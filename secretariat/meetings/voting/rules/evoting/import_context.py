@@ -13,7 +13,7 @@ from secretariat.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.meetings.live_meeting.rules import Elector, PresenceSnapshot
 from secretariat.meetings.proxies.rules import VALID_PROXY_STATUSES
 from secretariat.meetings.rules import Ballot, MeetingState
-from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
+from secretariat.meetings.rules.agenda_subjects import AgendaSubject
 from secretariat.meetings.voting.rules.ballot_questions import VoteStage, build_grade_key
 from secretariat.meetings.voting.rules.election_winners import Contender, find_list_heads
 from secretariat.meetings.voting.rules.enums import BallotChoice, ElectionKind, VoteChannel, VotingMethod

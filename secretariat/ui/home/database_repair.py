@@ -1,0 +1,114 @@
+"""Warn about a damaged or externally changed database file, and repair it on request."""
+
+from __future__ import annotations
+
+from datetime import UTC, datetime
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from PySide6.QtCore import QObject
+
+from secretariat.core import locale_formatting
+from secretariat.core.errors import SecretariatError
+from secretariat.core.i18n import _, ngettext
+from secretariat.core.progress import Progress
+from secretariat.ui.actions import act
+from secretariat.ui.widgets.basic_controls import button
+from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
+
+if TYPE_CHECKING:
+    from secretariat.db.repair import RepairResult
+
+
+def offer_repair(window: Any, file: Path) -> None:
+    """Ask whether to repair a damaged file, then repair and open it. The damaged file is kept beside it."""
+    text = _(
+        "All that can still be read is taken over; the rest comes from the last good backup. The damaged file is kept"
+        " beside the repaired one."
+    )
+    title = _("“{name}” is damaged. Repair it?", name=file.name)
+    if not window.context.ask(window, title, text, verb=_("Repair"), safe=_("Change nothing"), is_final=False):
+        return
+    app = window.context.app
+    is_open = app is not None and app.store.file == file
+    if is_open:
+        window.leave_association()
+
+    def work(_progress: Progress) -> RepairResult | SecretariatError:
+        from secretariat.db.repair import repair_file
+
+        if is_open:
+            app.close_without_backup()
+        try:
+            return repair_file(file, now=window.context.to_local_time(datetime.now(UTC)))
+        except SecretariatError as error:
+            return error
+
+    def on_done(repaired: RepairResult | SecretariatError) -> None:
+        if isinstance(repaired, SecretariatError):
+            message, is_certain = str(repaired), False
+        else:
+            message, is_certain = format_repair_summary(repaired), not (repaired.lost or repaired.unsure)
+
+        def notify_result() -> None:
+            window.context.notify(message, kind="done" if is_certain else "warning")
+
+        if is_open or not isinstance(repaired, SecretariatError):
+            window.open_target(str(file)).ended.connect(notify_result)
+        else:
+            notify_result()
+
+    act(window.context, work, on_done=on_done, title=_("Repairing"), owner=window)
+
+
+def format_repair_summary(repaired: RepairResult) -> str:
+    """Describe a repair: the rows recovered, taken from a backup, lost and unconfirmed."""
+    from secretariat.application.repair_loss_summary import format_repair_losses
+
+    parts = [
+        ngettext(
+            "Repaired: {count} line read",
+            "Repaired: {count} lines read",
+            repaired.read,
+            shown=locale_formatting.format_number(repaired.read),
+        )
+    ]
+    if repaired.copied_at is not None:
+        day = locale_formatting.format_long_date(repaired.copied_at.date())
+        parts.append(
+            _("{count} taken from the backup of {day}", count=locale_formatting.format_number(repaired.copied), day=day)
+        )
+    text = f"{', '.join(parts)}. {format_repair_losses(repaired)}".strip()
+    if not repaired.unsure:
+        return text
+    unsure = _(
+        "No backup confirms {count} of them: a letter or a figure may have changed there, check what matters most.",
+        count=locale_formatting.format_number(repaired.unsure),
+    )
+    return f"{text} {unsure}"
+
+
+class AlteredFileBanner(QObject):
+    """Show a warning banner with a repair button while an altered file is open."""
+
+    def __init__(self, window: Any) -> None:
+        self.strip = ResultStrip(
+            "warn",
+            _("This file is not as Secrétariat left it: its disk damages it, or another program changed it."),
+            _("No backup is made of it until it is repaired; the earlier ones stay."),
+        )
+        super().__init__(self.strip)
+        self._window = window
+        self._file = Path(window.context.app.store.target)
+        self.repair_button = button(_("Repair…"), "secondary", compact=True, on=self.repair)
+        self.strip.add_action(self.repair_button)
+        window.show_banner(self.strip)
+
+    def repair(self) -> None:
+        """Ask for confirmation, then repair the file and reopen it."""
+        offer_repair(self._window, self._file)
+
+    def dismiss(self) -> None:
+        """Remove the banner when the association is closed or replaced."""
+        self.strip.hide()
+        self.strip.deleteLater()
