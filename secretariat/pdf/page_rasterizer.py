@@ -37,11 +37,11 @@ def render_pdf_page(
     """
     if is_generated_pdf(content):
         with pdfium_lock:
-            return RenderedPdfPage(*render_page_in_sandbox(content, page, size))
+            return RenderedPdfPage(*rasterize_page(content, page, size))
     fields: list[Any] = []
     with suppress(WorkerDiedError):  # keep the page count, so that other pages stay reachable
         fields += run_in_sandbox(
-            f"{__name__}:render_page_in_sandbox",
+            f"{__name__}:rasterize_page",
             content,
             seconds=_TIMEOUT_SECONDS,
             progress=progress,
@@ -52,7 +52,7 @@ def render_pdf_page(
     return RenderedPdfPage(*fields)
 
 
-def render_page_in_sandbox(content: bytes, page: int, size: float | tuple[float, float]) -> Iterator[Any]:
+def rasterize_page(content: bytes, page: int, size: float | tuple[float, float]) -> Iterator[Any]:
     """Render a PDF page, yielding each field of ``RenderedPdfPage`` as soon as it is known.
 
     The sandbox calls this function by name.

@@ -365,9 +365,7 @@ def test_a_damaged_picture_is_drawn_or_refused(app: Application, kind: str) -> N
     tried(kind, buffer.getvalue(), app.association.set_logo)
 
 
-@reads(
-    secretariat.pdf.merge_and_sanitize.rewrite_pdf_in_sandbox, secretariat.pdf.page_rasterizer.render_page_in_sandbox
-)
+@reads(secretariat.pdf.merge_and_sanitize.rewrite_pdf_in_sandbox, secretariat.pdf.page_rasterizer.rasterize_page)
 def test_a_damaged_pdf_is_drawn_and_goes_behind_letters_or_is_named(tmp_path: Path) -> None:
     canvas = Canvas(buffer := io.BytesIO(), pageCompression=0, invariant=1)  # damage reaches what the page draws
     canvas.beginForm("head")

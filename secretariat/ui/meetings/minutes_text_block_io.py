@@ -228,7 +228,7 @@ def iter_spans(document: QTextDocument) -> Iterator[MinutesSpan]:
         if key:
             fact = MinutesSpan(key, None, fact.start if fact else start, end)
         else:
-            yield MinutesSpan("", _table_to_rows(table) if table is not None else _read_line(block), start, end)
+            yield MinutesSpan("", _to_markdown_table(table) if table is not None else _read_line(block), start, end)
         block = document.findBlock(end).next() if table is not None else block.next()
     if fact is not None:
         yield fact
@@ -253,7 +253,7 @@ def _iter_runs(block: QTextBlock, *, is_heading: bool = False) -> Iterator[Markd
         )
 
 
-def _table_to_rows(table: QTextTable) -> MarkdownTable:
+def _to_markdown_table(table: QTextTable) -> MarkdownTable:
     def read_cell(row: int, column: int) -> Runs:
         cell = table.cellAt(row, column)
         block, cell_runs = cell.firstCursorPosition().block(), []
