@@ -107,7 +107,8 @@ def _assign_names(keys: list[str], columns: Sequence[Sequence[str]], text_indexe
     first = max(text_indexes, key=lambda index: (len({normalize(value) for value in columns[index]}), -index))
     second, third = first + 1, first + 2
     if second in text_indexes and third in text_indexes and _are_first_names(columns[third]):
-        keys[first], keys[second], keys[third] = "name", "last_name", "first_name"  # a firm and its representative
+        keys[first] = "name"  # a firm, followed by its representative
+        keys[second], keys[third] = "last_name", "first_name"
     elif second in text_indexes and _looks_like_people(columns[first], columns[second]):
         if _are_first_names(columns[first]) and not _are_first_names(columns[second]):
             keys[first], keys[second] = "first_name", "last_name"

@@ -200,10 +200,10 @@ class NewsletterService(NewsletterLettersActions):
         """Create or update a call for tenders and return its id. All its domains must exist."""
         with self._store.write(N_("Call for tenders “{title}” recorded"), title=command.title) as unit:
             id_by_name = {normalize(name): id_ for id_, name in queries.load_domain_names(unit.session).items()}
-            unknown = next((name for name in command.domains if normalize(name) not in id_by_name), None)
+            unknown = next((domain for domain in command.domains if normalize(domain) not in id_by_name), None)
             if unknown is not None:
                 raise NotFoundError(N_("There is no domain of competence called “{name}”."), name=unknown)
-            domain_ids = [id_by_name[normalize(name)] for name in command.domains]
+            domain_ids = [id_by_name[normalize(domain)] for domain in command.domains]
             return unit.save(Tender, command.id, command, domain_ids=domain_ids).id
 
     def remove_tender(self, tender_id: int) -> None:
