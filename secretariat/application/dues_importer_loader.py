@@ -12,7 +12,7 @@ from secretariat.formats.table_reader import ParsedTable
 from secretariat.members.importing.importable_fields import KEPT_AS_EXTRA
 
 if TYPE_CHECKING:
-    from secretariat.dues.service.payment_import import DuesPaymentImporter
+    from secretariat.dues.service.member_list_payment_import import DuesPaymentImporter
 
 
 def load_listed_dues(
@@ -24,6 +24,6 @@ def load_listed_dues(
     """
     if KEPT_AS_EXTRA not in keys:
         return None
-    from secretariat.dues.service.payment_import import DuesPaymentImporter
+    from secretariat.dues.service.member_list_payment_import import DuesPaymentImporter
 
     return DuesPaymentImporter(session, table, keys, today)

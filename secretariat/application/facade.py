@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from zoneinfo import ZoneInfo
 
 from secretariat.application.backup_manager import BackupManager
-from secretariat.application.model_and_service_loading import lazy_import, lazy_service
+from secretariat.application.models_and_lazy_imports import lazy_import, lazy_service
 from secretariat.core.clock import Clock
 from secretariat.core.progress import Progress
 from secretariat.db.backup import Backup
@@ -80,7 +80,7 @@ class Application:
     )
     members: MembersService = lazy_service(
         "members.service:MembersService",
-        cancel_dues="dues.service.adjustments_and_debts:write_off_dues",
+        cancel_dues="dues.service.due_adjustment_and_collection:write_off_dues",
         add_tasks="notes.mutations:add_tasks",
     )
     imports: MemberImportService = lazy_service(
@@ -92,7 +92,7 @@ class Application:
     cards: CardsService = lazy_service("members.service.membership_cards:CardsService")
     dues: DuesService = lazy_service(
         "dues.service:DuesService",
-        matches="application.bank_match_hooks:build_bank_matches_subquery",
+        matches="application.bank_match_payment_sync:build_bank_matches_subquery",
         at_bank="bank.queries.reconciliation_lines:load_probable_payment_dates",
     )
     dues_letters: DuesLettersService = lazy_service(
@@ -108,7 +108,7 @@ class Application:
         end="dues.service.payments:reverse_payment",
         give_back="dues.service.refunds:create_credit_refund",
         withdraw="dues.service.refunds:delete_credit_refund",
-        tickets="events.queries.expected_ticket_payments:load_expected_ticket_payments",
+        tickets="events.queries.unreconciled_ticket_payments:load_expected_ticket_payments",
     )
     accounting: AccountingService = lazy_service(
         "accounting.service:AccountingService",
@@ -137,12 +137,12 @@ class Application:
     planning: MeetingPlanningService = lazy_service("meetings.planning.service:MeetingPlanningService")
     proxies: ProxiesService = lazy_service(
         "meetings.live_meeting.service.proxies:ProxiesService",
-        votes="meetings.voting.service.timeline_and_undo_guard:load_voting_progress",
+        votes="meetings.voting.service.vote_times_undo_guard:load_voting_progress",
     )
     voting: VotingService = lazy_service("meetings.voting.service:VotingService")
     live_meeting: LiveMeetingService = lazy_service(
         "meetings.live_meeting.service:LiveMeetingService",
-        votes="meetings.voting.service.timeline_and_undo_guard:load_voting_progress",
+        votes="meetings.voting.service.vote_times_undo_guard:load_voting_progress",
         end_votes="meetings.planning.service.agenda_suggestions:apply_vote_results",
     )
     minute_book: MinuteBookService = lazy_service("meetings.minute_book.service:MinuteBookService")
@@ -204,15 +204,15 @@ class Application:
             lazy_import("projects.hooks:build_opinion_notices"),
             lazy_import("committees.hooks:build_mandate_notices"),
             lazy_import("dues.hooks:build_dues_notices"),
-            lazy_import("application.bank_match_hooks:build_bank_line_notices"),
+            lazy_import("application.bank_match_payment_sync:build_bank_line_notices"),
             lazy_import("grants.hooks:build_grant_notices"),
             lazy_import("members.hooks:build_members_notices"),
             lazy_import("notes.hooks:build_notes_notices"),
             lazy_import("mailing.hooks:build_mailing_notices"),
         )
         store.before_commit_hooks = (
-            lazy_import("application.bank_match_hooks:sync_matches_with_payments"),
-            lazy_import("application.bank_match_hooks:reopen_unlocked_bank_lines"),
+            lazy_import("application.bank_match_payment_sync:sync_matches_with_payments"),
+            lazy_import("application.bank_match_payment_sync:reopen_unlocked_bank_lines"),
             lazy_import("grants.hooks:link_new_grant_payments"),
             lazy_import("meetings.minute_book.hooks:sync_minutes_approvals"),
             lazy_import("projects.hooks:update_project_recusals"),
@@ -256,7 +256,7 @@ class Application:
         for service in (self.dues, self.bank, self.minute_book, self.outbox):
             service.register_counters(log)
         log.register("separation", lazy_import("merge.service:undo_merge"))
-        log.add_guard(lazy_import("meetings.voting.service.timeline_and_undo_guard:check_replay_preserves_votes"))
+        log.add_guard(lazy_import("meetings.voting.service.vote_times_undo_guard:check_replay_preserves_votes"))
         return log
 
     @cached_property

@@ -21,7 +21,7 @@ from secretariat.members.rules import ENDED
 from secretariat.merge.queries.mail_to_deceased import is_for_deceased
 from secretariat.newsletter.service import is_newsletter_opted_out
 from secretariat.press.queries import has_release_changed, is_release_unwanted
-from secretariat.projects.service.project_documents import is_project_letter_stale
+from secretariat.projects.service.letter_and_pdf_generation import is_project_letter_stale
 
 
 def _have_memberships_ended(message: PendingMessage) -> bool:

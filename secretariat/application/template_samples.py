@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
-from secretariat.application.letter_template_validation import build_example_fields, get_template_type
+from secretariat.application.template_types_and_examples import build_example_fields, get_template_type
 from secretariat.association.queries import load_stationery
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.charters.text import REQUEST

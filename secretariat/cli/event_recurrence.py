@@ -94,7 +94,7 @@ def copy_events(context: CommandContext, arguments: Any) -> None:
 def _plan_copies(context: CommandContext, arguments: Any) -> tuple[PlannedOccurrence, ...]:
     from secretariat.recurrence.rules import NthWeekday, Season, date_proposals
     from secretariat.recurrence.rules.date_conflicts import schedule_occurrences
-    from secretariat.recurrence.rules.pattern_detection import EVENT_KEY_PREFIX
+    from secretariat.recurrence.rules.monthly_pattern_detection import EVENT_KEY_PREFIX
 
     planning_context, models = context.app.recurrence.load_context(
         [f"{EVENT_KEY_PREFIX}:{number}" for number in dict.fromkeys(arguments.events)]

@@ -19,7 +19,7 @@ from secretariat.core.errors import DuplicatePaymentError, UserError
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_short_date
 from secretariat.grants.rules import DOSSIER_STEPS, PAYMENT_STEPS, AidType, ExpenseCategory, GrantStepKind
-from secretariat.grants.rules.dossier_requirements import GrantDocumentKind
+from secretariat.grants.rules.dossier_documents_and_questions import GrantDocumentKind
 
 if TYPE_CHECKING:
     from secretariat.grants.rows import GrantRow

@@ -36,7 +36,7 @@ def import_participants(context: CommandContext, arguments: Any) -> None:
     Lines that need a choice by the user are reported and skipped.
     """
     from secretariat.events.commands.tickets_and_participant_import import ImportParticipants
-    from secretariat.events.rules.participant_import import step_labels
+    from secretariat.events.rules.participant_import import planned_action_labels
     from secretariat.events.rules.participant_import.import_planner import plan_participant_import
     from secretariat.events.rules.participant_import.plan_types import (
         ParticipantImportAction,
@@ -75,12 +75,12 @@ def import_participants(context: CommandContext, arguments: Any) -> None:
         [
             (
                 step.name,
-                step_labels.format_step_firm(step),
-                step_labels.format_match_reason(step),
+                planned_action_labels.format_step_firm(step),
+                planned_action_labels.format_match_reason(step),
                 format_money(step.registration.price, preview.currency)
                 if step.registration and step.registration.price
                 else "",
-                step_labels.format_step_action(step, preview.currency)
+                planned_action_labels.format_step_action(step, preview.currency)
                 + ("" if step.is_ticked == step.can_tick else f" ({_format_skipped_hint()})"),
             )
             for step in planned.steps

@@ -71,7 +71,7 @@ def add_task(context: CommandContext, arguments: Any) -> None:
     """Create a task. Without ``--due``, a date mentioned in its text becomes the due date."""
     from secretariat.core.date_parsing_and_holidays import DateTense, parse_date
     from secretariat.notes.commands import SaveTask
-    from secretariat.notes.rules.task_parser import split_due_date
+    from secretariat.notes.rules.task_extraction_from_notes import split_due_date
 
     app, today = context.app, context.app.today
     text, due_on = split_due_date(arguments.text, today)
@@ -106,7 +106,7 @@ def remove_task(context: CommandContext, arguments: Any) -> None:
 def add_note(context: CommandContext, arguments: Any) -> None:
     """Add a note to a member and create the tasks detected in its text."""
     from secretariat.notes.commands import AddNote, SaveTask
-    from secretariat.notes.rules.task_parser import extract_tasks
+    from secretariat.notes.rules.task_extraction_from_notes import extract_tasks
     from secretariat.notes.text import format_task_preview
 
     app, party_id = context.app, find_member_id(context.app, arguments.member)

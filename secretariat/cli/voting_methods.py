@@ -11,9 +11,9 @@ from secretariat.cli.console import ConsoleProgress, echo, echo_json, echo_table
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.meetings.voting.rows import ElectionRow, ResolutionRow
-from secretariat.meetings.voting.rules.ballot_questions import MIN_PROPOSALS
 from secretariat.meetings.voting.rules.election_winners import keeps_seat
 from secretariat.meetings.voting.rules.enums import ElectionKind, VotingMethod
+from secretariat.meetings.voting.rules.resolution_question_types import MIN_PROPOSALS
 from secretariat.meetings.voting.text.multi_option_vote_results import format_short_outcome, format_voting_method
 
 

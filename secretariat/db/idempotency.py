@@ -1,6 +1,6 @@
 """Make user actions safe to retry: a repeated service call returns its earlier result.
 
-The window gives each action an ``RetryableOperation``. Every write unit is a numbered step recorded in the journal,
+The window gives each action a ``RetryableOperation``. Every write unit is a numbered step recorded in the journal,
 which shows after a lost connection whether the step was committed.
 """
 

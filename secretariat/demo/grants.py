@@ -19,7 +19,7 @@ from secretariat.grants.commands import (
     SetGrantStepDates,
 )
 from secretariat.grants.rules import ExpenseCategory, GrantStepKind
-from secretariat.grants.rules.dossier_requirements import GAP_KEY_PREFIX, GrantDocumentKind
+from secretariat.grants.rules.dossier_documents_and_questions import GAP_KEY_PREFIX, GrantDocumentKind
 
 _MAIN, _FAIR, _FIRMS, _GREEN = (
     "Animation de la filière",

@@ -28,7 +28,7 @@ from secretariat.meetings.live_meeting.rules import ParticipationMode
 from secretariat.meetings.minutes.commands import RecordExternalConvocation
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.rules import AttendanceStatus, Ballot
-from secretariat.meetings.rules.agenda_subjects import get_standard_resolution_text, guess_subject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import get_standard_resolution_text, guess_subject
 from secretariat.meetings.voting.commands import (
     RecordCounts,
     RecordRound,

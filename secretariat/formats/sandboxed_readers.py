@@ -98,7 +98,7 @@ def open_statement(
     data = read_import_file(source, progress) if isinstance(source, Path) else source
     name = file_name or (source.name if isinstance(source, Path) else "?")
     work = run_in_sandbox(
-        "secretariat.formats.statements.statement_reader:stream_statement",
+        "secretariat.formats.statements.sandboxed_statement_reader:stream_statement",
         data,
         seconds=_STATEMENT_TIMEOUT_S,
         progress=progress,

@@ -10,7 +10,7 @@ from sqlalchemy.orm import Mapped, mapped_column
 from secretariat.db.column_types import Cents, EnumType, Identifier, Json
 from secretariat.db.model_base import Record
 from secretariat.grants.rules import GAP_PERCENT, AidType, ExpenseCategory, GrantStepKind
-from secretariat.grants.rules.dossier_requirements import GrantDocumentKind
+from secretariat.grants.rules.dossier_documents_and_questions import GrantDocumentKind
 
 
 class Funder(Record):

@@ -11,7 +11,7 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.meetings.rules import AssemblyPart, AttendanceStatus, Ballot
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 
 _MAX_DURATION = timedelta(hours=14)
 

@@ -10,7 +10,7 @@ from secretariat.association.rules import MeetingKind
 from secretariat.db.column_types import EnumType, Json, NormalizedString, UtcDateTime
 from secretariat.db.model_base import ANNOUNCED, Record
 from secretariat.meetings.rules import AssemblyPart, AttendanceStatus, Ballot, DocumentState, MeetingState, MinutesState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 
 
 class Meeting(Record):

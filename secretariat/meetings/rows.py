@@ -26,7 +26,7 @@ from secretariat.meetings.rules import (
     Reason,
     RollEntry,
 )
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.members.rules import Channel
 
 

@@ -12,8 +12,8 @@ from secretariat.core.i18n import Reason, _
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
 from secretariat.members.rules.extra_fields import ExtraField, format_extra_value, get_extra_title
+from secretariat.members.rules.field_definitions_and_defaults import AddressFacts, PartyFacts, PersonFacts
 from secretariat.members.rules.filter_criteria import Criterion
-from secretariat.members.rules.member_fields import AddressFacts, PartyFacts, PersonFacts
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

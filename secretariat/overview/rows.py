@@ -16,7 +16,7 @@ from secretariat.mailing.rows import MessageRow
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.members.rows import ContactRow, MemberDetail
 from secretariat.members.rules import ENDED, Channel, PartyKind, State
-from secretariat.members.rules.member_fields import PARTY_FACTS, RECORD_ONLY, list_fields_tagged
+from secretariat.members.rules.field_definitions_and_defaults import PARTY_FACTS, RECORD_ONLY, list_fields_tagged
 from secretariat.notes.rows import PartyFileRow, PartyNoteRow, TaskRow
 from secretariat.overview.routes import Route
 from secretariat.overview.rules import MemberStatus

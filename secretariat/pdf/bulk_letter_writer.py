@@ -13,14 +13,14 @@ from secretariat.pdf.accessibility_tags import PARAGRAPH
 from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.block_layout import Block, BlockSlice, paginate
 from secretariat.pdf.canvas import PdfCanvas, SharedDrawing
-from secretariat.pdf.letter_content import Letter, LetterImage, ReplyCoupon
-from secretariat.pdf.letter_layout import (
+from secretariat.pdf.letter_block_builders import (
     build_coupon_block,
     build_image_block,
     build_part_block,
     build_signature_block,
     build_title_block,
 )
+from secretariat.pdf.letter_content import Letter, LetterImage, ReplyCoupon
 from secretariat.pdf.letterhead import (
     ADDRESS_X,
     Letterhead,

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from secretariat.core.progress import Progress
 from secretariat.pdf.atomic_output import Target
 from secretariat.pdf.block_layout import Block, gap, paragraph
+from secretariat.pdf.letter_block_builders import build_part_block
 from secretariat.pdf.letter_content import LetterTable
-from secretariat.pdf.letter_layout import build_part_block
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.multipage_document import build_heading_strips, write_block_pages
 from secretariat.pdf.styles import INK_SOFT, MARGIN

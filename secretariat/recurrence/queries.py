@@ -20,12 +20,16 @@ from secretariat.events.models import Event, OfficeClosure
 from secretariat.events.queries.kinds_and_venues import load_venues
 from secretariat.events.rows import EventRow
 from secretariat.events.rules import EventGroup, EventMode, EventState
-from secretariat.events.rules.event_kinds import build_kind_key
+from secretariat.events.rules.kind_keys_and_labels import build_kind_key
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.rules import MeetingState
 from secretariat.recurrence.rules import AssociationCalendar, OfficeClosureRow
 from secretariat.recurrence.rules.date_conflicts import RecurrenceContext
-from secretariat.recurrence.rules.pattern_detection import EVENT_KEY_PREFIX, MEETING_KEY_PREFIX, ScheduledOccasion
+from secretariat.recurrence.rules.monthly_pattern_detection import (
+    EVENT_KEY_PREFIX,
+    MEETING_KEY_PREFIX,
+    ScheduledOccasion,
+)
 
 _UNSCHEDULED_STATES = (EventState.CANCELLED, EventState.POSTPONED)
 _DEFAULT_MEETING_DURATION = timedelta(hours=2)

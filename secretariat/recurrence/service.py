@@ -26,7 +26,11 @@ from secretariat.recurrence import queries
 from secretariat.recurrence.commands import OccasionCopy, RepeatOccasions, SaveOfficeClosure
 from secretariat.recurrence.rules import DAY, AssociationCalendar
 from secretariat.recurrence.rules.date_conflicts import RecurrenceContext
-from secretariat.recurrence.rules.pattern_detection import EVENT_KEY_PREFIX, MEETING_KEY_PREFIX, ScheduledOccasion
+from secretariat.recurrence.rules.monthly_pattern_detection import (
+    EVENT_KEY_PREFIX,
+    MEETING_KEY_PREFIX,
+    ScheduledOccasion,
+)
 
 
 class NotRepeatableError(UserError):

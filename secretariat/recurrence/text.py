@@ -8,7 +8,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, pgettext
 from secretariat.recurrence.rules import LAST_IN_MONTH, NthWeekday
 from secretariat.recurrence.rules.date_conflicts import PlannedOccurrence, SchedulingIssue, SchedulingRemark
-from secretariat.recurrence.rules.pattern_detection import ScheduledOccasion
+from secretariat.recurrence.rules.monthly_pattern_detection import ScheduledOccasion
 
 _A_MONDAY = date(2024, 1, 1)
 _WHOLE_DAY = timedelta(hours=7)

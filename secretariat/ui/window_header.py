@@ -22,8 +22,8 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     set_layout_spacing,
 )
-from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 
 
 class AppLogo(QWidget):

@@ -14,7 +14,7 @@ from secretariat.formats.statements.date_and_amount_parsing import (
     parse_amount_cell,
     parse_date_cell,
 )
-from secretariat.formats.statements.statement_reader import stream_statement
+from secretariat.formats.statements.sandboxed_statement_reader import stream_statement
 from secretariat.formats.statements.statement_types import StatementFile
 from secretariat.formats.table_types import UnreadableFileError
 from tests.helpers.formats.statement_samples import CFONB, CFONB_FRANCS, HELLOASSO, LINES, LISTS, OFX, camt

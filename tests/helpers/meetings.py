@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections import Counter
 
 from secretariat.application import Application
-from secretariat.meetings.minutes.rules.chronological_entries import build_minutes_entries
 from secretariat.meetings.minutes.rules.fact_placeholders import expand_fact_references
 from secretariat.meetings.minutes.rules.meeting_facts import MeetingFacts
+from secretariat.meetings.minutes.rules.minutes_generator import build_minutes_entries
 from secretariat.meetings.voting.commands import RecordCounts, RecordNamedVotes
 from secretariat.meetings.voting.rules.enums import BallotChoice, VoteChannel, VoteProcedure
 from secretariat.meetings.voting.rules.for_against_majority import VoteTally

@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from secretariat.core.date_parsing_and_holidays import find_nearest_datetime
-from secretariat.meetings.minutes.rules.chronological_entries import build_minutes_entries
+from secretariat.meetings.minutes.rules.concurrent_edit_merge import join_paragraphs, split_paragraphs
 from secretariat.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
     expand_fact_references,
@@ -19,7 +19,7 @@ from secretariat.meetings.minutes.rules.fact_placeholders import (
     sync_fact_references,
 )
 from secretariat.meetings.minutes.rules.meeting_facts import ItemFact, NoteFact, PauseFact, ResolutionFact
-from secretariat.meetings.minutes.rules.three_way_merge import join_paragraphs, split_paragraphs
+from secretariat.meetings.minutes.rules.minutes_generator import build_minutes_entries
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from tests.helpers.rules.minutes_writing import meeting
 

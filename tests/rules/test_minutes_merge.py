@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.meetings.minutes.rules.three_way_merge import (
+from secretariat.meetings.minutes.rules.concurrent_edit_merge import (
     ParagraphConflict,
     join_paragraphs,
     merge_texts,

@@ -22,7 +22,7 @@ from secretariat.meetings.planning.rules import (
 from secretariat.meetings.planning.rules.default_agendas import DEFAULT_AGENDAS
 from secretariat.meetings.planning.text import format_deadline_rule, format_deadline_status, format_late_warning
 from secretariat.meetings.rules import AssemblyPart
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
 from secretariat.meetings.text import format_article
 from tests.helpers.statutes import usual_statutes
 

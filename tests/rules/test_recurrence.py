@@ -30,7 +30,7 @@ from secretariat.recurrence.rules.date_conflicts import (
     schedule_occurrences,
 )
 from secretariat.recurrence.rules.date_proposals import RepeatMode
-from secretariat.recurrence.rules.pattern_detection import ScheduledOccasion, detect_recurrence_patterns
+from secretariat.recurrence.rules.monthly_pattern_detection import ScheduledOccasion, detect_recurrence_patterns
 from secretariat.recurrence.text import describe_date_issues, summarize_date_issue
 from tests.helpers.season_sample import MONTHS, THEMES, THURSDAY
 

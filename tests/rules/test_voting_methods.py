@@ -10,12 +10,6 @@ from hypothesis import strategies as st
 
 from secretariat.association.rules import TieBreak
 from secretariat.core.errors import ValidationError
-from secretariat.meetings.voting.rules.ballot_questions import (
-    PROPOSAL_LETTERS,
-    NotOnBallotError,
-    VoteQuestion,
-    VoteStage,
-)
 from secretariat.meetings.voting.rules.election_winners import (
     Contender,
     InconsistentCountsError,
@@ -27,6 +21,12 @@ from secretariat.meetings.voting.rules.enums import ElectionKind, VotingMethod
 from secretariat.meetings.voting.rules.for_against_majority import MajorityRule, VoteTally
 from secretariat.meetings.voting.rules.majority_judgment import compute_majority_grade, find_grade_difference
 from secretariat.meetings.voting.rules.resolution_outcome import CountingRules, decide_stage, find_missing_grades
+from secretariat.meetings.voting.rules.resolution_question_types import (
+    PROPOSAL_LETTERS,
+    NotOnBallotError,
+    VoteQuestion,
+    VoteStage,
+)
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally, ProposalRanking, VoteDecision
 from secretariat.meetings.voting.text.multi_option_vote_results import (
     explain_majority_judgment,

@@ -18,11 +18,11 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.errors import StaleRecordError
 from secretariat.db.attachments import store_attachment
 from secretariat.db.errors import UndoConflictError
-from secretariat.meetings.minute_book.service.printing_and_prefecture_filing import MinutesNotSignedError
+from secretariat.meetings.minute_book.service.generate_official_documents import MinutesNotSignedError
 from secretariat.meetings.minute_book.service.undo_guard import SignatureUndoError
 from secretariat.meetings.minutes.commands import CorrectVote, RecordExternalConvocation
 from secretariat.meetings.rules import MinutesState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.meetings.voting.commands import GroupTally, RecordCounts
 from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from tests.helpers.meetings import vote_all_for

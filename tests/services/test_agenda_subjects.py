@@ -14,7 +14,7 @@ from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.meetings.planning.rules import PlanningStep
 from secretariat.meetings.rules import AssemblyPart, Ballot
-from secretariat.meetings.rules.agenda_subjects import (
+from secretariat.meetings.rules.subjects_and_standard_resolutions import (
     AgendaSubject,
     guess_subject,
     omit_standard_text,

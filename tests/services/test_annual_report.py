@@ -28,7 +28,7 @@ from secretariat.grants.models import Expense
 from secretariat.grants.rules import ExpenseCategory
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
-from secretariat.meetings.rules.agenda_subjects import parse_report_year
+from secretariat.meetings.rules.subjects_and_standard_resolutions import parse_report_year
 from secretariat.members.commands import ChangeState, NewMemberData, SaveCategory, SetHeadcount
 from secretariat.members.models import Consent
 from secretariat.members.rules import Purpose, State

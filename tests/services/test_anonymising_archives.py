@@ -16,7 +16,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.attachments import attachment
 from secretariat.grants.rules import GrantStepKind
-from secretariat.grants.rules.dossier_requirements import GrantDocumentKind
+from secretariat.grants.rules.dossier_documents_and_questions import GrantDocumentKind
 from tests.helpers.services.accounting_sample import set_clock_date
 from tests.helpers.services.dues_sample import add_member
 from tests.helpers.services.grants import granted

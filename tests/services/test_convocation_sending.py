@@ -14,7 +14,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.mailing.models import Message
 from secretariat.mailing.rules import MessageState
-from secretariat.mailing.service.delivery_tracking import InvalidMailDateError
+from secretariat.mailing.service.delivery_status_and_resend import InvalidMailDateError
 from secretariat.mailing.service.enqueue_pause_and_withdraw import AlreadySentError
 from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.planning.rules import DeadlineStatus, PlanningStep

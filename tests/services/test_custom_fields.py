@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from secretariat.application import Application
-from secretariat.application.letter_template_validation import check_template_content, get_template_type
+from secretariat.application.template_types_and_examples import check_template_content, get_template_type
 from secretariat.association.commands import CreateAssociation
 from secretariat.core.errors import UserError, ValidationError
 from secretariat.mailing.text.template_engine import EmptyFieldError

@@ -36,7 +36,7 @@ import secretariat.formats.bounce_parser
 import secretariat.formats.eml_reader
 import secretariat.formats.evoting_results_reader
 import secretariat.formats.link_preview
-import secretariat.formats.statements.statement_reader
+import secretariat.formats.statements.sandboxed_statement_reader
 import secretariat.formats.table_reader
 import secretariat.formats.text_extraction
 import secretariat.grants.service.expenses
@@ -58,7 +58,7 @@ from secretariat.formats.table_writer import write_table
 from secretariat.formats.text_extraction import extract_all_text, extract_document_pages
 from secretariat.meetings.voting.rules.evoting.import_preview import VoteImportOptions, preview_vote_import
 from secretariat.members.models import Membership
-from secretariat.newsletter.service.letters_and_unsubscribes import UnknownReaderError
+from secretariat.newsletter.service.mail_merge_and_unsubscribes import UnknownReaderError
 from secretariat.pdf.merge_and_sanitize import insert_enclosures
 from secretariat.pdf.page_rasterizer import render_pdf_page
 from tests.helpers import bounce_samples
@@ -320,7 +320,7 @@ STATEMENTS = {
 
 
 @pytest.mark.parametrize("kind", STATEMENTS)
-@reads(secretariat.formats.statements.statement_reader.stream_statement)
+@reads(secretariat.formats.statements.sandboxed_statement_reader.stream_statement)
 def test_a_damaged_statement_is_taken_whole_or_refused(app: Application, kind: str) -> None:
     create_association(app)
     times = itertools.count()

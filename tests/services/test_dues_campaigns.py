@@ -26,8 +26,8 @@ from secretariat.dues.commands import (
     SetDueFollowUp,
 )
 from secretariat.dues.rules import DuesStatus, Prorata
-from secretariat.dues.service.adjustments_and_debts import DuePaidError
 from secretariat.dues.service.campaigns import NobodyToCallError, YearAlreadyCalledError, YearClosedError
+from secretariat.dues.service.due_adjustment_and_collection import DuePaidError
 from secretariat.members.commands import Readmit
 from secretariat.members.models import Headcount, Membership
 from secretariat.members.rules import State

@@ -16,7 +16,6 @@ from secretariat.meetings.live_meeting.commands import CorrectRoll
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.rules import Ballot
 from secretariat.meetings.voting.commands import SaveCandidate, SaveElection, SaveResolution
-from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
 from secretariat.meetings.voting.rules.enums import ElectionKind, VoteChannel, VoteProcedure, VotingMethod
 from secretariat.meetings.voting.rules.evoting.import_preview import VoteImportBlocker
 from secretariat.meetings.voting.rules.evoting.voter_list_export import (
@@ -25,6 +24,7 @@ from secretariat.meetings.voting.rules.evoting.voter_list_export import (
     format_voter_list,
 )
 from secretariat.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.meetings.voting.service.base_and_state_checks import VoteStateError
 from secretariat.meetings.voting.service.resolution_vote_lifecycle import TooManyVotesError
 from secretariat.meetings.voting.service.vote_reset import VotesAlreadyCountedError

@@ -16,7 +16,6 @@ from secretariat.formats.sandboxed_readers import open_votes
 from secretariat.formats.table_types import UnreadableFileError
 from secretariat.meetings.commands import SaveAgendaItem
 from secretariat.meetings.voting.commands import SaveResolution
-from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
 from secretariat.meetings.voting.rules.enums import ElectionKind, VoteProcedure, VotingMethod
 from secretariat.meetings.voting.rules.evoting.ballot_parsing_and_validity import SET_ASIDE, BallotStatus
 from secretariat.meetings.voting.rules.evoting.column_detection import VoteColumnRole
@@ -28,6 +27,7 @@ from secretariat.meetings.voting.rules.evoting.voter_list_export import (
     format_poll_questions,
     format_voter_list,
 )
+from secretariat.meetings.voting.rules.resolution_question_types import VoteQuestion
 from tests.helpers.services.evoting_sample import (
     FILES,
     EvotingSample,

@@ -11,7 +11,7 @@ from secretariat.application import Application
 from secretariat.core.clock import FixedClock
 from secretariat.db.attachments import attachment
 from secretariat.db.change_journal import journal_change
-from secretariat.meetings.documents.convocation_voting_text import (
+from secretariat.meetings.documents.candidacy_advance_voting_paragraphs import (
     format_advance_voting_paragraphs,
     format_candidacy_paragraphs,
 )

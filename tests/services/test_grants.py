@@ -36,13 +36,13 @@ from secretariat.grants.commands import (
 )
 from secretariat.grants.queries.grant_details import load_accounts_votes
 from secretariat.grants.rules import AidType, ExpenseCategory, GrantStatus, GrantStepKind
-from secretariat.grants.rules.dossier_requirements import GAP_KEY_PREFIX, GrantDocumentKind
+from secretariat.grants.rules.dossier_documents_and_questions import GAP_KEY_PREFIX, GrantDocumentKind
 from secretariat.grants.service.base_service import GrantSettledError
 from secretariat.grants.text.dossier_checklist import list_dossier_warnings
 from secretariat.meetings.commands import SaveDocument, SaveMeeting
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.rules import MeetingState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.members.models import Party
 from secretariat.overview.dashboard import DashboardContext, MemberFigures
 from secretariat.overview.dashboard.grant_deadline_todos import iter_grant_todos

@@ -20,8 +20,8 @@ from secretariat.meetings.live_meeting.service.attendance_and_roll_corrections i
     NotOnRollError,
     NotPresentError,
 )
-from secretariat.meetings.live_meeting.service.locking_and_time_checks import InvalidMeetingTimeError
 from secretariat.meetings.live_meeting.service.proxies import InvalidProxyError, NoProxyToDistributeError
+from secretariat.meetings.live_meeting.service.service_base import InvalidMeetingTimeError
 from secretariat.meetings.planning.commands import CallSecondMeeting
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.proxies.rules import ProxyStatus

@@ -13,7 +13,7 @@ from secretariat.core.clock import FixedClock
 from secretariat.meetings.live_meeting.commands import MeetingCheckIn
 from secretariat.meetings.live_meeting.rules import ParticipationMode
 from secretariat.meetings.live_meeting.service.attendance_and_roll_corrections import NotOnRollError
-from secretariat.meetings.live_meeting.service.locking_and_time_checks import VoteDecidedError
+from secretariat.meetings.live_meeting.service.service_base import VoteDecidedError
 from secretariat.meetings.rules import ENDED_MEETING_STATES, MeetingState
 from secretariat.meetings.service import MeetingStateError
 from tests.helpers.services.board_sample import at

@@ -22,7 +22,7 @@ from secretariat.meetings.minute_book.service import (
     MinutesIncompleteError,
     MinutesStateError,
 )
-from secretariat.meetings.minute_book.service.printing_and_prefecture_filing import MinutesNotSignedError
+from secretariat.meetings.minute_book.service.generate_official_documents import MinutesNotSignedError
 from secretariat.meetings.minute_book.service.undo_guard import SealUndoError
 from secretariat.meetings.proxies.models import Proxy, ProxyAssignment
 from secretariat.meetings.rules import AttendanceStatus, MeetingState, MinutesState

@@ -26,8 +26,8 @@ from secretariat.meetings.minutes.commands import (
     RecordExternalConvocation,
     WriteResolution,
 )
+from secretariat.meetings.minutes.rules.concurrent_edit_merge import split_paragraphs
 from secretariat.meetings.minutes.rules.fact_placeholders import strip_fact_references, sync_fact_references
-from secretariat.meetings.minutes.rules.three_way_merge import split_paragraphs
 from secretariat.meetings.minutes.service.vote_recalculation import ResultWouldChangeError
 from secretariat.meetings.rules import AttendanceStatus, MeetingState
 from secretariat.meetings.service.minutes_lock import MinutesLockedError

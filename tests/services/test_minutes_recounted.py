@@ -26,7 +26,6 @@ from secretariat.meetings.minutes.commands import (
 )
 from secretariat.meetings.minutes.service.vote_recalculation import ResultWouldChangeError
 from secretariat.meetings.voting.commands import RecordCounts, RecordNamedVotes, RecordRound
-from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
 from secretariat.meetings.voting.rules.election_winners import InconsistentCountsError
 from secretariat.meetings.voting.rules.enums import (
     BallotChoice,
@@ -36,6 +35,7 @@ from secretariat.meetings.voting.rules.enums import (
     VotingMethod,
 )
 from secretariat.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.meetings.voting.service.base_and_state_checks import NotAVoterError, VoteStateError
 from secretariat.meetings.voting.service.resolution_vote_lifecycle import TooManyVotesError, VoteCountMismatchError

@@ -25,7 +25,7 @@ from secretariat.newsletter.documents import NewsletterLetters
 from secretariat.newsletter.rows import TenderRow
 from secretariat.newsletter.rules import BlockKind, IssueState, standard_block_id
 from secretariat.newsletter.service import IssueChangedError, IssueSentError
-from secretariat.newsletter.service.letters_and_unsubscribes import UnknownReaderError
+from secretariat.newsletter.service.mail_merge_and_unsubscribes import UnknownReaderError
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.association import image

@@ -12,11 +12,11 @@ from secretariat.core.clock import FixedClock
 from secretariat.core.i18n import get_language, set_language
 from secretariat.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.meetings.live_meeting.commands import MeetingCheckOut, OpenLiveMeeting
-from secretariat.meetings.live_meeting.service.locking_and_time_checks import InvalidMeetingTimeError, VoteDecidedError
+from secretariat.meetings.live_meeting.service.service_base import InvalidMeetingTimeError, VoteDecidedError
 from secretariat.meetings.voting.commands import RecordNamedVotes
 from secretariat.meetings.voting.rules.enums import BallotChoice, VoteProcedure
 from secretariat.meetings.voting.rules.for_against_majority import Verdict
-from secretariat.meetings.voting.service.timeline_and_undo_guard import LaterVoteConflictError
+from secretariat.meetings.voting.service.vote_times_undo_guard import LaterVoteConflictError
 from tests.helpers.meetings import generate_minutes, vote_all_for
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.voting_sample import VotingSample, add_resolution, board_in_session

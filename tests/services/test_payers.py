@@ -22,7 +22,7 @@ from secretariat.dues.commands import (
 from secretariat.dues.rows import PaymentRow
 from secretariat.dues.rules import DueLineKind, DuesStatus, PaymentMethod
 from secretariat.dues.rules.instalments import ScheduledInstalment
-from secretariat.dues.service.adjustments_and_debts import DuePaidError
+from secretariat.dues.service.due_adjustment_and_collection import DuePaidError
 from secretariat.dues.service.payments import NoFundsAvailableError
 from tests.helpers.services.dues_sample import find_parties_to_remind, prepare_with_dues
 from tests.helpers.services.payers import JULY, KEPT_UNTIL, TODAY, due_of

@@ -20,7 +20,7 @@ from secretariat.members.rules import Channel, Purpose, State
 from secretariat.notes.commands import AddNote
 from secretariat.privacy.commands import SaveDataRequest, SaveRetentionYears
 from secretariat.privacy.queries.data_inventory import PERSONAL_DATA_SPECS, SPECS_BY_TABLE
-from secretariat.privacy.queries.personal_data_spec import get_mapped_column
+from secretariat.privacy.queries.erasure_policy_types import get_mapped_column
 from secretariat.privacy.rules import DataSubjectRight, RetentionCategory
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services import dues_sample

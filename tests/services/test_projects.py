@@ -29,7 +29,7 @@ from secretariat.projects.commands import (
 from secretariat.projects.queries import load_aids_between
 from secretariat.projects.rules import Opinion, ProjectProgress, ProjectStage, ProjectStopReason
 from secretariat.projects.service.applications_and_follow_ups import ProjectLeadNotMemberError
-from secretariat.projects.service.locking_and_resolution_sync import ProjectStageError
+from secretariat.projects.service.loading_and_resolution_sync import ProjectStageError
 from tests.helpers.proofreading import extract_pdf_text, proofread_letter
 from tests.helpers.services.meetings_sample import add_company
 from tests.helpers.services.projects_sample import GOOD_MARKS, CommitteeSample

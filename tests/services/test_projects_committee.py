@@ -25,7 +25,7 @@ from secretariat.members.rules import Channel
 from secretariat.projects.commands import ScheduleProjectReview
 from secretariat.projects.queries import load_opinions_between
 from secretariat.projects.rules import Opinion, ProjectStage
-from secretariat.projects.service.locking_and_resolution_sync import ProjectStageError
+from secretariat.projects.service.loading_and_resolution_sync import ProjectStageError
 from secretariat.projects.text import format_project_state, parse_opinion_resolution
 from secretariat.search.rules import SearchGroup
 from tests.helpers.meetings import generate_minutes

@@ -16,7 +16,7 @@ from secretariat.meetings.live_meeting.commands import MeetingCheckIn, MeetingCh
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.proxies.rules import ProxyStatus
 from secretariat.meetings.voting.rules.enums import VoteProcedure
-from secretariat.meetings.voting.service.timeline_and_undo_guard import LaterVoteConflictError
+from secretariat.meetings.voting.service.vote_times_undo_guard import LaterVoteConflictError
 from tests.helpers.meetings import generate_minutes, vote_all_for
 from tests.helpers.services.board_sample import at, prepare_board
 from tests.helpers.services.voting_sample import add_resolution, set_rule

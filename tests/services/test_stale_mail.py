@@ -9,9 +9,9 @@ import keyring
 import pytest
 
 from secretariat.application import Application
-from secretariat.application.letter_template_validation import TEMPLATES
 from secretariat.application.mail_sender import MailSender
 from secretariat.application.stale_mail import STALE_CHECKS
+from secretariat.application.template_types_and_examples import TEMPLATES
 from secretariat.charters.commands import WithdrawSignature
 from secretariat.core import credentials
 from secretariat.core.clock import FixedClock

@@ -26,7 +26,7 @@ from secretariat.meetings.models import Meeting
 from secretariat.meetings.planning.commands import CallSecondMeeting
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.rules import Ballot, MeetingState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.meetings.service.agenda_and_documents import ReservedSubjectError
 from secretariat.meetings.statutes.commands import AnswerQuestion
 from secretariat.meetings.statutes.rules.questions import QUESTIONS_BY_KEY

@@ -7,8 +7,8 @@ from io import BytesIO
 import pytest
 
 from secretariat.application import Application
-from secretariat.application.letter_template_validation import TEMPLATES
 from secretariat.application.template_samples import build_template_sample
+from secretariat.application.template_types_and_examples import TEMPLATES
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.mail_sample import add_association
 

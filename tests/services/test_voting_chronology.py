@@ -11,11 +11,11 @@ from secretariat.core.errors import ValidationError
 from secretariat.db.change_journal import journal_change, pack_row_values, unpack_row_values
 from secretariat.meetings.live_meeting.commands import CorrectRoll, MeetingCheckIn, MeetingCheckOut, OpenLiveMeeting
 from secretariat.meetings.live_meeting.service import LiveMeetingStateError
-from secretariat.meetings.live_meeting.service.locking_and_time_checks import InvalidMeetingTimeError, VoteDecidedError
 from secretariat.meetings.live_meeting.service.proxies import InvalidProxyError
+from secretariat.meetings.live_meeting.service.service_base import InvalidMeetingTimeError, VoteDecidedError
 from secretariat.meetings.proxies.commands import RecordProxy
 from secretariat.meetings.voting.rules.enums import ResolutionState
-from secretariat.meetings.voting.service.timeline_and_undo_guard import LaterVoteConflictError
+from secretariat.meetings.voting.service.vote_times_undo_guard import LaterVoteConflictError
 from tests.helpers.meetings import vote_all_for
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.meetings_sample import prepare

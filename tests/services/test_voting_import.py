@@ -17,7 +17,6 @@ from secretariat.meetings.models import RollLine
 from secretariat.meetings.rules import MeetingState
 from secretariat.meetings.voting.commands import RecordRound
 from secretariat.meetings.voting.models import BallotMark, NamedVote, OnlineVote
-from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
 from secretariat.meetings.voting.rules.election_winners import InconsistentCountsError
 from secretariat.meetings.voting.rules.enums import (
     ElectionKind,
@@ -30,6 +29,7 @@ from secretariat.meetings.voting.rules.evoting.ballot_parsing_and_validity impor
 from secretariat.meetings.voting.rules.evoting.import_preview import VoteImportBlocker, VoteImportOptions
 from secretariat.meetings.voting.rules.evoting.voter_list_export import VotingTool
 from secretariat.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.meetings.voting.service.base_and_state_checks import NoQuorumError, VotingNotAllowedError
 from secretariat.meetings.voting.service.evoting_import import VoteFileRejectedError
 from secretariat.meetings.voting.service.vote_reset import VotesAlreadyCountedError

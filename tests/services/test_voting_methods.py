@@ -12,9 +12,9 @@ from secretariat.application import Application
 from secretariat.committees.rules import CommitteeKind
 from secretariat.core.clock import FixedClock
 from secretariat.meetings.voting.commands import RecordRound, SaveCandidate, SaveResolution
-from secretariat.meetings.voting.rules.ballot_questions import NotOnBallotError, VoteQuestion
 from secretariat.meetings.voting.rules.enums import ElectionKind, ResolutionState, VoteProcedure
 from secretariat.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.meetings.voting.rules.resolution_question_types import NotOnBallotError, VoteQuestion
 from secretariat.meetings.voting.service.base_and_state_checks import VoteStateError
 from secretariat.meetings.voting.service.resolution_vote_lifecycle import (
     TooManyVotesError,

@@ -19,7 +19,7 @@ from secretariat.members.rules import Channel
 from secretariat.overview.routes import ComposerRoute, MembersRoute, WriteToMembersRoute, WriteToParticipantsRoute
 from secretariat.overview.text import CUSTOM_TEMPLATE_PREFIX, list_custom_templates
 from secretariat.pdf.letter_content import Letter, LetterParagraphs
-from secretariat.ui.mailing import composer_sending, drafts_folder_form
+from secretariat.ui.mailing import composer_sending, eml_drafts_folder_picker
 from secretariat.ui.mailing.account_dialog import MailAccountDialog
 from secretariat.ui.mailing.composer import MailComposerPage
 from secretariat.ui.mailing.composer_email_preview import EmailPreview
@@ -368,7 +368,7 @@ def test_who_is_ticked_and_unknown_to_the_text_stops_the_sending(
 def test_the_first_sending_asks_for_an_address_and_then_goes_on(
     opened: MainWindow, hands: SimulatedUser, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(drafts_folder_form, "documents_folder", lambda: tmp_path)
+    monkeypatch.setattr(eml_drafts_folder_picker, "documents_folder", lambda: tmp_path)
     composer = write_to(opened, hands, 2)
     opened.settings.ui.pop("sender")
     composer.start_composing(ComposerRoute(), load_sample_correspondence)

@@ -9,7 +9,7 @@ from PySide6.QtWidgets import QLabel
 
 from secretariat.members.rules import Channel
 from secretariat.overview.routes import ComposerRoute, MailRoute, WriteToMembersRoute
-from secretariat.ui.mailing import composer_sending, drafts_folder_form
+from secretariat.ui.mailing import composer_sending, eml_drafts_folder_picker
 from secretariat.ui.mailing.account_dialog import open_account_dialog
 from secretariat.ui.mailing.composer import MailComposerPage
 from secretariat.ui.main_window import MainWindow
@@ -157,7 +157,7 @@ def test_drafts_that_are_chosen_for_want_of_a_password_are_drafts(
     dialog.mode.choose("drafts")
     (office.folder / "pris").touch()
     chosen = iter((office.folder / "pris", office.folder))
-    monkeypatch.setattr(drafts_folder_form, "ask_folder", lambda *_args: next(chosen))
+    monkeypatch.setattr(eml_drafts_folder_picker, "ask_folder", lambda *_args: next(chosen))
     office.hands.click(dialog.drafts.choose)
     office.hands.click(dialog.drafts_button)
     assert "pris" in dialog.drafts.fields["folder"].message, "a file is no folder"

@@ -17,7 +17,7 @@ from secretariat.association.commands import CreateAssociation
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.page_registry import TABS
 from secretariat.ui.widgets.basic_controls import format_shortcut
-from secretariat.ui.widgets.basic_form_fields import SearchField
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState
 from secretariat.ui.widgets.table_header import ColumnChooser
 from secretariat.ui.widgets.table_view import RowTableView

@@ -49,7 +49,7 @@ from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.election_setup_dialog import ElectionSetupDialog
 from secretariat.ui.meetings.minutes_generic_fact_dialog import FactDialog
 from secretariat.ui.meetings.prefecture_pack_dialog import PrefecturePackDialog
-from secretariat.ui.meetings.print_actions import ExtractDialog
+from secretariat.ui.meetings.print_extract_decisions_ballots import ExtractDialog
 from secretariat.ui.meetings.related_voters_dialog import RelatedVotersDialog
 from secretariat.ui.meetings.second_meeting_dialog import SecondMeetingDialog
 from secretariat.ui.meetings.sign_approve_erratum_dialogs import ApproveDialog, ErratumDialog, SignDialog
@@ -63,7 +63,7 @@ from secretariat.ui.members.merge_dialog import MergeDialog, open_merge_dialog
 from secretariat.ui.members.merge_target_picker import MergeTargetPicker
 from secretariat.ui.members.unmerge_dialog import UnmergeDialog, open_unmerge_dialog
 from secretariat.ui.newsletter.readers_dialog import NewsletterReadersDialog
-from secretariat.ui.notes.timeline_entry_dialog import TimelineEntryDialog
+from secretariat.ui.notes.timeline_entry_viewer import TimelineEntryDialog
 from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from secretariat.ui.privacy.erasure_dialog import ErasureDialog, open_erasure_dialog
 from secretariat.ui.privacy.personal_data_main_dialog import PrivacyDialog

@@ -20,7 +20,7 @@ from secretariat.ui.dues.campaign_view import CampaignView
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.widgets.basic_controls import button, column, wrap_layout
-from secretariat.ui.widgets.basic_form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.text_list import TextList
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle

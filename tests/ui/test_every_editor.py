@@ -29,7 +29,7 @@ import secretariat.ui.dues.payment_batch
 import secretariat.ui.dues.scale_editor
 import secretariat.ui.dues.side_form
 import secretariat.ui.events.editor
-import secretariat.ui.events.event_menu_actions
+import secretariat.ui.events.lifecycle_export_print_actions
 import secretariat.ui.events.registration_and_ticket_forms
 import secretariat.ui.grants.application_and_step_forms
 import secretariat.ui.grants.expense_form
@@ -42,9 +42,9 @@ import secretariat.ui.live_meeting.proxies_view
 import secretariat.ui.live_meeting.vote_actions
 import secretariat.ui.mailing.outbox_actions
 import secretariat.ui.mailing.template_list
-import secretariat.ui.meetings.decision_editors
+import secretariat.ui.meetings.agenda_convocation_attachment_actions
+import secretariat.ui.meetings.decision_follow_up_forms
 import secretariat.ui.meetings.election_setup_dialog
-import secretariat.ui.meetings.meeting_actions
 import secretariat.ui.meetings.meeting_and_agenda_forms
 import secretariat.ui.meetings.minutes_fact_actions
 import secretariat.ui.meetings.minutes_fact_dialogs
@@ -505,7 +505,7 @@ EDITORS = (
         letter="1",
     ),
     Edited(
-        form_source=secretariat.ui.meetings.decision_editors,
+        form_source=secretariat.ui.meetings.decision_follow_up_forms,
         tab="meetings",
         kind=MeetingDecision,
         typed="text",
@@ -848,10 +848,10 @@ ELSEWHERE = {
     secretariat.ui.dues.due_menu: "a step, nothing typed",
     secretariat.ui.dues.payment_batch: "a line that was just typed: refused when the payment is no longer the same",
     secretariat.ui.dues.side_form: "an amount and why: refused when the due is no longer the same",
-    secretariat.ui.events.event_menu_actions: "steps, nothing typed",
+    secretariat.ui.events.lifecycle_export_print_actions: "steps, nothing typed",
     secretariat.ui.home.help_and_about_dialogs: "the version of the program",
     secretariat.ui.mailing.outbox_actions: "one address, refused when the record is no longer the same",
-    secretariat.ui.meetings.meeting_actions: "steps, nothing typed",
+    secretariat.ui.meetings.agenda_convocation_attachment_actions: "steps, nothing typed",
     secretariat.ui.meetings.minutes_fact_dialogs: "one note, refused when it is no longer the same",
     secretariat.ui.settings.event_settings: (
         "test_recurrence.py: cards like the categories, but a kind may have no row yet"

@@ -31,17 +31,17 @@ from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.ui.accounting.period_field import PeriodField
 from secretariat.ui.bank.statement_and_balance_pane import AccountPane
+from secretariat.ui.dues.other_member_deferred_deposit import OtherMemberLine
 from secretariat.ui.dues.payment_batch_entry_row import BatchEntryRow
-from secretariat.ui.dues.payment_batch_extra_fields import OtherMemberLine
 from secretariat.ui.dues.payment_batch_summary import PaymentBatchSummary
 from secretariat.ui.dues.payment_entry_panel import PaymentPanel
 from secretariat.ui.dues.scale_bracket_editor import BracketRow
 from secretariat.ui.home.new_association_steps import FileLocationStep, IdentityStep, YearStep
 from secretariat.ui.home.new_association_wizard import NewAssociationWizard
 from secretariat.ui.mailing.account_dialog import MailAccountDialog
-from secretariat.ui.mailing.drafts_folder_form import DraftsFolderForm
+from secretariat.ui.mailing.eml_drafts_folder_picker import DraftsFolderForm
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.print_actions import ExtractDialog
+from secretariat.ui.meetings.print_extract_decisions_ballots import ExtractDialog
 from secretariat.ui.members.label_printing_dialog_base import LabelSheetDialog
 from secretariat.ui.members.membership_cards_dialog import MembershipCardsDialog
 from secretariat.ui.projects.workflow_step_forms import ProjectForms

@@ -21,9 +21,9 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.money import XPF
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.theme import Theme
-from secretariat.ui.widgets.basic_form_fields import ComboField, FieldRow, SearchField
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit, ValueEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldRow, SearchField
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.tag_and_town_fields import CommuneCompleter, TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget

@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QApplication, QPushButton
 
 from secretariat.grants.commands import SaveGrantAnswers
 from secretariat.grants.rules import GrantStatus
-from secretariat.grants.rules.dossier_requirements import GrantDocumentKind
+from secretariat.grants.rules.dossier_documents_and_questions import GrantDocumentKind
 from secretariat.overview.routes import BankLinesRoute
 from secretariat.ui.grants.application_and_step_forms import build_new_name_check
 from secretariat.ui.grants.dossier_dialog import GrantDossierDialog

@@ -12,8 +12,8 @@ from secretariat.association.rules import TieBreak
 from secretariat.committees.commands import SaveCommittee
 from secretariat.committees.rules import CommitteeKind
 from secretariat.meetings.voting.commands import SaveCandidate, SaveElection, SaveResolution
-from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
 from secretariat.meetings.voting.rules.enums import ElectionKind, VotingMethod
+from secretariat.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.meetings.voting.service.base_and_state_checks import InvalidVoteTimeError, VoteStateError
 from secretariat.ui.live_meeting.attendance_and_results_text import format_arrival_advance_warning
 from secretariat.ui.live_meeting.officer_name_completion import find_incomplete_names

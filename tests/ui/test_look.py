@@ -14,7 +14,7 @@ import secretariat.ui.widgets.autocomplete
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.theme import Theme
 from secretariat.ui.widgets.autocomplete import make_completer
-from secretariat.ui.widgets.basic_form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from tests.helpers.discovery import (
     find_modules,
 )

@@ -17,7 +17,7 @@ from secretariat.committees.rules import CommitteeKind
 from secretariat.core.clock import FixedClock
 from secretariat.meetings.commands import SaveDocument
 from secretariat.meetings.rules import Ballot, MeetingState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.members.models import Category
 from secretariat.overview.routes import MeetingStep
 from secretariat.ui.meetings.page import MeetingsPage

@@ -19,7 +19,7 @@ from secretariat.overview.routes import HomeRoute, LogCallRoute, MemberJournalRo
 from secretariat.overview.rows import MemberTimelineEntry
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members.page import MembersPage
-from secretariat.ui.notes.timeline_view import PAGE_SIZE, MemberTimelineView
+from secretariat.ui.notes.member_activity_timeline import PAGE_SIZE, MemberTimelineView
 from secretariat.ui.widgets.inspector_items import FactButton
 from tests.helpers.services.duplicates_sample import merge
 from tests.helpers.ui.forms import get_members_page

@@ -15,7 +15,7 @@ from secretariat.core.field_copying_and_validation import UNCHANGED
 from secretariat.core.i18n import _
 from secretariat.members.commands import EditMember
 from secretariat.members.rules import ContactRoleKind, PartyKind, State
-from secretariat.members.rules.member_fields import MEMBERSHIP_FACTS, PARTY_FACTS
+from secretariat.members.rules.field_definitions_and_defaults import MEMBERSHIP_FACTS, PARTY_FACTS
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.members.contact_dialog import open_contact_dialog
 from secretariat.ui.members.edit_conflict_dialog import MemberConflictDialog

@@ -23,7 +23,7 @@ from secretariat.ui.members.address_labels_dialog import AddressLabelsDialog
 from secretariat.ui.members.label_printing_dialog_base import LabelSheetDialog
 from secretariat.ui.members.membership_cards_dialog import MembershipCardsDialog
 from secretariat.ui.members.page import MembersPage
-from secretariat.ui.widgets.basic_form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from tests.helpers.ui.members_sample import app, page, settle  # noqa: F401
 
 pytestmark = pytest.mark.smoke

@@ -7,7 +7,7 @@ from pytestqt.qtbot import QtBot
 
 from secretariat.application import Application
 from secretariat.ui.meetings.page import MeetingsPage
-from secretariat.ui.meetings.print_actions import ExtractDialog
+from secretariat.ui.meetings.print_extract_decisions_ballots import ExtractDialog
 from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from tests.helpers.ui.closed_board_meeting import (  # noqa: F401
     Settle,

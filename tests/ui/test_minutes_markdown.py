@@ -5,7 +5,7 @@ from __future__ import annotations
 from hypothesis import given
 from hypothesis import strategies as st
 
-from secretariat.ui.meetings.minutes_fact_layout import diff_words
+from secretariat.ui.meetings.minutes_editor_fact_cards import diff_words
 from secretariat.ui.meetings.minutes_markdown import (
     BULLET,
     MarkdownLine,

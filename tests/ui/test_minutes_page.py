@@ -16,10 +16,10 @@ from secretariat.core.errors import InfrastructureError
 from secretariat.core.i18n import N_
 from secretariat.db.store import Store
 from secretariat.meetings.commands import SaveAgendaItem
+from secretariat.meetings.minutes.rules.concurrent_edit_merge import split_paragraphs
 from secretariat.meetings.minutes.rules.fact_placeholders import strip_fact_references
-from secretariat.meetings.minutes.rules.three_way_merge import split_paragraphs
 from secretariat.meetings.rules import MeetingState, MinutesState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject, get_standard_resolution_text
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, get_standard_resolution_text
 from secretariat.meetings.voting.models import Resolution
 from secretariat.ui.context import UiContext
 from secretariat.ui.meetings.minutes_autocomplete_popups import MinutesSuggestionList

@@ -23,7 +23,7 @@ from secretariat.search.rules import SearchGroup
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.members import formatters_and_sort_keys
 from secretariat.ui.members.footer_and_empty_state import format_print_summary
-from secretariat.ui.widgets.basic_form_fields import FieldRow
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from tests.helpers.ui.screens import get_app
 from tests.helpers.ui.search_everywhere import ask, titles
 from tests.helpers.ui.simulated_user import SimulatedUser

@@ -8,7 +8,7 @@ import pytest
 from PySide6.QtWidgets import QMenu
 
 from secretariat.core.locale_formatting import NOTHING
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.overview.routes import HomeRoute, MeetingRoute, YearReportRoute
 from secretariat.reports.commands import SaveReportSentence
 from secretariat.reports.rules import ReportCard

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 from PySide6.QtWidgets import QPushButton
 
-from secretariat.application.letter_template_validation import TEMPLATES
 from secretariat.application.template_samples import build_template_sample
+from secretariat.application.template_types_and_examples import TEMPLATES
 from secretariat.association.commands import SetTemplate
 from secretariat.overview.routes import MailRoute
 from secretariat.ui.mailing.composer import MailComposerPage

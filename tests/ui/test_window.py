@@ -19,7 +19,7 @@ from secretariat.members.commands import SaveCollege
 from secretariat.ui.home.welcome_page import WelcomePage
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.page_registry import TABS
-from secretariat.ui.widgets.basic_form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.simulated_user import SimulatedUser
 from tests.helpers.ui.windows import settle, until

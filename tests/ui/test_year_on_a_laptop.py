@@ -9,7 +9,7 @@ from PySide6.QtCore import QRect
 from pytestqt.qtbot import QtBot
 
 from secretariat.overview.routes import ChartersRoute, CommitteesRoute, GrantsRoute, Route, YearReportRoute
-from secretariat.ui.grants.summary_cards import GrantDossierCard
+from secretariat.ui.grants.grant_detail_cards import GrantDossierCard
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, ProgressStepper

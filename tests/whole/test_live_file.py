@@ -38,9 +38,9 @@ import secretariat.formats.icalendar_writer
 import secretariat.formats.table_writer
 import secretariat.formats.vcards
 import secretariat.formats.workbook_writer
-import secretariat.grants.service.dossiers
+import secretariat.grants.service.dossier_files_and_answers
 import secretariat.meetings.minute_book.queries.workstation_fingerprint_log
-import secretariat.meetings.minute_book.service.printing_and_prefecture_filing
+import secretariat.meetings.minute_book.service.generate_official_documents
 import secretariat.meetings.voting.exporting
 import secretariat.pdf.atomic_output
 import secretariat.pdf.merge_and_sanitize
@@ -59,7 +59,7 @@ import secretariat.ui.home.unsafe_database_location_banner
 import secretariat.ui.icons
 import secretariat.ui.mailing.composer_sending
 import secretariat.ui.mailing.sent_message_dialog
-import secretariat.ui.meetings.meeting_actions
+import secretariat.ui.meetings.agenda_convocation_attachment_actions
 import secretariat.ui.members.note_and_attachment_actions
 import secretariat.ui.pdf_preview_and_printing
 import secretariat.ui.search.open_document
@@ -109,7 +109,7 @@ OPENERS = {
     secretariat.formats.vcards: "a new file, made by replacing",
     secretariat.formats.table_writer: "a new file, made by replacing",
     secretariat.meetings.minute_book.queries.workstation_fingerprint_log: "what the seat remembers of fingerprints",
-    secretariat.meetings.minute_book.service.printing_and_prefecture_filing: "new files, made by replacing",
+    secretariat.meetings.minute_book.service.generate_official_documents: "new files, made by replacing",
     secretariat.charters.exporting: "a new file, made by replacing",
     secretariat.privacy.service.access_requests: "a new file, made by replacing",
     secretariat.search.rules.query_parser: "the synonyms of the program",
@@ -120,7 +120,7 @@ OPENERS = {
     secretariat.db.engines_and_file_checks: "a file that does not exist yet",
     secretariat.db.backup_restore: "a file that nobody has open",
     secretariat.db.checksum: "a new copy; the file itself only in another process",
-    secretariat.grants.service.dossiers: "a new file, made by replacing",
+    secretariat.grants.service.dossier_files_and_answers: "a new file, made by replacing",
     secretariat.meetings.voting.exporting: "a new file of voters, put in its place when it is whole",
     secretariat.ui.form_drafts: "the drafts of the seat",
     secretariat.ui.home.help_and_about_dialogs: "the help of the program, and the licences",
@@ -128,7 +128,7 @@ OPENERS = {
     secretariat.ui.icons: "the icons of the program",
     secretariat.ui.mailing.composer_sending: "letters that were just written",
     secretariat.ui.mailing.sent_message_dialog: "a file that went with a message",
-    secretariat.ui.meetings.meeting_actions: "a new copy of a document",
+    secretariat.ui.meetings.agenda_convocation_attachment_actions: "a new copy of a document",
     secretariat.ui.members.note_and_attachment_actions: "a new copy of a file of a record",
     secretariat.ui.evoting.export_import_dialog: "a new copy of a file of votes",
     secretariat.ui.charters.menu_actions: "a new copy of a proof or a document",

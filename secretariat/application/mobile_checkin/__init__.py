@@ -10,7 +10,7 @@ from http import HTTPStatus
 from typing import TYPE_CHECKING, Any
 
 from secretariat.application.mobile_checkin.action_handler import PhoneActionHandler, PhoneActionResult
-from secretariat.application.mobile_checkin.request_parser import (
+from secretariat.application.mobile_checkin.json_request_parser import (
     MalformedRequestError,
     PhoneRequest,
     parse_phone_request,

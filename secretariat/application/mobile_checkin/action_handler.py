@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from typing import TYPE_CHECKING
 
-from secretariat.application.mobile_checkin.request_parser import PhoneAction, PhoneActionType
+from secretariat.application.mobile_checkin.json_request_parser import PhoneAction, PhoneActionType
 from secretariat.association.rules.signed_qr_codes import UNKNOWN_CODE_MESSAGE, CodeRejectedError, is_scanned_code
 from secretariat.core.errors import InfrastructureError, NotFoundError, StaleRecordError, UserError
 from secretariat.core.field_copying_and_validation import copy_fields

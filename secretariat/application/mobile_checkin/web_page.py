@@ -12,7 +12,7 @@ from http import HTTPStatus
 from string import Template
 from typing import Any
 
-from secretariat.application.mobile_checkin.request_parser import MAX_ACTIONS, MAX_TEXT_LENGTH
+from secretariat.application.mobile_checkin.json_request_parser import MAX_ACTIONS, MAX_TEXT_LENGTH
 from secretariat.core.i18n import _, get_language, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money, format_time
 from secretariat.core.resources import resource_path

@@ -1,11 +1,11 @@
 """Assemble the dues service from the actions on scales, campaigns, invoices and payments."""
 
 from secretariat.db.undo import UndoLog
-from secretariat.dues.service.adjustments_and_debts import DueActions
 from secretariat.dues.service.campaigns import CampaignActions
 from secretariat.dues.service.declared_headcounts import HeadcountActions
+from secretariat.dues.service.due_adjustment_and_collection import DueActions
 from secretariat.dues.service.invoices import INVOICES_COUNTER, InvoiceActions, check_invoices_preserved
-from secretariat.dues.service.payer_reassignment import PaymentAssignmentActions
+from secretariat.dues.service.reassign_payment_to_member import PaymentAssignmentActions
 from secretariat.dues.service.refunds import RefundActions
 from secretariat.dues.service.scales import ScaleActions
 

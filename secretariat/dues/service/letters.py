@@ -65,7 +65,7 @@ from secretariat.mailing.queries import load_messages_by_document, load_personal
 from secretariat.mailing.rows import Addressee, Enclosure, MessageRow, build_addressee, find_already_sent_reason
 from secretariat.mailing.rules import UNDELIVERED_STATES
 from secretariat.mailing.service.letter_service_base import LetterServiceBase
-from secretariat.mailing.service.standard_attachments import build_previous_documents_enclosure
+from secretariat.mailing.service.optional_attachment_builders import build_previous_documents_enclosure
 from secretariat.mailing.text.template_engine import TemplateType
 from secretariat.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees
 from secretariat.members.rows import MemberAddressee

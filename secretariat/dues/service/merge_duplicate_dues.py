@@ -12,7 +12,7 @@ from secretariat.dues import queries
 from secretariat.dues.models import Allocation, Due, Invoice
 from secretariat.dues.queries.balance_sql import is_allocation_active, is_allocation_held
 from secretariat.dues.rules import ZERO
-from secretariat.dues.service.adjustments_and_debts import load_amount_and_paid
+from secretariat.dues.service.due_adjustment_and_collection import load_amount_and_paid
 from secretariat.dues.service.invoices import issue_credit_note
 from secretariat.dues.service.payments import reallocate
 

@@ -13,7 +13,7 @@ from secretariat.core.text_normalization import name_key, normalize
 from secretariat.events.models import CustomEventKind, Event
 from secretariat.events.rows.kinds_and_venues import EventKindRow, VenueRow
 from secretariat.events.rules import EventKind, EventMode, EventState, get_event_group
-from secretariat.events.rules.event_kinds import DEFAULT_KIND_BY_GROUP, build_kind_key
+from secretariat.events.rules.kind_keys_and_labels import DEFAULT_KIND_BY_GROUP, build_kind_key
 
 _VENUE_HISTORY = timedelta(days=3 * 365)
 

@@ -14,7 +14,7 @@ from secretariat.events.models import CustomEventKind, Event
 from secretariat.events.queries import kinds_and_venues as queries
 from secretariat.events.rows.kinds_and_venues import VenueRow
 from secretariat.events.rules import EventKind, get_event_group
-from secretariat.events.rules.event_kinds import DEFAULT_KIND_BY_GROUP, build_kind_key, parse_custom_kind_id
+from secretariat.events.rules.kind_keys_and_labels import DEFAULT_KIND_BY_GROUP, build_kind_key, parse_custom_kind_id
 
 
 class EventKindInUseError(UserError):

@@ -152,7 +152,7 @@ def is_refunded(state: str) -> bool:
     return is_booked(state) is False and normalize(state).startswith(("rembourse", "refunded"))
 
 
-def build_state_key(state: str) -> str:
+def normalize_bank_status(state: str) -> str:
     """Return the key under which the user's answer about a status is remembered."""
     return "-".join(split_header_words(state))
 

@@ -153,7 +153,7 @@ def _find_excluded_states(
     ):
         state_rows, subject = (
             [row for row in lines if get_cell(row.cells, status) == state],
-            f"state {bank_keywords.build_state_key(state)}",
+            f"state {bank_keywords.normalize_bank_status(state)}",
         )
         if not has_balances and answers.get(subject) not in ("yes", "no"):
             yes, no = _("Yes: “{state}” counts", state=state), _("No: leave “{state}” out", state=state)

@@ -17,7 +17,7 @@ from secretariat.grants.queries.dossier_readiness import get_dossier_form_number
 from secretariat.grants.rows import GrantExpenseRow, sum_optional_amounts
 from secretariat.grants.rows.dossier import GrantDossier
 from secretariat.grants.rules import AidType, ExpenseCategory, GrantStepKind, shares_and_funding_limits
-from secretariat.grants.rules.dossier_requirements import GAP_KEY_PREFIX, QUESTIONS, GrantDocumentKind
+from secretariat.grants.rules.dossier_documents_and_questions import GAP_KEY_PREFIX, QUESTIONS, GrantDocumentKind
 from secretariat.grants.rules.shares_and_funding_limits import ZERO
 from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection, write_summary
 from secretariat.pdf.table_layout import Align, PdfColumn

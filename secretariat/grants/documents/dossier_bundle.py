@@ -12,7 +12,11 @@ from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.grants.rows.dossier import DossierFile, GrantDossier
 from secretariat.grants.rules import GrantStepKind
-from secretariat.grants.rules.dossier_requirements import MULTI_FILE_KINDS, DocumentReadiness, GrantDocumentKind
+from secretariat.grants.rules.dossier_documents_and_questions import (
+    MULTI_FILE_KINDS,
+    DocumentReadiness,
+    GrantDocumentKind,
+)
 from secretariat.grants.text.dossier_checklist import (
     format_pending_document_line,
     format_warning_line,

@@ -28,7 +28,7 @@ from secretariat.grants.queries.grant_details import load_accounts_votes
 from secretariat.grants.rows import GrantDetail, YearActivitySummary
 from secretariat.grants.rows.dossier import DossierDocumentRow, GrantDossier
 from secretariat.grants.rules import GrantStepKind
-from secretariat.grants.rules.dossier_requirements import (
+from secretariat.grants.rules.dossier_documents_and_questions import (
     DOCUMENTS_BY_STEP,
     GAP_KEY_PREFIX,
     PROPOSED,
@@ -41,7 +41,7 @@ from secretariat.grants.rules.dossier_requirements import (
 )
 from secretariat.meetings.models import Annex, Meeting, MeetingDocument
 from secretariat.meetings.rules import MeetingState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
 
 ActivityLoader = Callable[[Session, int], YearActivitySummary]
 _AUDITOR_KEYWORDS = ("commissaire", "auditor")

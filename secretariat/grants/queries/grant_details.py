@@ -25,11 +25,11 @@ from secretariat.grants.rows import (
     sum_optional_amounts,
 )
 from secretariat.grants.rules import AidType, GrantStatus, shares_and_funding_limits
-from secretariat.grants.rules.dossier_requirements import QUESTIONS
+from secretariat.grants.rules.dossier_documents_and_questions import QUESTIONS
 from secretariat.grants.rules.shares_and_funding_limits import ZERO
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.rules import MeetingState, MinutesState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject, parse_report_year
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, parse_report_year
 from secretariat.meetings.voting.models import Resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.members.models import Membership, Party

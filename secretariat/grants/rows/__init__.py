@@ -19,7 +19,7 @@ from secretariat.grants.rules import (
     compute_report_due_date,
     shares_and_funding_limits,
 )
-from secretariat.grants.rules.dossier_requirements import GrantDocumentKind
+from secretariat.grants.rules.dossier_documents_and_questions import GrantDocumentKind
 from secretariat.grants.rules.shares_and_funding_limits import ZERO
 
 

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 
 from secretariat.grants.rows import GrantDetail
 from secretariat.grants.rules import GrantStepKind
-from secretariat.grants.rules.dossier_requirements import DocumentReadiness, GrantDocumentKind
+from secretariat.grants.rules.dossier_documents_and_questions import DocumentReadiness, GrantDocumentKind
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -29,8 +29,8 @@ from secretariat.grants.mutations import (
 from secretariat.grants.queries import grant_details
 from secretariat.grants.rows import GrantDeadline, GrantDetail, GrantRow, GrantsOverview, GrantStepRow
 from secretariat.grants.rules import AHEAD_DAYS, GrantStepKind
-from secretariat.grants.rules.dossier_requirements import QUESTIONS
-from secretariat.grants.service.dossiers import GrantDossierActions
+from secretariat.grants.rules.dossier_documents_and_questions import QUESTIONS
+from secretariat.grants.service.dossier_files_and_answers import GrantDossierActions
 from secretariat.grants.service.expenses import ExpenseActions
 from secretariat.objectives.models import Action
 

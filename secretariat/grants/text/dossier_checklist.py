@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.grants.rows.dossier import DossierDocumentRow, GrantDossier
-from secretariat.grants.rules.dossier_requirements import DocumentReadiness
+from secretariat.grants.rules.dossier_documents_and_questions import DocumentReadiness
 from secretariat.grants.text import GrantWarning, iter_funding_warnings
 
 _READINESS_LABELS = {

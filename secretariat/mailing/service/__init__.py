@@ -1,6 +1,6 @@
 """Provide the outbox service, which queues messages and tracks their delivery."""
 
-from secretariat.mailing.service.delivery_tracking import DeliveryTrackingActions
+from secretariat.mailing.service.delivery_status_and_resend import DeliveryTrackingActions
 from secretariat.mailing.service.enqueue_pause_and_withdraw import EnqueueActions
 from secretariat.mailing.service.send_attempts import SendQueueActions
 

@@ -11,7 +11,7 @@ from secretariat.core.i18n import _
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.mailing.documents import LETTER
 from secretariat.mailing.rows import Enclosure
-from secretariat.mailing.service.standard_attachments import build_bank_details_enclosure, build_card_enclosure
+from secretariat.mailing.service.optional_attachment_builders import build_bank_details_enclosure, build_card_enclosure
 from secretariat.mailing.text.template_engine import TemplateType
 from secretariat.members.rows import MemberAddressee
 

@@ -16,7 +16,7 @@ from secretariat.mailing.text.template_engine import MergeField, MergeFieldOrigi
 from secretariat.members.importing.existing_member_values import format_field_value
 from secretariat.members.importing.importable_fields import BY_KEY
 from secretariat.members.rules import Gender, format_civility_salutation, infer_gender
-from secretariat.members.rules.member_fields import TEMPLATE_FACTS
+from secretariat.members.rules.field_definitions_and_defaults import TEMPLATE_FACTS
 
 MEMBER_FACT_FIELDS: Mapping[str, str] = {f"member_{name}": name for name in TEMPLATE_FACTS}
 """Member attribute by merge field name; the attributes are declared with the member's fields."""

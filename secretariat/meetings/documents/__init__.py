@@ -17,13 +17,13 @@ from secretariat.core.locale_formatting import NO_BREAK, format_date, format_fra
 from secretariat.core.postal_addresses import PostalAddress
 from secretariat.mailing.text.merge_fields import MEMBER_FACT_FIELDS, build_association_values, build_recipient_values
 from secretariat.mailing.text.template_engine import compile_template
-from secretariat.meetings.documents.convocation_voting_text import (
+from secretariat.meetings.documents.candidacy_advance_voting_paragraphs import (
     format_advance_voting_paragraphs,
     format_candidacy_paragraphs,
 )
 from secretariat.meetings.rows import AgendaRow, ConvocationDraft, MeetingDetail, RecipientRow
 from secretariat.meetings.rules import AssemblyPart, DocumentState, compute_proxy_due_date
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject, omit_standard_text
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, omit_standard_text
 from secretariat.meetings.text import (
     TO_MEETING,
     capitalise_first,

@@ -9,7 +9,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.mailing.models import Mailing
 from secretariat.meetings.models import Meeting, MeetingAgendaItem, MeetingMinutes
 from secretariat.meetings.rules import MinutesState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.meetings.voting.models import Resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
 

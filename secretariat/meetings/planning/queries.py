@@ -16,7 +16,7 @@ from secretariat.meetings.planning.rules import PlanningContext, compute_deadlin
 from secretariat.meetings.proxies.models import Proxy
 from secretariat.meetings.queries.convocation_send_log import load_unsent_convocations
 from secretariat.meetings.rules import Ballot, DocumentState, MeetingState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.meetings.voting.models import Candidate, Election, Resolution
 
 _UPCOMING_STATES = (MeetingState.DRAFT, MeetingState.CONVENED)

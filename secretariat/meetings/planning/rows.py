@@ -9,7 +9,7 @@ from secretariat.association.rules import MeetingKind
 from secretariat.meetings.planning.rules import DeadlineStatus, MeetingDeadline
 from secretariat.meetings.planning.rules.default_agendas import AgendaSuggestionKind
 from secretariat.meetings.rules import AssemblyPart, Ballot, MeetingState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -41,7 +41,7 @@ from secretariat.meetings.rules import (
     compute_convocation_deadline,
     find_convocation_gaps,
 )
-from secretariat.meetings.rules.agenda_subjects import SPECIAL_RULE_SUBJECTS, adapt_opening_quorum
+from secretariat.meetings.rules.subjects_and_standard_resolutions import SPECIAL_RULE_SUBJECTS, adapt_opening_quorum
 from secretariat.members.rules import Channel
 
 _HELD_STATES = frozenset({MeetingState.CLOSED, MeetingState.QUORUM_FAILED})

@@ -13,7 +13,7 @@ from secretariat.association.rules import ASSEMBLIES, MeetingKind, Statutes
 from secretariat.meetings import queries
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.rules import AssemblyPart, MeetingState
-from secretariat.meetings.rules.agenda_subjects import (
+from secretariat.meetings.rules.subjects_and_standard_resolutions import (
     SPECIAL_RULE_SUBJECTS,
     AgendaSubject,
     adapt_statutes_to_subject,

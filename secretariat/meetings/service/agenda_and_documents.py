@@ -18,7 +18,7 @@ from secretariat.meetings.commands import SaveAgendaItem, SaveDocument
 from secretariat.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument
 from secretariat.meetings.queries.applicable_statutes import load_statutes_for_part
 from secretariat.meetings.rules import AssemblyPart, Ballot, DocumentState, MeetingState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
 from secretariat.meetings.service.base_and_state_checks import MeetingsServiceBase, check_meeting_editable
 from secretariat.meetings.service.minutes_lock import check_minutes_not_signed
 

@@ -10,7 +10,7 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.queries.applicable_statutes import load_statutes_for_subject
 from secretariat.meetings.rules import AssemblyPart
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.meetings.voting.queries import build_majority_rule, get_resolution_rule, load_resolutions
 from secretariat.meetings.voting.rules.enums import ResolutionState, VoteProcedure
 

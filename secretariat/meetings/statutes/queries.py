@@ -27,7 +27,7 @@ from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.queries.applicable_statutes import load_statutes_for_part
 from secretariat.meetings.queries.electoral_roll import load_roll_detail
 from secretariat.meetings.rules import AssemblyPart, MeetingState, RollEntry
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.meetings.statutes.commands import AnswerQuestion
 from secretariat.meetings.statutes.rows import (
     StatuteEffect,
@@ -36,9 +36,9 @@ from secretariat.meetings.statutes.rows import (
     StatutesInterview,
     StatutesText,
 )
-from secretariat.meetings.statutes.rules.interview_answers import build_answer, filter_question_rules
+from secretariat.meetings.statutes.rules.answers_from_saved_rules import build_answer, filter_question_rules
+from secretariat.meetings.statutes.rules.fill_in_blank_sentences import BOARD
 from secretariat.meetings.statutes.rules.passage_search import find_statutes_passage, split_statutes_sentences
-from secretariat.meetings.statutes.rules.question_sentences import BOARD
 from secretariat.meetings.statutes.rules.questions import INTERVIEW_RULE_KEYS, QUESTIONS, find_inapplicable_questions
 from secretariat.meetings.statutes.text import StatutesScenario, compute_statute_effects
 from secretariat.meetings.voting.models import Resolution

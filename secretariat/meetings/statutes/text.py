@@ -13,8 +13,8 @@ from secretariat.meetings.planning.rules import compute_earliest_second_meeting
 from secretariat.meetings.rules import RollEntry, compute_convocation_deadline, compute_quorum_figures
 from secretariat.meetings.statutes.rows import StatuteEffect
 from secretariat.meetings.statutes.rules import StatuteAnswer, StatuteQuestion
+from secretariat.meetings.statutes.rules.fill_in_blank_sentences import BLANK_PROXY, CONVENER
 from secretariat.meetings.statutes.rules.question_blanks import SECRET_BALLOT_REQUESTERS
-from secretariat.meetings.statutes.rules.question_sentences import BLANK_PROXY, CONVENER
 from secretariat.meetings.text import (
     append_safety_day,
     format_majority,

@@ -14,10 +14,10 @@ from secretariat.core.field_copying_and_validation import FieldValidator
 from secretariat.core.i18n import N_
 from secretariat.formats.table_types import VoteFile
 from secretariat.meetings.rules import AssemblyPart
-from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
 from secretariat.meetings.voting.rules.enums import BallotChoice, ElectionKind, VoteChannel, VoteProcedure
 from secretariat.meetings.voting.rules.evoting.import_preview import VoteImportOptions
 from secretariat.meetings.voting.rules.for_against_majority import MajorityRule
+from secretariat.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 
 

@@ -9,7 +9,6 @@ from datetime import date, datetime
 from secretariat.association.rules import TieBreak
 from secretariat.meetings.live_meeting.rules import QuorumCount
 from secretariat.meetings.rules import AssemblyPart, Reason
-from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion, VoteStage
 from secretariat.meetings.voting.rules.election_round_snapshot import RoundFigures
 from secretariat.meetings.voting.rules.election_winners import RoundCount
 from secretariat.meetings.voting.rules.enums import (
@@ -23,6 +22,7 @@ from secretariat.meetings.voting.rules.enums import (
 )
 from secretariat.meetings.voting.rules.for_against_majority import MajorityRule, VoteTally
 from secretariat.meetings.voting.rules.resolution_outcome import CountingRules
+from secretariat.meetings.voting.rules.resolution_question_types import VoteQuestion, VoteStage
 from secretariat.meetings.voting.rules.result_snapshots import ChannelTurnout, GroupTally, VoteDecision, VoteFigures
 from secretariat.members.rules import Gender
 

@@ -18,7 +18,7 @@ from secretariat.members.commands.contact_inputs_and_validation import (
     validate_contact,
 )
 from secretariat.members.rules import PartyKind, State
-from secretariat.members.rules.member_fields import MemberFacts
+from secretariat.members.rules.field_definitions_and_defaults import MemberFacts
 
 _LARGEST_HEADCOUNT = 10_000_000
 

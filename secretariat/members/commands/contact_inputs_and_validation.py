@@ -19,7 +19,7 @@ from secretariat.core.identifier_validation import (
 )
 from secretariat.core.postcode_lookup import check_postcode
 from secretariat.members.rules import DECIDED, AddressKind, Channel, ContactRoleKind, State
-from secretariat.members.rules.member_fields import AddressFacts, PersonFacts
+from secretariat.members.rules.field_definitions_and_defaults import AddressFacts, PersonFacts
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

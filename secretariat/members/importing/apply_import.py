@@ -33,7 +33,7 @@ from secretariat.members.mutations.rename_and_convert_party import update_party_
 from secretariat.members.queries import select_absorbed_ids
 from secretariat.members.queries.custom_fields import load_extra_fields
 from secretariat.members.rules import AddressKind
-from secretariat.members.rules.member_fields import ADDRESS_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
+from secretariat.members.rules.field_definitions_and_defaults import ADDRESS_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
 
 _CHUNK_SIZE, _DEFERRED_CHUNK_SIZE = 5_000, 250
 _EDITABLE_FIELDS = frozenset((*PARTY_FACTS, *MEMBERSHIP_FACTS, "domains"))

@@ -28,7 +28,7 @@ from secretariat.members.importing.rows import ImportDuplicateCandidate
 from secretariat.members.models import ImportMapping, Membership, Party
 from secretariat.members.queries import load_former_names, load_former_numbers, select_current_memberships
 from secretariat.members.rules import PartyKind
-from secretariat.members.rules.member_fields import REGISTRY_ID, list_fields_tagged
+from secretariat.members.rules.field_definitions_and_defaults import REGISTRY_ID, list_fields_tagged
 
 _BLOCK = 1_000
 

@@ -40,7 +40,7 @@ from secretariat.members.rules import (
     PartyKind,
     State,
 )
-from secretariat.members.rules.member_fields import ADDRESS_FACTS, PARTY_FACTS
+from secretariat.members.rules.field_definitions_and_defaults import ADDRESS_FACTS, PARTY_FACTS
 from secretariat.members.rules.name_parsing import FullName
 
 MAX_IDS_IN_QUERY = 900

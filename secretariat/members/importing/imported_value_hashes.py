@@ -20,7 +20,7 @@ from secretariat.members.importing.importable_fields import BY_KEY
 from secretariat.members.importing.member_builder import CONTACT_DETAIL_KEYS
 from secretariat.members.importing.member_draft import MemberImportDraft
 from secretariat.members.models import ImportMapping
-from secretariat.members.rules.member_fields import ADDRESS_FACTS
+from secretariat.members.rules.field_definitions_and_defaults import ADDRESS_FACTS
 
 IMPORTED_HASHES_KEY = "said"
 """Key under which a saved layout stores the hashes, as one string per party id."""

@@ -87,7 +87,12 @@ from secretariat.members.importing.wrong_file_detection import (
 from secretariat.members.models import Party
 from secretariat.members.queries.custom_fields import load_extra_fields
 from secretariat.members.rules.extra_fields import ExtraField, parse_extra_values
-from secretariat.members.rules.member_fields import CONTACT_DETAIL, LOCATION, REGISTRY_ID, list_fields_tagged
+from secretariat.members.rules.field_definitions_and_defaults import (
+    CONTACT_DETAIL,
+    LOCATION,
+    REGISTRY_ID,
+    list_fields_tagged,
+)
 
 DuesReader = Callable[[Session, ParsedTable, Sequence[str], date], Any]
 """Factory of the dues feature's object that compares a file's dues columns with the dues called here."""

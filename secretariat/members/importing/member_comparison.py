@@ -42,7 +42,7 @@ from secretariat.members.rules import (
     State,
 )
 from secretariat.members.rules.extra_fields import format_extra_value, get_extra_title
-from secretariat.members.rules.member_fields import (
+from secretariat.members.rules.field_definitions_and_defaults import (
     ADDRESS_FACTS,
     CONTACT_DETAIL,
     LOCATION,

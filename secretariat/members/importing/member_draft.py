@@ -14,7 +14,7 @@ from secretariat.core.i18n import _
 from secretariat.core.text_normalization import compute_name_keys, name_key_from_normalized, normalize
 from secretariat.members.importing.importable_fields import BY_KEY, KEPT_AS_EXTRA
 from secretariat.members.rules import STATE_LABELS, PartyKind, State, adapt_state_to_kind
-from secretariat.members.rules.member_fields import PERSON_FACTS
+from secretariat.members.rules.field_definitions_and_defaults import PERSON_FACTS
 
 LARGE_VALUE_KEYS = ("notes", KEPT_AS_EXTRA)
 """Fields of unlimited length, which are not used for matching."""

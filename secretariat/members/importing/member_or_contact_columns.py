@@ -23,7 +23,7 @@ from secretariat.members.importing.column_scoring import (
 )
 from secretariat.members.importing.importable_fields import ADDRESS, BY_KEY, KEPT_AS_EXTRA
 from secretariat.members.rules import PartyKind
-from secretariat.members.rules.member_fields import REGISTRY_ID, list_fields_tagged
+from secretariat.members.rules.field_definitions_and_defaults import REGISTRY_ID, list_fields_tagged
 
 Owner = frozenset[str]
 _NO_OWNER: Owner = frozenset()

@@ -16,7 +16,12 @@ from secretariat.members.importing.header_lookup import get_fields_by_header, ge
 from secretariat.members.importing.importable_fields import KEPT_AS_EXTRA, get_base_field
 from secretariat.members.importing.member_draft import MemberImportDraft
 from secretariat.members.rules import PartyKind
-from secretariat.members.rules.member_fields import CONTACT_DETAIL, LOCATION, REGISTRY_ID, list_fields_tagged
+from secretariat.members.rules.field_definitions_and_defaults import (
+    CONTACT_DETAIL,
+    LOCATION,
+    REGISTRY_ID,
+    list_fields_tagged,
+)
 
 # Nouns that lists count. A line made only of these and filler words is a total; other patterns are separators.
 _COUNTED = (

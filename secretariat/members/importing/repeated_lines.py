@@ -18,7 +18,12 @@ from secretariat.members.importing.member_builder import CONTACT_DETAIL_KEYS
 from secretariat.members.importing.member_draft import LARGE_VALUE_KEYS, MemberImportDraft
 from secretariat.members.importing.rows import ImportDuplicateCandidate
 from secretariat.members.rules import ContactRoleKind, PartyKind
-from secretariat.members.rules.member_fields import LOCATION, PERSONAL_ID, REGISTRY_ID, list_fields_tagged
+from secretariat.members.rules.field_definitions_and_defaults import (
+    LOCATION,
+    PERSONAL_ID,
+    REGISTRY_ID,
+    list_fields_tagged,
+)
 from secretariat.members.rules.name_parsing import LEGAL_FORMS, FullName
 
 # Fields that distinguish two namesakes at the same location, and at any location. An organisation's e-mail is not

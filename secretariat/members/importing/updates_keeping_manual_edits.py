@@ -20,7 +20,7 @@ from secretariat.members.importing.imported_value_hashes import hash_imported_va
 from secretariat.members.importing.repeated_lines import is_same_value, is_shortened_name
 from secretariat.members.importing.rows import Difference
 from secretariat.members.rows import ContactRow
-from secretariat.members.rules.member_fields import (
+from secretariat.members.rules.field_definitions_and_defaults import (
     MEMBERSHIP_FACTS,
 )
 

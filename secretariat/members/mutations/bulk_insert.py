@@ -42,7 +42,7 @@ from secretariat.members.rules import (
     format_party_name,
 )
 from secretariat.members.rules.errors import NoCategoryError, NumberTakenError, TwoRepresentativesError
-from secretariat.members.rules.member_fields import PARTY_FACTS
+from secretariat.members.rules.field_definitions_and_defaults import PARTY_FACTS
 
 ADDED_BY_HAND, PROSPECT_ADDED = N_("Member {name} added"), N_("Prospect {name} added")
 """Journal messages for a member or prospect created through the form."""

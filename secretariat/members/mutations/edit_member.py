@@ -17,7 +17,7 @@ from secretariat.members.models import Contact, ContactRole, Headcount, Membersh
 from secretariat.members.mutations.bulk_insert import check_number, get_or_create_domain_ids
 from secretariat.members.mutations.rename_and_convert_party import record_rename, set_former_names, update_party_names
 from secretariat.members.rules import ContactRoleKind, find_departement_or_province
-from secretariat.members.rules.member_fields import MEMBERSHIP_FACTS, PARTY_FACTS
+from secretariat.members.rules.field_definitions_and_defaults import MEMBERSHIP_FACTS, PARTY_FACTS
 
 
 def load_latest_membership(unit: WriteUnit, party_id: int) -> Membership:

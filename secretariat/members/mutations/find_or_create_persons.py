@@ -15,7 +15,7 @@ from secretariat.members.commands import NewContact
 from secretariat.members.models import Party
 from secretariat.members.queries import select_absorbed_ids
 from secretariat.members.rules import PartyKind, build_party_sort_key, format_party_name
-from secretariat.members.rules.member_fields import PERSON_FACTS
+from secretariat.members.rules.field_definitions_and_defaults import PERSON_FACTS
 
 _CHUNK = 500
 Row = dict[str, Any]

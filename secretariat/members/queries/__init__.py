@@ -47,7 +47,7 @@ from secretariat.members.rows import (
     StateRow,
 )
 from secretariat.members.rules import ContactRoleKind, State
-from secretariat.members.rules.member_fields import PERSON_FACTS
+from secretariat.members.rules.field_definitions_and_defaults import PERSON_FACTS
 
 _MIN_SIMILARITY = 88
 _MIN_SIMILARITY_OTHER_POSTCODE = 95

@@ -24,7 +24,7 @@ from secretariat.members.queries import select_current_memberships
 from secretariat.members.queries.preferred_email_address import LETTER_RECIPIENT_ROLES, MemberEmailResolver
 from secretariat.members.rows import MemberAddressee
 from secretariat.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind
-from secretariat.members.rules.member_fields import TEMPLATE_FACTS
+from secretariat.members.rules.field_definitions_and_defaults import TEMPLATE_FACTS
 
 DUES_RECIPIENT_ROLES = (ContactRoleKind.INVOICING, ContactRoleKind.REPRESENTATIVE, ContactRoleKind.ALTERNATE)
 """Contact roles that receive an organisation's dues calls, in order of preference."""

@@ -19,7 +19,7 @@ from secretariat.members.mutations.find_or_create_persons import (
     find_existing_persons,
 )
 from secretariat.members.mutations.rename_and_convert_party import record_rename, update_party_names
-from secretariat.members.rules.member_fields import PERSON_FACTS
+from secretariat.members.rules.field_definitions_and_defaults import PERSON_FACTS
 
 
 class ContactActions(BaseService):

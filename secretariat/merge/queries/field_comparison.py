@@ -18,7 +18,7 @@ from secretariat.members.models import Category, College, Headcount, Party
 from secretariat.members.rows import MemberDetail
 from secretariat.members.rules import AddressKind, PartyKind
 from secretariat.members.rules.extra_fields import format_extra_value, get_extra_title
-from secretariat.members.rules.member_fields import (
+from secretariat.members.rules.field_definitions_and_defaults import (
     ADDRESS_FACTS,
     CONTACT_DETAIL,
     PARTY_FACTS,

@@ -29,7 +29,7 @@ from secretariat.meetings.queries.members_to_convene import load_convened_ids
 from secretariat.members.models import Contact, Headcount
 from secretariat.members.rows import ContactRow, MemberDetail
 from secretariat.members.rules import ContactRoleKind, PartyKind
-from secretariat.members.rules.member_fields import CONTACT_DETAIL, REGISTRY_ID, list_fields_tagged
+from secretariat.members.rules.field_definitions_and_defaults import CONTACT_DETAIL, REGISTRY_ID, list_fields_tagged
 from secretariat.merge.queries import build_record_card, find_shared_contacts
 from secretariat.merge.queries.field_comparison import compare_fields
 from secretariat.merge.queries.fk_policy import get_merge_policies

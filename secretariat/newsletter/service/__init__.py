@@ -20,7 +20,7 @@ from secretariat.mailing.models import Mailing
 from secretariat.mailing.queries import PendingMessage
 from secretariat.mailing.rows import Addressee, build_addressee
 from secretariat.mailing.text.template_engine import compile_template
-from secretariat.meetings.minutes.rules.three_way_merge import merge_texts
+from secretariat.meetings.minutes.rules.concurrent_edit_merge import merge_texts
 from secretariat.members.rules import Purpose
 from secretariat.newsletter import queries
 from secretariat.newsletter.commands import AddBlock, SaveTender, SetBlock
@@ -42,7 +42,7 @@ from secretariat.newsletter.rules import (
     monday_of_week,
     standard_block_id,
 )
-from secretariat.newsletter.service.letters_and_unsubscribes import NewsletterLettersActions
+from secretariat.newsletter.service.mail_merge_and_unsubscribes import NewsletterLettersActions
 from secretariat.newsletter.text import NEWSLETTER
 from secretariat.pdf.image_sanitizing import clean_picture
 

@@ -30,7 +30,7 @@ from secretariat.members.models import (
 )
 from secretariat.members.rules import AddressKind
 from secretariat.members.rules.extra_fields import format_extra_value, get_extra_title
-from secretariat.members.rules.member_fields import ADDRESS_FACTS
+from secretariat.members.rules.field_definitions_and_defaults import ADDRESS_FACTS
 from secretariat.overview.rows import MemberHistoryEntry
 
 _MAX_ENTRIES = 200

@@ -23,7 +23,7 @@ from secretariat.core.locale_formatting import (
 from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.change_journal import load_insertion_times
 from secretariat.dues.models import Invoice
-from secretariat.dues.queries.debt_collection import load_member_payments
+from secretariat.dues.queries.debts_by_member import load_member_payments
 from secretariat.dues.text import PAYMENT_METHOD_LABELS
 from secretariat.events.queries.registration_balances import load_party_registration_balances
 from secretariat.events.rows.registration_balances import group_ticket_payments

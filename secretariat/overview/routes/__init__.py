@@ -9,7 +9,7 @@ import enum
 from dataclasses import dataclass
 from pathlib import Path
 
-from secretariat.overview.routes.annual_report import *  # noqa: F403
+from secretariat.overview.routes.annual_report_navigation import *  # noqa: F403
 from secretariat.overview.routes.base import Route as Route
 from secretariat.overview.routes.charters_and_press import *  # noqa: F403
 from secretariat.overview.routes.mail_composer import *  # noqa: F403  (all places are asked for here)

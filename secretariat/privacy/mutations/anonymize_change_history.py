@@ -16,7 +16,7 @@ from secretariat.db.change_journal import journal_change, journal_entry, pack_ro
 from secretariat.privacy.mutations.anonymize_rows import RowAnonymizer
 from secretariat.privacy.queries.data_inventory import SPECS_BY_TABLE
 from secretariat.privacy.queries.deleted_rows_from_history import chunk_ids, unpack_block_rows
-from secretariat.privacy.queries.personal_data_spec import PersonalDataSpec
+from secretariat.privacy.queries.erasure_policy_types import PersonalDataSpec
 from secretariat.privacy.queries.rows_mentioning_people import contains_trace
 from secretariat.privacy.rules.pii_matching_and_redaction import collect_strings
 

@@ -17,7 +17,7 @@ from secretariat.members.models import Membership, Party
 from secretariat.members.rules import State
 from secretariat.privacy.queries.data_inventory import PERSONAL_DATA_SPECS, get_data_spec
 from secretariat.privacy.queries.deleted_rows_from_history import Values, chunk_ids
-from secretariat.privacy.queries.personal_data_spec import ErasurePolicy, PersonalDataSpec, get_erased_value
+from secretariat.privacy.queries.erasure_policy_types import ErasurePolicy, PersonalDataSpec, get_erased_value
 from secretariat.privacy.queries.rows_mentioning_people import PersonalDataScan, load_rows_by_column
 
 _NAME_COLUMNS = (Party.civility.key, Party.first_name.key, Party.folded_name.key)

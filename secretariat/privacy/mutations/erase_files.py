@@ -16,8 +16,8 @@ from secretariat.privacy.mutations.anonymize_rows import RowAnonymizer
 from secretariat.privacy.queries.data_inventory import PERSONAL_DATA_SPECS, get_data_spec
 from secretariat.privacy.queries.deleted_rows_from_history import Values, chunk_ids
 from secretariat.privacy.queries.erasure_plan import iter_voucher_files, load_online_statements_with_files
+from secretariat.privacy.queries.erasure_policy_types import PersonalDataSpec
 from secretariat.privacy.queries.files_mentioning_people import FileMentions, load_digests_in_use
-from secretariat.privacy.queries.personal_data_spec import PersonalDataSpec
 from secretariat.privacy.queries.rows_mentioning_people import load_rows_by_column
 
 

@@ -31,7 +31,7 @@ from secretariat.meetings.voting import models as voting
 from secretariat.meetings.voting.models import Candidate, NamedVote, Recusal, Resolution
 from secretariat.members import models as members
 from secretariat.members.models import Consent, Contact, Membership, MembershipState, Party, PartyAddress
-from secretariat.members.rules.member_fields import (
+from secretariat.members.rules.field_definitions_and_defaults import (
     ADDRESS_FACTS,
     CONTACT_DETAIL,
     PARTY_FACTS,
@@ -43,7 +43,7 @@ from secretariat.notes.models import Note, PartyFile, Task
 from secretariat.objectives.models import Action, Objective
 from secretariat.press.models import PressContact, PressCoverage, PressRelease
 from secretariat.privacy.models import DataRequest, Erasure, Retention, RetentionExtension
-from secretariat.privacy.queries.personal_data_spec import (
+from secretariat.privacy.queries.erasure_policy_types import (
     LegalRetention,
     PersonalColumnSpec,
     PersonalDataSpec,

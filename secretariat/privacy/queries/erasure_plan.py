@@ -19,8 +19,8 @@ from secretariat.meetings.models import Meeting
 from secretariat.privacy.models import DataRequest
 from secretariat.privacy.queries.data_inventory import PERSONAL_DATA_SPECS, get_data_spec
 from secretariat.privacy.queries.deleted_rows_from_history import Values
+from secretariat.privacy.queries.erasure_policy_types import ErasurePolicy, LegalRetention, PersonalDataSpec
 from secretariat.privacy.queries.files_mentioning_people import FileMentions
-from secretariat.privacy.queries.personal_data_spec import ErasurePolicy, LegalRetention, PersonalDataSpec
 from secretariat.privacy.queries.rows_mentioning_people import PersonalDataScan, load_rows_by_column
 from secretariat.privacy.rows import ErasurePlan
 from secretariat.privacy.rules import VOUCHER_YEARS, DataSubjectRight, years_after

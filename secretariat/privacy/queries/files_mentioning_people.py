@@ -22,7 +22,7 @@ from secretariat.mailing.models import Mailing, Message, MessageFile
 from secretariat.mailing.queries import HTML_MEDIA_TYPE, TEXT_MEDIA_TYPE
 from secretariat.privacy.queries.data_inventory import PERSONAL_DATA_SPECS
 from secretariat.privacy.queries.deleted_rows_from_history import CHUNK_SIZE, Values
-from secretariat.privacy.queries.personal_data_spec import PersonalDataSpec
+from secretariat.privacy.queries.erasure_policy_types import PersonalDataSpec
 from secretariat.privacy.queries.rows_mentioning_people import PersonalDataScan, contains_trace
 from secretariat.privacy.queries.subject_access_export import find_row_label
 

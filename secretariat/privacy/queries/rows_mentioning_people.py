@@ -30,7 +30,7 @@ from secretariat.privacy.queries.deleted_rows_from_history import (
     iter_former_values,
     load_deleted_rows,
 )
-from secretariat.privacy.queries.personal_data_spec import (
+from secretariat.privacy.queries.erasure_policy_types import (
     Attribute,
     ErasurePolicy,
     LegalRetention,

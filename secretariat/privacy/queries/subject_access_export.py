@@ -21,10 +21,10 @@ from secretariat.members.models import Consent, Party, PartyAddress
 from secretariat.members.rows import ConsentRow
 from secretariat.members.rules import Purpose
 from secretariat.members.rules.extra_fields import format_extra_value, get_extra_title
-from secretariat.members.rules.member_fields import PARTY_FACTS
+from secretariat.members.rules.field_definitions_and_defaults import PARTY_FACTS
 from secretariat.privacy.queries.data_inventory import PERSONAL_DATA_SPECS, get_data_spec
 from secretariat.privacy.queries.deleted_rows_from_history import Values, iter_former_values
-from secretariat.privacy.queries.personal_data_spec import PersonalColumnSpec, PersonalDataSpec, get_mapped_column
+from secretariat.privacy.queries.erasure_policy_types import PersonalColumnSpec, PersonalDataSpec, get_mapped_column
 from secretariat.privacy.queries.rows_mentioning_people import PersonalDataScan, load_rows_by_column
 from secretariat.privacy.rows import DataSubjectRow, DossierSection, PersonalDataDossier
 from secretariat.privacy.rules.pii_matching_and_redaction import collect_strings

@@ -10,7 +10,7 @@ from secretariat.association.rows import Stationery
 from secretariat.committees.rows import MandateRow
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date, format_list, format_money
-from secretariat.pdf.attestation import Attestation
+from secretariat.pdf.generic_attestation_writer import Attestation
 from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection
 from secretariat.pdf.signature_blocks import DocumentSignatory
 from secretariat.pdf.table_layout import Align, PdfColumn

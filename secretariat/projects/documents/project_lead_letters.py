@@ -11,7 +11,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date
 from secretariat.mailing.documents import LetterCorrespondence
 from secretariat.mailing.rows import Addressee, MailAttachment
-from secretariat.pdf.attestation import write_attestation
+from secretariat.pdf.generic_attestation_writer import write_attestation
 from secretariat.projects.documents import build_label_attestation
 from secretariat.projects.rows import ProjectRow
 from secretariat.projects.rules import Opinion

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from secretariat.projects.service.applications_and_follow_ups import ProjectApplicationActions
-from secretariat.projects.service.committee_review import ProjectCommitteeActions
-from secretariat.projects.service.project_documents import ProjectDocumentActions
+from secretariat.projects.service.letter_and_pdf_generation import ProjectDocumentActions
+from secretariat.projects.service.submit_to_committee_agenda import ProjectCommitteeActions
 
 
 class ProjectsService(ProjectApplicationActions, ProjectCommitteeActions, ProjectDocumentActions):

@@ -34,7 +34,7 @@ from secretariat.projects.queries.interest_conflicts_and_meetings import load_co
 from secretariat.projects.rows import ProjectRow
 from secretariat.projects.rules import Opinion, ProjectStage, ProjectStopReason
 from secretariat.projects.rules.scoring_grid import ScoringGrid
-from secretariat.projects.service.locking_and_resolution_sync import (
+from secretariat.projects.service.loading_and_resolution_sync import (
     ProjectStageError,
     check_project_undecided,
     load_project,

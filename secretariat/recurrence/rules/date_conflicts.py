@@ -10,7 +10,7 @@ from datetime import date, datetime, time
 from secretariat.core.text_normalization import name_key
 from secretariat.events.rows.kinds_and_venues import VenueRow
 from secretariat.recurrence.rules import DAY, WEEK, AssociationCalendar
-from secretariat.recurrence.rules.pattern_detection import RecurrencePattern, ScheduledOccasion
+from secretariat.recurrence.rules.monthly_pattern_detection import RecurrencePattern, ScheduledOccasion
 
 _FRIDAY = 4
 

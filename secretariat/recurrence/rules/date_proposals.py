@@ -20,7 +20,7 @@ from secretariat.recurrence.rules.date_conflicts import (
     is_date_free,
     schedule_occurrences,
 )
-from secretariat.recurrence.rules.pattern_detection import (
+from secretariat.recurrence.rules.monthly_pattern_detection import (
     MIN_SERIES_LENGTH,
     RecurrencePattern,
     ScheduledOccasion,

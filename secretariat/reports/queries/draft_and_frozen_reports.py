@@ -18,12 +18,12 @@ from secretariat.core.i18n import N_, _
 from secretariat.events.models import Event
 from secretariat.meetings.models import Meeting, MeetingAgendaItem, MeetingDocument
 from secretariat.meetings.rules import ENDED_MEETING_STATES
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject, guess_subject, parse_report_year
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject, parse_report_year
 from secretariat.members.models import Party
 from secretariat.reports.models import ReportFigure, ReportText, ReportVersion
 from secretariat.reports.queries.all_figures import compute_report_figures
-from secretariat.reports.queries.attendance_and_membership import load_publication_opt_outs, load_year_span
 from secretariat.reports.queries.figure_builders import ReportContext
+from secretariat.reports.queries.shared_base_queries import load_publication_opt_outs, load_year_span
 from secretariat.reports.rows import (
     AnnualReport,
     CardSentence,

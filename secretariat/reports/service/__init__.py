@@ -19,7 +19,7 @@ from secretariat.reports import mutations
 from secretariat.reports.commands import SaveReportSentence
 from secretariat.reports.models import ReportText, ReportVersion
 from secretariat.reports.queries import draft_and_frozen_reports
-from secretariat.reports.queries.attendance_and_membership import load_participations
+from secretariat.reports.queries.shared_base_queries import load_participations
 from secretariat.reports.rows import AnnualReport, ReportDetail
 from secretariat.reports.rules import ReportCard
 from secretariat.reports.service.api import write_report_pdf

@@ -28,8 +28,8 @@ from secretariat.pdf.member_year_summary import (
 )
 from secretariat.pdf.writer import PdfWriter
 from secretariat.reports.documents.member_year_summary import build_member_year_page, build_summary_labels
-from secretariat.reports.queries.attendance_and_membership import load_year_span
 from secretariat.reports.queries.member_year_summary import load_member_years
+from secretariat.reports.queries.shared_base_queries import load_year_span
 from secretariat.reports.rows.member_year_summary import AllMembersYear
 
 YEAR_SUMMARY_KEY = "year"

@@ -11,7 +11,7 @@ from secretariat.committees.rules.volunteer_valuation import FULL_TIME_HOURS
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import MINUS, NO_BREAK, NOTHING
-from secretariat.events.rules.event_kinds import PLURALS, format_kind_plural
+from secretariat.events.rules.kind_keys_and_labels import PLURALS, format_kind_plural
 from secretariat.reports.rows import AnnualReport, FigureSourceLine, IndicatorFigure
 from secretariat.reports.rules import (
     ATTENDANCE_BRACKETS,

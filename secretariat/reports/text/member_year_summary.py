@@ -13,7 +13,7 @@ from secretariat.committees.text import format_hours
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.text_normalization import normalize
-from secretariat.events.rules.event_kinds import format_kind_plural
+from secretariat.events.rules.kind_keys_and_labels import format_kind_plural
 from secretariat.members.rules import Gender, infer_gender
 from secretariat.reports.rows.member_year_summary import MemberEventVisit, MemberYear
 

@@ -28,8 +28,8 @@ from secretariat.ui.dues.side_form import SideForm
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import column, icon_button, label, row
-from secretariat.ui.widgets.basic_form_fields import ComboField, EnumField
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.layout_containers import SidePanelSection
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 

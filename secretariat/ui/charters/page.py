@@ -35,7 +35,7 @@ from secretariat.ui.dues.side_form import COMPACT_HEIGHT, ListWithSidePanel, Sid
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import button, column, label, set_shown, with_accessible_name
-from secretariat.ui.widgets.basic_form_fields import ComboField, SearchField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Toolbar
 from secretariat.ui.widgets.notice_and_footer_bars import BulkActionBar
 from secretariat.ui.widgets.table_checkable import CheckableTableView

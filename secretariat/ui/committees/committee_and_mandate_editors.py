@@ -29,9 +29,9 @@ from secretariat.core.locale_formatting import format_short_date
 from secretariat.ui.committees.person_field import CommitteePersonField
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import icon_button
-from secretariat.ui.widgets.basic_form_fields import ComboField, EnumField
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 

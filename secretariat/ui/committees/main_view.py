@@ -36,10 +36,10 @@ from secretariat.overview.routes import CommitteeRoute, CommitteesRoute
 from secretariat.ui.actions import act
 from secretariat.ui.committees.club_page import ClubPage
 from secretariat.ui.committees.committee_and_mandate_editors import CommitteeEditor, MandateEditor
+from secretariat.ui.committees.hours_suggestions_and_rate import RateEditor
 from secretariat.ui.committees.mandate_columns import build_mandate_columns
 from secretariat.ui.committees.overview_page import CommitteeOverviewData, CommitteeOverviewPage
 from secretariat.ui.committees.volunteer_hours_page import HoursEditor, HoursPage
-from secretariat.ui.committees.volunteer_hours_widgets import RateEditor
 from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
@@ -55,9 +55,9 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
     with_accessible_name,
 )
-from secretariat.ui.widgets.basic_form_fields import ComboField, SearchField
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.table_model import RowTableModel

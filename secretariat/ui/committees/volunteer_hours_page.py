@@ -28,13 +28,13 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_duration, format_number, format_short_date
 from secretariat.events.rows import EventRow
+from secretariat.ui.committees.hours_suggestions_and_rate import HoursSuggestionStrip, build_hours_documents_menu
 from secretariat.ui.committees.person_field import CommitteePersonField
-from secretariat.ui.committees.volunteer_hours_widgets import HoursSuggestionStrip, build_hours_documents_menu
 from secretariat.ui.context import UiContext
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, label, row, with_accessible_name
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.table_column import TableColumn

@@ -25,7 +25,7 @@ from secretariat.ui.dues.campaign_summary_card import CampaignCard
 from secretariat.ui.dues.campaign_todo_list import build_campaign_tasks, is_promised
 from secretariat.ui.dues.due_and_payment_columns import DuesColumnContext, build_due_columns, format_due_totals
 from secretariat.ui.dues.due_menu import build_due_actions, submit_due_command
-from secretariat.ui.dues.invoice_actions import DueMenuAction, build_invoice_actions
+from secretariat.ui.dues.issue_send_cancel_invoices import DueMenuAction, build_invoice_actions
 from secretariat.ui.dues.list_card import FilteredListCard
 from secretariat.ui.dues.payment_controller import PaymentPanelController
 from secretariat.ui.dues.payment_entry_panel import WIDTH

@@ -28,7 +28,7 @@ from secretariat.ui.dues.debtor_inspector import DebtorInspector
 from secretariat.ui.dues.debts_summary_card import DebtsCard
 from secretariat.ui.dues.due_and_payment_columns import DuesColumnContext
 from secretariat.ui.dues.due_menu import build_due_actions, submit_due_command
-from secretariat.ui.dues.invoice_actions import build_invoice_actions
+from secretariat.ui.dues.issue_send_cancel_invoices import build_invoice_actions
 from secretariat.ui.dues.list_card import FilteredListCard
 from secretariat.ui.dues.payment_controller import PaymentPanelController
 from secretariat.ui.dues.payment_entry_panel import WIDTH

@@ -21,7 +21,7 @@ from secretariat.dues.rows import DueRow
 from secretariat.overview.routes import SendInvoicesRoute
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.invoice_actions import DueMenuAction
+from secretariat.ui.dues.issue_send_cancel_invoices import DueMenuAction
 from secretariat.ui.dues.side_form import (
     SideForm,
     build_adjust_due_form,

@@ -16,7 +16,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dues.headcount_columns import format_headcount_effect
 from secretariat.ui.dues.member_search_field import PayerEdit
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.members.form_widgets import build_headcount_edit
+from secretariat.ui.members.code_and_picker_fields import build_headcount_edit
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, row, wrap_layout
 from secretariat.ui.widgets.form_to_command import build_command_from_form
 from secretariat.ui.widgets.layout_containers import CardPanel

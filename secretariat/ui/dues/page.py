@@ -45,7 +45,7 @@ from secretariat.ui.grants.view import GrantsView
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import add_page, column
-from secretariat.ui.widgets.basic_form_fields import SearchField
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.subtabs import SubTabs
 
 _SubView = (

@@ -27,10 +27,10 @@ from secretariat.events.rows.registration_balances import RegistrationBalanceRow
 from secretariat.overview.routes import EventRoute
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
+from secretariat.ui.dues.batch_payment_form_state import BatchEntry, build_correction_entry
 from secretariat.ui.dues.deposit_slip_printing import print_deposit_slip
 from secretariat.ui.dues.due_and_payment_columns import DuesColumnContext
 from secretariat.ui.dues.payment_batch_columns import batch_columns, number_batch_lines, sum_batch_lines
-from secretariat.ui.dues.payment_batch_entry import BatchEntry, build_correction_entry
 from secretariat.ui.dues.payment_batch_entry_row import BatchEntryRow
 from secretariat.ui.dues.payment_batch_payer_field import PayerCache
 from secretariat.ui.dues.payment_batch_summary import PaymentBatchSummary

@@ -18,8 +18,8 @@ from secretariat.dues.rules import ZERO, PaymentMethod
 from secretariat.dues.service.duplicate_payments import DuplicateChequeError
 from secretariat.events.text import format_ticket_balance
 from secretariat.ui.debounce import make_debounce_timer
-from secretariat.ui.dues.payment_batch_entry import BatchEntry, get_member_hint
-from secretariat.ui.dues.payment_batch_extra_fields import (
+from secretariat.ui.dues.batch_payment_form_state import BatchEntry, get_member_hint
+from secretariat.ui.dues.other_member_deferred_deposit import (
     ALIGN_TOP,
     DeferredDepositLine,
     OtherMemberLine,
@@ -38,10 +38,10 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.basic_form_fields import FieldRow
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit, SelectOnFocusEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order

@@ -41,10 +41,10 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.basic_form_fields import FieldRow
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.layout_containers import Panel, SidePanel, SidePanelSection
 
 _MAX_HELD_CHEQUES = 5

@@ -50,7 +50,7 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     with_accessible_name,
 )
-from secretariat.ui.widgets.basic_form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, SidePanel
 
 

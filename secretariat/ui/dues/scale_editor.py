@@ -34,9 +34,9 @@ from secretariat.ui.dues.scale_income_forecast import ScaleComparisonDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import column
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY, FormWidget

@@ -16,8 +16,8 @@ from secretariat.pdf.event_name_badges import DEFAULT_BADGE_SHEET, EventBadges, 
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.members.label_printing_dialog_base import MAX_PREVIEW_CELLS, LabelPlacement, LabelSheetDialog
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 

@@ -23,7 +23,7 @@ from secretariat.meetings.rows import MeetingRow
 from secretariat.meetings.rules import MeetingState
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.events import event_text
-from secretariat.ui.events.toolbar import ALL_GROUPS
+from secretariat.ui.events.view_and_filter_toolbar import ALL_GROUPS
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -20,16 +20,16 @@ from secretariat.events.commands import CreateEvent, EditEvent
 from secretariat.events.rows import EventDefaults, EventDetail, EventRow
 from secretariat.events.rows.kinds_and_venues import EventKindRow
 from secretariat.events.rules import EventKind, EventMode
-from secretariat.events.rules.event_kinds import build_kind_key
+from secretariat.events.rules.kind_keys_and_labels import build_kind_key
 from secretariat.overview.routes import EventSettingsRoute
 from secretariat.ui.context import UiContext
 from secretariat.ui.events import event_text
 from secretariat.ui.events.calendar_entries import EventCalendarEntry, YearCalendar
 from secretariat.ui.events.venue_autofill import VenueAutofill
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.basic_form_fields import ComboField, EnumField
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 

@@ -28,16 +28,16 @@ from secretariat.ui.events.calendar_entries import (
     load_year_calendar,
 )
 from secretariat.ui.events.event_and_participant_columns import build_event_columns
-from secretariat.ui.events.event_menu_actions import EventActions
-from secretariat.ui.events.side_panel_host import EventsPageBase
-from secretariat.ui.events.toolbar import ALL_GROUPS, EventsBar
+from secretariat.ui.events.lifecycle_export_print_actions import EventActions
+from secretariat.ui.events.master_detail_page_base import EventsPageBase
+from secretariat.ui.events.view_and_filter_toolbar import ALL_GROUPS, EventsBar
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.basic_controls import column
-from secretariat.ui.widgets.basic_form_fields import SearchField
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 
 if TYPE_CHECKING:
-    from secretariat.recurrence.rules.pattern_detection import ScheduledOccasion
+    from secretariat.recurrence.rules.monthly_pattern_detection import ScheduledOccasion
 
 
 class EventsPage(EventsPageBase, ScanHandler):

@@ -35,9 +35,9 @@ from secretariat.events.rules.ticket_prices_and_balances import (
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 
 _PAYMENT_METHODS = (*CHECKIN_PAYMENT_METHODS, PaymentMethod.TRANSFER)

@@ -28,8 +28,8 @@ from secretariat.meetings.voting.rules.evoting.import_preview import VoteImportP
 from secretariat.ui import theme
 from secretariat.ui.evoting import vote_import_text as evoting_text
 from secretariat.ui.widgets.basic_controls import divider_line, label
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 from secretariat.ui.widgets.table_column import TableColumn

@@ -9,7 +9,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QGridLayout
 
 from secretariat.core.i18n import _, pgettext
-from secretariat.meetings.voting.rules.evoting.answer_parsing import MappingPrompt
+from secretariat.meetings.voting.rules.evoting.poll_and_answer_matching import MappingPrompt
 from secretariat.ui import theme
 from secretariat.ui.live_meeting.voter_picker import VoterPicker
 from secretariat.ui.live_meeting.voter_search_index import VoterSearchIndex
@@ -23,8 +23,8 @@ from secretariat.ui.widgets.basic_controls import (
     set_layout_spacing,
     show_added_widgets,
 )
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 

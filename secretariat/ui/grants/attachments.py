@@ -17,7 +17,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.tempfiles import ensure_private_temp_folder, register_temp_path
 from secretariat.grants.rows import GrantDetail, GrantFileRow
 from secretariat.grants.rules import GrantStepKind
-from secretariat.grants.rules.dossier_requirements import DOCUMENTS_BY_STEP, GrantDocumentKind
+from secretariat.grants.rules.dossier_documents_and_questions import DOCUMENTS_BY_STEP, GrantDocumentKind
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog

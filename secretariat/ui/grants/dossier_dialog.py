@@ -17,19 +17,19 @@ from secretariat.grants import text as grants_text
 from secretariat.grants.documents.dossier_bundle import build_dossier_file_name
 from secretariat.grants.rows.dossier import DossierDocumentRow, DossierFile, GrantDossier
 from secretariat.grants.rules import GrantStatus
-from secretariat.grants.rules.dossier_requirements import DocumentReadiness, GrantDocumentKind
+from secretariat.grants.rules.dossier_documents_and_questions import DocumentReadiness, GrantDocumentKind
 from secretariat.grants.text.dossier_checklist import list_dossier_warnings
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.grants.attachments import attach_grant_files, get_position_below, show_document_kind_menu
+from secretariat.ui.grants.grant_detail_cards import build_readiness_pill
 from secretariat.ui.grants.questionnaire_and_report_forms import (
     format_complete_button_label,
     open_grant_answers_form,
     open_grant_narrative_form,
 )
-from secretariat.ui.grants.summary_cards import build_readiness_pill
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.notes.file_drop_overlay import FileDropOverlay
 from secretariat.ui.page_base import Page

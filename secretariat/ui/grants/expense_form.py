@@ -24,8 +24,8 @@ from secretariat.ui.grants.application_and_step_forms import (
 )
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget, set_control_value
 

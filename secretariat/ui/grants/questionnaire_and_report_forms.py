@@ -13,7 +13,12 @@ from secretariat.core.locale_formatting import format_number
 from secretariat.grants.commands import SaveGrantAnswers
 from secretariat.grants.rows.dossier import GrantDossier
 from secretariat.grants.rules import GrantStepKind
-from secretariat.grants.rules.dossier_requirements import GAP_KEY_PREFIX, QUESTIONS, STORY_KEY, get_cerfa_number
+from secretariat.grants.rules.dossier_documents_and_questions import (
+    GAP_KEY_PREFIX,
+    QUESTIONS,
+    STORY_KEY,
+    get_cerfa_number,
+)
 from secretariat.grants.rules.shares_and_funding_limits import parse_full_time_equivalent
 from secretariat.grants.text import format_budget_variance
 from secretariat.ui.dialogs.base import ModalDialog

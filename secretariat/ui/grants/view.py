@@ -17,12 +17,12 @@ from secretariat.grants import text as grants_text
 from secretariat.grants.rows import GrantBankLine, GrantExpenseRow, GrantRow, GrantsOverview, GrantStepRow
 from secretariat.grants.rows.dossier import GrantDossier
 from secretariat.grants.rules import PAYMENT_STEPS, GrantStatus, GrantStepKind
-from secretariat.grants.rules.dossier_requirements import GrantDocumentKind
+from secretariat.grants.rules.dossier_documents_and_questions import GrantDocumentKind
 from secretariat.overview.routes import MemberRoute
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.grants import application_and_step_forms, summary_cards
+from secretariat.ui.grants import application_and_step_forms, grant_detail_cards
 from secretariat.ui.grants.attachments import GrantFilesDialog, get_position_below, show_document_kind_menu
 from secretariat.ui.grants.expense_form import open_expense_form
 from secretariat.ui.grants.expense_table import GrantExpensesCard
@@ -122,13 +122,13 @@ class GrantsView(Page):
         self.renew_button = button("", icon="copy", on=self.repeat_record)
         self.costs, self.payers = (
             GrantExpensesCard(self.add_expense, self._copy_last_year_expenses, self.import_expenses),
-            summary_cards.FundingSourcesCard(),
+            grant_detail_cards.FundingSourcesCard(),
         )
         self.story, self.deadline = (
-            summary_cards.GrantNarrativeCard(lambda: self._open_document(GrantDocumentKind.STORY)),
-            summary_cards.GrantDeadlineCard(),
+            grant_detail_cards.GrantNarrativeCard(lambda: self._open_document(GrantDocumentKind.STORY)),
+            grant_detail_cards.GrantDeadlineCard(),
         )
-        self.dossier_card = summary_cards.GrantDossierCard(self.open_sent_date_form)
+        self.dossier_card = grant_detail_cards.GrantDossierCard(self.open_sent_date_form)
         self._side = wrap_layout(column(self.deadline, self.dossier_card, None, spacing=12))
         self._side.setFixedWidth(theme.current().px(_SIDE_WIDTH))
         self._main = column(
@@ -224,7 +224,7 @@ class GrantsView(Page):
             status_text[:1].upper() + status_text[1:], tone, {"ok": "done", "neutral": ""}.get(tone, "act")
         )
         self.files.setText(_("Files {count}", count=len(detail.files) or "").strip())
-        self.steps.set_steps(summary_cards.build_grant_progress_steps(grant))
+        self.steps.set_steps(grant_detail_cards.build_grant_progress_steps(grant))
         warnings = list(grants_text.iter_grant_warnings(detail))
         while len(self.strips) < len(warnings):
             self.strips.append(ResultStrip())

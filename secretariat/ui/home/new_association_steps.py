@@ -25,8 +25,8 @@ from secretariat.ui.home.unsafe_database_location_banner import (
     get_default_database_folder,
 )
 from secretariat.ui.widgets.basic_controls import button, label, row
-from secretariat.ui.widgets.basic_form_fields import ComboField, EnumField
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
 

@@ -13,10 +13,10 @@ from secretariat.meetings.live_meeting.rules import MovementKind, ParticipationM
 from secretariat.meetings.proxies.rules import ProxyStatus
 from secretariat.meetings.text import format_vote_count
 from secretariat.meetings.voting.rows import VoteDetail
-from secretariat.meetings.voting.rules.ballot_questions import VoteStage
 from secretariat.meetings.voting.rules.electorate import ADVANCE_CHANNELS
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.meetings.voting.rules.for_against_majority import MajorityRule, VoteTally
+from secretariat.meetings.voting.rules.resolution_question_types import VoteStage
 from secretariat.meetings.voting.rules.result_snapshots import VoteFigures
 from secretariat.meetings.voting.text.multi_option_vote_results import format_short_outcome
 from secretariat.ui.badge_and_gauge_painting import BarPart

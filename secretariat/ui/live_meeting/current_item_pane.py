@@ -10,13 +10,13 @@ from PySide6.QtWidgets import QStackedWidget, QWidget
 from secretariat.meetings.voting.rows import ResolutionRow
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.live_meeting.agenda_and_notes_pane import AgendaPoint
+from secretariat.ui.live_meeting.ballot_options_and_warnings import DisputedBallotsStrip, NoCandidatesStrip
 from secretariat.ui.live_meeting.data_loader import LiveMeetingData
 from secretariat.ui.live_meeting.election_view import ElectionView
 from secretariat.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.ui.live_meeting.new_resolution_editor import NewResolutionEditor
 from secretariat.ui.live_meeting.opening_discussion_closing_cards import DiscussionCard, MeetingClosedCard, OpeningCard
 from secretariat.ui.live_meeting.recusal_and_secret_ballot import RecusalPanel, SecretBallotRequestPanel
-from secretariat.ui.live_meeting.vote_proposals_and_warnings import DisputedBallotsStrip, NoCandidatesStrip
 from secretariat.ui.live_meeting.vote_view import VoteView
 from secretariat.ui.live_meeting.voting_method_popup import VotingMethodPopup
 from secretariat.ui.widgets.basic_controls import add_page, column, wrap_layout

@@ -28,7 +28,7 @@ from secretariat.ui.live_meeting import attendance_and_results_text as live_meet
 from secretariat.ui.live_meeting.azerty_digit_input import VoteCountField
 from secretariat.ui.live_meeting.candidate_vote_counts_card import CandidateVoteCountsCard
 from secretariat.ui.live_meeting.data_loader import ElectionRoundPreview
-from secretariat.ui.live_meeting.election_advance_vote_totals import add_advance_votes, fill_round_fields
+from secretariat.ui.live_meeting.election_advance_vote_merging import add_advance_votes, fill_round_fields
 from secretariat.ui.live_meeting.election_status_text import (
     assess_round_counts,
     find_tie_needing_birth_dates,

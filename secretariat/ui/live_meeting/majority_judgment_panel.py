@@ -9,9 +9,9 @@ from PySide6.QtGui import QFocusEvent, QFontMetrics, QPainter, QPaintEvent
 from PySide6.QtWidgets import QSizePolicy, QWidget
 
 from secretariat.core.i18n import _
-from secretariat.meetings.voting.rules.ballot_questions import VoteStage, build_grade_key
 from secretariat.meetings.voting.rules.enums import CHOICE_LABELS, BallotChoice, VoteChannel
 from secretariat.meetings.voting.rules.majority_judgment import compute_majority_grade
+from secretariat.meetings.voting.rules.resolution_question_types import VoteStage, build_grade_key
 from secretariat.meetings.voting.text.multi_option_vote_results import (
     VoteResult,
     explain_majority_judgment,
@@ -33,8 +33,8 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.charts import Legend
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import CardPanel
 
 GRADE_TONES = ("ok", "info", "neutral", "warn", "bad")

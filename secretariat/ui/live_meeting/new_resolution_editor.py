@@ -20,7 +20,7 @@ from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.live_meeting import attendance_and_results_text as live_meeting_text
 from secretariat.ui.meetings.resolution_editor import AS_STATUTES, list_majority_options, parse_majority_key
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.basic_form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 

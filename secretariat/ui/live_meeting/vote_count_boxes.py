@@ -8,9 +8,9 @@ from PySide6.QtWidgets import QFrame, QGridLayout, QWidget
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.meetings.text import join_clauses
-from secretariat.meetings.voting.rules.ballot_questions import PROPOSAL_LETTERS, VoteStage
 from secretariat.meetings.voting.rules.enums import CHOICE_LABELS, BallotChoice, VotingMethod
 from secretariat.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.meetings.voting.rules.resolution_question_types import PROPOSAL_LETTERS, VoteStage
 from secretariat.meetings.voting.text.multi_option_vote_results import (
     format_proposal_counts,
     format_proposal_name,

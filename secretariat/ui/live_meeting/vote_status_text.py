@@ -8,9 +8,9 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.meetings.live_meeting.rules import QuorumCount
 from secretariat.meetings.text import format_vote_count
 from secretariat.meetings.voting.rows import ElectionRow, ResolutionRow
-from secretariat.meetings.voting.rules.ballot_questions import VoteStage
 from secretariat.meetings.voting.rules.enums import ResolutionState, VotingMethod
 from secretariat.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.meetings.voting.rules.resolution_question_types import VoteStage
 from secretariat.meetings.voting.text.multi_option_vote_results import (
     VoteResult,
     format_majority_grade,

@@ -26,6 +26,7 @@ from secretariat.meetings.voting.rules.enums import (
 )
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.live_meeting.attendance_and_results_text import format_advance_voters_present
+from secretariat.ui.live_meeting.ballot_options_and_warnings import SlateCard, VoteProposalsCard
 from secretariat.ui.live_meeting.majority_judgment_panel import MajorityJudgmentPanel
 from secretariat.ui.live_meeting.pinnable_result_strip import ResultStripSlot
 from secretariat.ui.live_meeting.recusal_and_secret_ballot import build_vote_method_menu
@@ -38,7 +39,6 @@ from secretariat.ui.live_meeting.vote_count_entry_model import (
     VoteCountEntryModel,
     VoteResultPreview,
 )
-from secretariat.ui.live_meeting.vote_proposals_and_warnings import SlateCard, VoteProposalsCard
 from secretariat.ui.live_meeting.vote_status_text import describe_vote_state
 from secretariat.ui.live_meeting.voter_checklist_card import VoterChecklistCard
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, make_placeholder_edit, row, wrap_layout

@@ -11,8 +11,8 @@ from secretariat.core.errors import UserError, ValidationError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.meetings.voting.rows import ElectionRow, ResolutionRow
-from secretariat.meetings.voting.rules.ballot_questions import MIN_PROPOSALS, VoteQuestion
 from secretariat.meetings.voting.rules.enums import ElectionKind, ResolutionState, VotingMethod
+from secretariat.meetings.voting.rules.resolution_question_types import MIN_PROPOSALS, VoteQuestion
 from secretariat.meetings.voting.service.vote_reset import VotesAlreadyCountedError
 from secretariat.meetings.voting.text.multi_option_vote_results import format_proposal_name
 from secretariat.pdf.atomic_output import Target

@@ -32,7 +32,7 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.icons import set_icon
 from secretariat.ui.mailing.account_troubleshooting_panel import AccountTestPanel
 from secretariat.ui.mailing.composer_sender_selection import DRAFTS, SenderSettings
-from secretariat.ui.mailing.drafts_folder_form import DraftsFolderForm
+from secretariat.ui.mailing.eml_drafts_folder_picker import DraftsFolderForm
 from secretariat.ui.widgets.basic_controls import (
     add_page,
     button,
@@ -45,9 +45,9 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     wrap_layout,
 )
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator, set_control_value
 

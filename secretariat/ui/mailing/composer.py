@@ -26,10 +26,10 @@ from secretariat.overview.routes import (
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.mailing import composer_drafts
-from secretariat.ui.mailing.composer_base import NARROW_COMPOSER_WIDTH, BaseComposerPage
+from secretariat.ui.mailing.composer_dry_run_validation import MailValidationResult
 from secretariat.ui.mailing.composer_edit_mode import PREVIEW_WIDTH, ComposerEditMode
 from secretariat.ui.mailing.composer_header_footer import ComposerHeader
-from secretariat.ui.mailing.composer_loaders import (
+from secretariat.ui.mailing.composer_letters_by_route import (
     ComposerData,
     CorrespondenceLoader,
     build_correspondence_loader,
@@ -44,9 +44,9 @@ from secretariat.ui.mailing.composer_preview_pane import PREVIEW_HEADER_HEIGHT
 from secretariat.ui.mailing.composer_preview_rendering import MailPreviewRequest
 from secretariat.ui.mailing.composer_recipient_selection import ComposerRecipient, RecipientExclusion
 from secretariat.ui.mailing.composer_recipients_panel import RecipientsPanel
-from secretariat.ui.mailing.composer_validation import MailValidationResult
+from secretariat.ui.mailing.preview_send_page_base import NARROW_COMPOSER_WIDTH, BaseComposerPage
 from secretariat.ui.widgets.basic_controls import column, divider_line, row
-from secretariat.ui.widgets.basic_form_fields import SearchField
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 
 _NO_LIMIT = 16_777_215  # Qt's QWIDGETSIZE_MAX
 

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from PySide6.QtCore import QObject, QTimer
 
-from secretariat.application.letter_template_validation import check_template_content
+from secretariat.application.template_types_and_examples import check_template_content
 from secretariat.association.commands import SetTemplate
 from secretariat.association.service import TemplateConflictError
 from secretariat.association.text import load_default_subject, load_default_template
@@ -22,7 +22,7 @@ from secretariat.mailing.text.template_engine import find_merge_field
 from secretariat.overview.text import CUSTOM_TEMPLATE_PREFIX, LETTER
 from secretariat.ui.actions import act
 from secretariat.ui.mailing.composer_drafts import build_typed_text_key
-from secretariat.ui.mailing.composer_loaders import can_add_recipients, find_merge_field_route
+from secretariat.ui.mailing.composer_letters_by_route import can_add_recipients, find_merge_field_route
 from secretariat.ui.mailing.composer_text_editor import ComposerTextEditor
 from secretariat.ui.template_editor.edit_conflict import confirm_template_overwrite
 

@@ -18,7 +18,7 @@ from secretariat.overview.routes import WriteToMembersRoute, WriteToParticipants
 from secretariat.ui.actions import act
 from secretariat.ui.mailing.composer_drafts import has_draft_text
 from secretariat.ui.mailing.composer_excluded_recipients import format_exclusion_reason
-from secretariat.ui.mailing.composer_loaders import build_correspondence_loader, can_add_recipients
+from secretariat.ui.mailing.composer_letters_by_route import build_correspondence_loader, can_add_recipients
 from secretariat.ui.mailing.composer_preview_rendering import list_enclosures, read_mail_attachment
 from secretariat.ui.mailing.composer_recipient_selection import DeliveryChannels
 from secretariat.ui.widgets.basic_controls import button

@@ -11,9 +11,9 @@ from secretariat.association.rows import SignatoryRow
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.mailing.rows import Enclosure
+from secretariat.ui.mailing.composer_dry_run_validation import MailValidationResult
 from secretariat.ui.mailing.composer_recipient_selection import DeliveryChannels
 from secretariat.ui.mailing.composer_recipients_table import format_channels
-from secretariat.ui.mailing.composer_validation import MailValidationResult
 from secretariat.ui.widgets.basic_controls import (
     ThemedIcon,
     clear_layout,
@@ -24,7 +24,7 @@ from secretariat.ui.widgets.basic_controls import (
     set_shown,
     wrap_layout,
 )
-from secretariat.ui.widgets.basic_form_fields import ComboField, FieldRow
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, FieldRow
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn, SectionTitle
 
 WIDTH = 304

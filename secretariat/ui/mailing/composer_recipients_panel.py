@@ -28,9 +28,9 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     wrap_layout,
 )
-from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 
 _WIDTHS, _WIDTHS_WITH_DETAIL = (300, 392), (392, 408)  # (narrow window, wide window)
 _SEARCH, _ADD_MEMBER, _EXCLUDED = 1, 2, 3

@@ -30,7 +30,7 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.basic_form_fields import SearchField
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import CardPanel, Panel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 

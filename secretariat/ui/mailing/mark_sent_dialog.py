@@ -16,8 +16,8 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.mailing.table_columns import build_delivery_columns, build_message_search_key
 from secretariat.ui.widgets.basic_controls import row
-from secretariat.ui.widgets.basic_form_fields import FieldRow, SearchField
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow, SearchField
 from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.table_column import checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel

@@ -22,8 +22,8 @@ from secretariat.ui.mailing.table_columns import (
     build_message_search_key,
 )
 from secretariat.ui.widgets.basic_controls import row
-from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel

@@ -38,8 +38,8 @@ from secretariat.ui.mailing.template_list import TemplateList
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import add_page, button, column, make_stack
-from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, Toolbar, make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.list_panel_splitter import ListPanelSplitter
 from secretariat.ui.widgets.subtabs import SubTabs

@@ -17,8 +17,8 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.mailing import delivery_status_text as mailing_text
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.basic_form_fields import FieldRow, SearchField
 from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow, SearchField
 from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel

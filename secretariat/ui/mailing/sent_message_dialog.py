@@ -23,7 +23,7 @@ from secretariat.ui.mailing import delivery_status_text as mailing_text
 from secretariat.ui.open_external import open_file
 from secretariat.ui.pdf_preview_and_printing import save_pdf, send_to_printer
 from secretariat.ui.widgets.basic_controls import add_page, divider_line, make_stack, row, with_accessible_name
-from secretariat.ui.widgets.basic_form_fields import FieldRow
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.pdf_preview import PdfPreview
 

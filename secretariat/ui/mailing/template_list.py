@@ -8,7 +8,7 @@ from datetime import date
 from PySide6.QtCore import QModelIndex
 
 from secretariat.application import Application
-from secretariat.application.letter_template_validation import GROUPS
+from secretariat.application.template_types_and_examples import GROUPS
 from secretariat.association.commands import SetTemplate
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_date

@@ -25,7 +25,7 @@ from secretariat.meetings.planning.rows import AgendaSuggestion
 from secretariat.meetings.planning.rules.default_agendas import SUGGESTION_LABELS
 from secretariat.meetings.rows import AgendaRow, MeetingDetail
 from secretariat.meetings.rules import AssemblyPart, Ballot, MeetingState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject, omit_standard_text
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, omit_standard_text
 from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.icons import icon_pixmap
 from secretariat.ui.meetings import labels_and_status_pills

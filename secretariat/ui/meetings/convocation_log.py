@@ -18,7 +18,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_short_date, format_time
 from secretariat.core.text_normalization import search_key
 from secretariat.mailing.rules import NEEDS_REVIEW_STATES, MessageState
-from secretariat.mailing.service.delivery_tracking import MessageStateError
+from secretariat.mailing.service.delivery_status_and_resend import MessageStateError
 from secretariat.mailing.text import format_return_reason
 from secretariat.meetings.rows import ConvocationLogRow, MeetingDetail
 from secretariat.members.rules import Channel
@@ -41,8 +41,8 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, wrap_in_card
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel

@@ -21,7 +21,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.list_export import build_exportable_list, preview_list_print
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.meetings.decision_editors import DecisionEditor, EndDecision, OutcomeEditor
+from secretariat.ui.meetings.decision_follow_up_forms import DecisionEditor, EndDecision, OutcomeEditor
 from secretariat.ui.meetings.decisions_data_and_columns import (
     LoadedDecisions,
     build_carry_over_menu,
@@ -32,8 +32,8 @@ from secretariat.ui.meetings.decisions_data_and_columns import (
 from secretariat.ui.meetings.subview_frame import MeetingSubview
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, fill_layout, make_stack, row, with_accessible_name
-from secretariat.ui.widgets.basic_form_fields import ComboField, SearchField
 from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.table_model import RowTableModel

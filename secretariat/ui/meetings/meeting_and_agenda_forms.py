@@ -16,7 +16,7 @@ from secretariat.core.i18n import _, get_choice_labels, pgettext
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument, SaveMeeting
 from secretariat.meetings.rows import AgendaRow, DocumentRow, MeetingDetail
 from secretariat.meetings.rules import BALLOT_LABELS, Ballot
-from secretariat.meetings.rules.agenda_subjects import (
+from secretariat.meetings.rules.subjects_and_standard_resolutions import (
     AgendaSubject,
     get_default_ballot,
     get_standard_resolution_text,
@@ -25,8 +25,8 @@ from secretariat.meetings.rules.agenda_subjects import (
 )
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.widgets.basic_controls import button, row, wrap_layout
-from secretariat.ui.widgets.basic_form_fields import ComboField, EnumField
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 

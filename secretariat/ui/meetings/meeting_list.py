@@ -21,8 +21,8 @@ from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.meetings import labels_and_status_pills
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, divider_line, icon_button, make_stack, row
-from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel
 from secretariat.ui.widgets.table_column import TableColumn
 

@@ -14,7 +14,11 @@ from secretariat.meetings.rules import LOCKED_MINUTES, MeetingState
 from secretariat.overview.routes import MeetingStep
 from secretariat.ui.meetings import labels_and_status_pills
 from secretariat.ui.meetings.agenda_list_card import AgendaCard
-from secretariat.ui.meetings.meeting_overview_cards import DocumentsCard, MeetingDeadlinesCard, StatuteChecksCard
+from secretariat.ui.meetings.documents_checks_deadlines_cards import (
+    DocumentsCard,
+    MeetingDeadlinesCard,
+    StatuteChecksCard,
+)
 from secretariat.ui.meetings.quorum_card import MeetingQuorumCard
 from secretariat.ui.widgets.basic_controls import (
     Pill,

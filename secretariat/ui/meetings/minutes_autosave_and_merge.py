@@ -8,7 +8,7 @@ from functools import partial
 from PySide6.QtCore import QObject, Signal
 
 from secretariat.core.errors import UserError
-from secretariat.meetings.minutes.rules.three_way_merge import TextMergeResult, merge_texts
+from secretariat.meetings.minutes.rules.concurrent_edit_merge import TextMergeResult, merge_texts
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext

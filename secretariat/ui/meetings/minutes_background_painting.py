@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QTextEdit
 
 from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.icons import icon_pixmap
-from secretariat.ui.meetings.minutes_fact_layout import CARD_PADDING, FactLayout
+from secretariat.ui.meetings.minutes_editor_fact_cards import CARD_PADDING, FactLayout
 from secretariat.ui.meetings.minutes_text_block_io import get_fact_key
 
 PAGE_WIDTH, LEFT_MARGIN, RIGHT_MARGIN = 752, 84, 60

@@ -14,13 +14,17 @@ from secretariat.core.locale_formatting import format_long_date, format_time
 from secretariat.core.progress import Progress
 from secretariat.db.change_feed import Changes
 from secretariat.meetings.minutes.rows import MinutesEditorData
-from secretariat.meetings.minutes.rules.chronological_entries import is_linked_to_facts
+from secretariat.meetings.minutes.rules.concurrent_edit_merge import (
+    ParagraphConflict,
+    join_paragraphs,
+    split_paragraphs,
+)
 from secretariat.meetings.minutes.rules.fact_placeholders import (
     parse_fact_reference,
     restore_fact_references,
     sync_fact_references,
 )
-from secretariat.meetings.minutes.rules.three_way_merge import ParagraphConflict, join_paragraphs, split_paragraphs
+from secretariat.meetings.minutes.rules.minutes_generator import is_linked_to_facts
 from secretariat.meetings.rows import MeetingDetail, MinutesRow
 from secretariat.meetings.rules import LOCKED_MINUTES, MinutesState
 from secretariat.meetings.text import OF_MEETING
@@ -34,9 +38,13 @@ from secretariat.ui.meetings.minutes_fact_actions import MinutesFactActions
 from secretariat.ui.meetings.minutes_header import MinutesHeader
 from secretariat.ui.meetings.minutes_markdown import MarkdownLine, join_run_texts, parse_markdown_paragraph
 from secretariat.ui.meetings.minutes_missing_item_navigation import MissingItemNavigator
-from secretariat.ui.meetings.minutes_side_panels import MinutesOutline, MissingItemsPanel, format_missing_count
+from secretariat.ui.meetings.minutes_outline_and_checklist import (
+    MinutesOutline,
+    MissingItemsPanel,
+    format_missing_count,
+)
+from secretariat.ui.meetings.minutes_signatories_followup_panel import SignedMinutesPanel
 from secretariat.ui.meetings.minutes_text_edit import MinutesTextEdit
-from secretariat.ui.meetings.signed_minutes_panel import SignedMinutesPanel
 from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,

@@ -22,7 +22,7 @@ from secretariat.meetings.minutes.rules.meeting_facts import (
     ResolutionFact,
 )
 from secretariat.meetings.rules import MeetingState
-from secretariat.meetings.rules.agenda_subjects import get_standard_resolution_text
+from secretariat.meetings.rules.subjects_and_standard_resolutions import get_standard_resolution_text
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.overview.routes import LiveMeetingRoute
 from secretariat.ui.actions import act

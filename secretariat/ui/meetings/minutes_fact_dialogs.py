@@ -31,7 +31,7 @@ from secretariat.meetings.minutes.commands import (
 from secretariat.meetings.minutes.rows import MinutesEditorData, get_opening_values
 from secretariat.meetings.minutes.rules.fact_placeholders import MinutesPosition
 from secretariat.meetings.minutes.rules.meeting_facts import AnnexFact
-from secretariat.meetings.minutes.rules.opening_closing_text import (
+from secretariat.meetings.minutes.rules.opening_attendance_closing_text import (
     CONVOCATION_CHANNEL_PHRASES,
     VERBAL_CONVOCATION_PHRASE,
 )
@@ -41,8 +41,8 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.meetings.minutes_generic_fact_dialog import FactDialog
 from secretariat.ui.widgets.autocomplete import make_completer
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 _MOVEMENT_OPTIONS = {
     "room": (MovementKind.ARRIVED, ParticipationMode.ROOM, N_("Arrives in the room")),

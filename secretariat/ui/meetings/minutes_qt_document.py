@@ -9,16 +9,16 @@ from typing import NamedTuple
 from PySide6.QtGui import QTextBlock, QTextCursor, QTextDocument
 
 from secretariat.core.locale_formatting import format_time
+from secretariat.meetings.minutes.rules.concurrent_edit_merge import join_paragraphs, split_paragraphs
 from secretariat.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
     format_fact_reference,
     parse_fact_reference,
 )
-from secretariat.meetings.minutes.rules.three_way_merge import join_paragraphs, split_paragraphs
 from secretariat.pdf.markdown_layout import MARGIN_TIME_PATTERN
 from secretariat.ui import theme
 from secretariat.ui.meetings.minutes_background_painting import LEFT_MARGIN, RIGHT_MARGIN, PaintedFact, find_fact_bounds
-from secretariat.ui.meetings.minutes_fact_layout import FactLayout, build_fact_layout
+from secretariat.ui.meetings.minutes_editor_fact_cards import FactLayout, build_fact_layout
 from secretariat.ui.meetings.minutes_markdown import (
     MarkdownLine,
     MarkdownRun,

@@ -13,9 +13,9 @@ from secretariat.meetings.minutes.rules.meeting_facts import ElectionFact, Resol
 from secretariat.meetings.minutes.rules.multi_option_vote_text import format_stage_title
 from secretariat.meetings.text import capitalise_first
 from secretariat.meetings.voting.commands import RecordRound
-from secretariat.meetings.voting.rules.ballot_questions import VoteStage, build_grade_key
 from secretariat.meetings.voting.rules.enums import BallotChoice, VotingMethod
 from secretariat.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.meetings.voting.rules.resolution_question_types import VoteStage, build_grade_key
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.meetings.voting.text.multi_option_vote_results import format_proposal_name
 from secretariat.ui.meetings.minutes_fact_dialogs import MinutesLocation
@@ -25,8 +25,8 @@ from secretariat.ui.meetings.minutes_vote_dialogs import (
     open_mandate_end_dialog,
     open_vote_count_dialog,
 )
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 Correction = tuple[str, Callable[[MinutesLocation], object]]
 """The label of a correction and the function that opens its dialog."""

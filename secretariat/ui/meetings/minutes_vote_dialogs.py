@@ -13,15 +13,15 @@ from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _
 from secretariat.meetings.minutes.commands import CorrectVote, WriteResolution
 from secretariat.meetings.minutes.rules.meeting_facts import ResolutionFact
-from secretariat.meetings.rules.agenda_subjects import get_standard_resolution_text
+from secretariat.meetings.rules.subjects_and_standard_resolutions import get_standard_resolution_text
 from secretariat.meetings.voting.rules.enums import BallotChoice, ResolutionState
 from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 from secretariat.ui.meetings.minutes_fact_dialogs import MinutesLocation
 from secretariat.ui.meetings.minutes_generic_fact_dialog import FactDialog
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 
 def format_resolution_label(fact: ResolutionFact) -> str:

@@ -35,11 +35,11 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.evoting.file_drop import VoteFileDropFilter
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.meetings.agenda_convocation_attachment_actions import MeetingActions
 from secretariat.ui.meetings.decisions_view import DecisionsView
 from secretariat.ui.meetings.electoral_roll import ElectoralRollView
 from secretariat.ui.meetings.labels_and_status_pills import is_held_today
 from secretariat.ui.meetings.lazy_subviews import MeetingSubviewsMixin
-from secretariat.ui.meetings.meeting_actions import MeetingActions
 from secretariat.ui.meetings.meeting_forms_controller import MeetingEditorController
 from secretariat.ui.meetings.meeting_list import MeetingList, build_meeting_list_columns
 from secretariat.ui.meetings.meeting_overview import MeetingView
@@ -49,7 +49,7 @@ from secretariat.ui.meetings.minutes_search_highlight import MinutesSearchHighli
 from secretariat.ui.meetings.page_queries import MeetingOverviewData, load_meeting_list, load_meeting_overview
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import make_stack, row
-from secretariat.ui.widgets.basic_form_fields import SearchField
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
 from secretariat.ui.widgets.table_view import RowTableView
 

@@ -13,12 +13,12 @@ from secretariat.meetings.rows import AgendaRow, MeetingDetail
 from secretariat.meetings.rules import Ballot
 from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.rows import ResolutionRow
-from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
 from secretariat.meetings.voting.rules.enums import METHOD_LABELS, VoteProcedure
 from secretariat.meetings.voting.rules.for_against_majority import MajorityRule
+from secretariat.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.meetings.voting_method_form import add_question_fields, build_question_values, parse_question_values
-from secretariat.ui.widgets.basic_form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 

@@ -17,7 +17,7 @@ from PySide6.QtGui import (
 )
 from PySide6.QtWidgets import QTextEdit, QWidget
 
-from secretariat.meetings.minutes.rules.three_way_merge import split_paragraphs
+from secretariat.meetings.minutes.rules.concurrent_edit_merge import split_paragraphs
 from secretariat.ui.meetings.minutes_markdown import BULLET, MarkdownTable, parse_markdown_paragraph
 from secretariat.ui.meetings.minutes_text_block_io import (
     MinutesBlockWriter,

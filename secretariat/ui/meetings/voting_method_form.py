@@ -10,10 +10,10 @@ from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.meetings.voting.rows import ResolutionRow
-from secretariat.meetings.voting.rules.ballot_questions import MIN_PROPOSALS, VoteQuestion, get_default_grades
 from secretariat.meetings.voting.rules.enums import VotingMethod
+from secretariat.meetings.voting.rules.resolution_question_types import MIN_PROPOSALS, VoteQuestion, get_default_grades
 from secretariat.ui.form_drafts import FormDrafts
-from secretariat.ui.widgets.basic_form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 

@@ -19,8 +19,8 @@ from secretariat.overview.rows import MemberRow
 from secretariat.ui.actions import act
 from secretariat.ui.members.bulk_edit_dialog import BulkCommandDialog
 from secretariat.ui.widgets.basic_controls import fill_layout
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 if TYPE_CHECKING:

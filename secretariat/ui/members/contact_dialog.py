@@ -20,8 +20,8 @@ from secretariat.overview.routes import PersonalDataRoute
 from secretariat.ui.actions import act
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.form import FormDialog
+from secretariat.ui.members.code_and_picker_fields import FormattedCodeEdit, OpenChoiceField
 from secretariat.ui.members.editor_form import CIVILITIES
-from secretariat.ui.members.form_widgets import FormattedCodeEdit, OpenChoiceField
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.tag_and_town_fields import FlowLayout

@@ -23,8 +23,8 @@ from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.members.code_and_picker_fields import FormattedCodeEdit, MemberPickerField
 from secretariat.ui.members.departing_contact_handover import ContactHandoverCard
-from secretariat.ui.members.form_widgets import FormattedCodeEdit, MemberPickerField
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
     KeyCap,

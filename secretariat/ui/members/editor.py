@@ -14,7 +14,12 @@ from secretariat.core.postal_addresses import parse_country_code
 from secretariat.core.postcode_lookup import departement_label
 from secretariat.members.rows import SimilarRow
 from secretariat.members.rules import PartyKind, State, find_departement_or_province
-from secretariat.members.rules.member_fields import CONTACT_DETAIL, LOCATION, REGISTRY_ID, list_fields_tagged
+from secretariat.members.rules.field_definitions_and_defaults import (
+    CONTACT_DETAIL,
+    LOCATION,
+    REGISTRY_ID,
+    list_fields_tagged,
+)
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer

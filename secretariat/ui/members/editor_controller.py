@@ -15,7 +15,7 @@ from secretariat.members.rules import PartyKind, State
 from secretariat.overview.routes import NewMemberRoute
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.members.editor import MemberEditor
-from secretariat.ui.members.editor_related_record_sections import ConsentsBox, ContactsBox, MemberStatesBox
+from secretariat.ui.members.editor_contacts_states_consents import ConsentsBox, ContactsBox, MemberStatesBox
 from secretariat.ui.members.form_value_conversion import build_headcount_command, build_member_form_values
 from secretariat.ui.members.page_data import MemberEditorData, load_member_editor_data
 from secretariat.ui.widgets.filter_chips import SegmentedControl

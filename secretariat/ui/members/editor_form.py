@@ -33,7 +33,7 @@ from secretariat.members.rules import (
     State,
 )
 from secretariat.members.rules.extra_fields import PROGRAM_FIELDS, ExtraField, ExtraKind
-from secretariat.ui.members.form_widgets import (
+from secretariat.ui.members.code_and_picker_fields import (
     FormattedCodeEdit,
     MemberPickerField,
     OpenChoiceField,
@@ -42,8 +42,8 @@ from secretariat.ui.members.form_widgets import (
     build_legal_form_field,
 )
 from secretariat.ui.members.page_data import MemberEditorData
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
 

@@ -45,7 +45,7 @@ from secretariat.ui.widgets.basic_controls import (
     show_added_widgets,
     with_accessible_name,
 )
-from secretariat.ui.widgets.basic_form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 if TYPE_CHECKING:

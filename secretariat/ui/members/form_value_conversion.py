@@ -11,7 +11,7 @@ from secretariat.core.i18n import _
 from secretariat.members.commands import AddMember, EditMember, NewAddress, NewConsent, NewContact, SetHeadcount
 from secretariat.members.rules import DEFAULT_CONSENT_TEXTS, AddressKind, ContactRoleKind, PartyKind
 from secretariat.members.rules.extra_fields import ExtraKind, convert_extra_to_cell
-from secretariat.members.rules.member_fields import ADDRESS_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
+from secretariat.members.rules.field_definitions_and_defaults import ADDRESS_FACTS, MEMBERSHIP_FACTS, PARTY_FACTS
 from secretariat.ui.members.page_data import MemberEditorData
 
 # Fields that the form shows exactly as stored; the others need a conversion.

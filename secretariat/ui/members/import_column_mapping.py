@@ -31,7 +31,7 @@ from secretariat.members.importing.importable_fields import BY_KEY, FIELDS, KEPT
 from secretariat.members.importing.rows import MemberImportSource
 from secretariat.ui import theme
 from secretariat.ui.widgets.basic_controls import clear_layout, column, fill_layout, label, row, show_added_widgets
-from secretariat.ui.widgets.basic_form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.text_list import TextListModel

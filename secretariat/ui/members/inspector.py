@@ -20,6 +20,11 @@ from secretariat.ui import theme
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.charters.signatory_panels import MemberCharters
 from secretariat.ui.members import formatters_and_sort_keys
+from secretariat.ui.members.inspector_drafts_custom_fields import (
+    CustomFieldValuesPanel,
+    MemberDraftList,
+    PhoneSuggestionPanel,
+)
 from secretariat.ui.members.inspector_header import MemberHeader
 from secretariat.ui.members.inspector_list_entries import (
     add_delivery_status,
@@ -29,11 +34,6 @@ from secretariat.ui.members.inspector_list_entries import (
     build_history_entry,
     build_message_entry,
     select_recent_history,
-)
-from secretariat.ui.members.inspector_optional_sections import (
-    CustomFieldValuesPanel,
-    MemberDraftList,
-    PhoneSuggestionPanel,
 )
 from secretariat.ui.members.page_data import MemberPageSettings, build_default_page_settings
 from secretariat.ui.notes.note_composer import NoteComposer

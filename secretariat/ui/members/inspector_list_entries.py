@@ -20,7 +20,7 @@ from secretariat.ui.badge_and_gauge_painting import PillSpec, get_tone_text_toke
 from secretariat.ui.mailing import delivery_status_text as mailing_text
 from secretariat.ui.members import formatters_and_sort_keys
 from secretariat.ui.members.page_data import MemberPageSettings
-from secretariat.ui.notes.timeline_view import format_journal_time
+from secretariat.ui.notes.member_activity_timeline import format_journal_time
 from secretariat.ui.widgets.inspector_items import ListEntry
 
 _RECENT_LINE_COUNT = 4

@@ -24,8 +24,8 @@ from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.pdf_preview_and_printing import send_to_printer
 from secretariat.ui.save_file import get_pdf_file_types, notify_file_saved
 from secretariat.ui.widgets.basic_controls import fill_layout, label
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.pdf_preview import PdfPreview
 from secretariat.ui.widgets.validated_form_grid import FormWidget

@@ -22,7 +22,7 @@ from secretariat.pdf.membership_card import write_cards
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.members.label_printing_dialog_base import MAX_PREVIEW_CELLS, LabelPlacement, LabelSheetDialog
-from secretariat.ui.widgets.basic_form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _DEFAULT_CARD_SHEET = "C32011"

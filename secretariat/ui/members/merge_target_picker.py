@@ -13,7 +13,7 @@ from secretariat.ui.actions import act
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.members import formatters_and_sort_keys
 from secretariat.ui.members.merge_dialog import open_merge_dialog
-from secretariat.ui.widgets.basic_form_fields import SearchField
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.record_editor import FormErrorSummary
 from secretariat.ui.widgets.table_column import TableColumn

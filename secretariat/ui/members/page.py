@@ -45,7 +45,7 @@ from secretariat.ui.members.footer_and_empty_state import (
     update_members_empty_state,
 )
 from secretariat.ui.members.inspector import MemberInspector
-from secretariat.ui.members.inspector_optional_sections import list_member_drafts
+from secretariat.ui.members.inspector_drafts_custom_fields import list_member_drafts
 from secretariat.ui.members.note_and_attachment_actions import MemberNotesController
 from secretariat.ui.members.page_data import (
     MemberPageSettings,
@@ -53,7 +53,7 @@ from secretariat.ui.members.page_data import (
     build_default_page_settings,
     load_members_page,
 )
-from secretariat.ui.members.page_layout import MembersPageLayout
+from secretariat.ui.members.panel_and_column_layout import MembersPageLayout
 from secretariat.ui.members.table_columns import build_member_columns
 from secretariat.ui.members.toolbar import MembersToolbar
 from secretariat.ui.page_base import Page, SearchInput

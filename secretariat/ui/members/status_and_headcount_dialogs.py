@@ -15,9 +15,9 @@ from secretariat.members.commands import ChangeState, Readmit, SetHeadcount
 from secretariat.members.rules import ENDED, STATE_LABELS, list_next_states
 from secretariat.overview.rows import MemberRow
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.members.form_widgets import build_headcount_edit
-from secretariat.ui.widgets.basic_form_fields import ComboField
+from secretariat.ui.members.code_and_picker_fields import build_headcount_edit
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 if TYPE_CHECKING:

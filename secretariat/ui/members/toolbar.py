@@ -15,8 +15,8 @@ from secretariat.ui import theme
 from secretariat.ui.members.filters import STATES, FieldFilter, format_state_chip
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, divider_line, icon_button
-from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.filter_chips import Chip, ChipBar
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import Toolbar
 
 _DEDICATED_CHIPS = ("departement", "college")

@@ -17,7 +17,7 @@ from secretariat.core.text_normalization import name_key, split_words
 from secretariat.members.rows import ContactRow
 from secretariat.notes.commands import AddNote, SaveTask
 from secretariat.notes.rules import EDITABLE_NOTE_KINDS, NOTE_KIND_STYLES, NoteKind, ParsedTask
-from secretariat.notes.rules.task_parser import MAX_TASKS_PER_NOTE, TASK_SCAN_LENGTH, extract_tasks
+from secretariat.notes.rules.task_extraction_from_notes import MAX_TASKS_PER_NOTE, TASK_SCAN_LENGTH, extract_tasks
 from secretariat.notes.text import format_task_preview
 from secretariat.overview.routes import LogCallRoute
 from secretariat.ui import theme
@@ -36,10 +36,10 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.double_submit_guard import FormSubmission
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.form_to_command import is_submit_key
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel
 
 _MAX_LINES = 4

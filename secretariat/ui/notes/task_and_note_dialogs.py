@@ -17,15 +17,15 @@ from secretariat.members.rows import MemberDetail
 from secretariat.notes.commands import EditNote, SaveTask
 from secretariat.notes.rows import PartyNoteRow, TaskRow
 from secretariat.notes.rules import EDITABLE_NOTE_KINDS, ParsedTask, find_colleague
-from secretariat.notes.rules.task_parser import split_due_date
+from secretariat.notes.rules.task_extraction_from_notes import split_due_date
 from secretariat.notes.text import format_task_preview
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 

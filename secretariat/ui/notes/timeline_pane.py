@@ -12,10 +12,10 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import matches_search_key, search_key
 from secretariat.overview.rows import MemberTimelineEntry, MemberTimelineTopic
-from secretariat.ui.notes.timeline_view import MemberTimelineView
+from secretariat.ui.notes.member_activity_timeline import MemberTimelineView
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, make_stack, row
-from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, ScrollColumn, make_centred_panel
 
 _ALL = "all"

@@ -35,9 +35,9 @@ from secretariat.ui.objectives.objective_and_action_forms import edit_action, ed
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, divider_line, icon_button, label, make_stack, row
-from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.filter_chips import ChipBar
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel, wrap_in_card
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel

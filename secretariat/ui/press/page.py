@@ -35,8 +35,8 @@ from secretariat.ui.press.table_columns import (
     build_release_columns,
 )
 from secretariat.ui.widgets.basic_controls import add_page, button, column, make_stack
-from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Toolbar
 
 _PageData = tuple[tuple[ReleaseRow, ...], tuple[PressContactRow, ...], tuple[CoverageRow, ...]]

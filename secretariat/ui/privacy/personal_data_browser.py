@@ -22,7 +22,7 @@ from secretariat.ui.privacy.person_data_summary import PersonalDataSummary
 from secretariat.ui.privacy.section_base import PERSON_COLUMNS, PrivacySection, fill_remaining_height
 from secretariat.ui.save_file import write_file
 from secretariat.ui.widgets.basic_controls import button, fill_layout, label
-from secretariat.ui.widgets.basic_form_fields import SearchField
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 

@@ -14,7 +14,7 @@ from secretariat.recurrence.rules.date_conflicts import (
     schedule_occurrences,
 )
 from secretariat.recurrence.rules.date_proposals import RepeatMode
-from secretariat.recurrence.rules.pattern_detection import ScheduledOccasion
+from secretariat.recurrence.rules.monthly_pattern_detection import ScheduledOccasion
 from secretariat.ui.form_drafts import Draft
 
 

@@ -6,7 +6,7 @@ from datetime import date
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
-from secretariat.events.rules.event_kinds import format_kind_plural
+from secretariat.events.rules.kind_keys_and_labels import format_kind_plural
 from secretariat.recurrence.rules.date_conflicts import EXCLUDING_ISSUES, PlannedOccurrence, SchedulingIssue
 from secretariat.recurrence.rules.date_proposals import RepeatMode
 from secretariat.recurrence.text import format_month_name, format_nth_weekday

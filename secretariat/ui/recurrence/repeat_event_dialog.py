@@ -15,7 +15,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.recurrence.commands import RepeatOccasions
 from secretariat.recurrence.rules.date_conflicts import RecurrenceContext
 from secretariat.recurrence.rules.date_proposals import RepeatMode
-from secretariat.recurrence.rules.pattern_detection import ScheduledOccasion
+from secretariat.recurrence.rules.monthly_pattern_detection import ScheduledOccasion
 from secretariat.ui import theme
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
@@ -25,7 +25,7 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.recurrence import repeat_dialog_labels as recurrence_text
 from secretariat.ui.recurrence.dates_table import PlannedDatesTable
 from secretariat.ui.recurrence.plan_state import RecurrencePlan
-from secretariat.ui.recurrence.rule_and_remark_bars import OccurrenceRemarkStrip, RecurrenceRuleBar
+from secretariat.ui.recurrence.rule_editor_date_alternatives import OccurrenceRemarkStrip, RecurrenceRuleBar
 from secretariat.ui.recurrence.season_calendar import SeasonCalendarView
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (

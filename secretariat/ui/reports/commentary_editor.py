@@ -27,8 +27,8 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     with_accessible_name,
 )
-from secretariat.ui.widgets.basic_form_fields import FieldMessage
 from secretariat.ui.widgets.double_submit_guard import FormSubmission
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldMessage
 
 
 class ReportSentenceField(QWidget):

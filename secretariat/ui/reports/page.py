@@ -27,7 +27,7 @@ from secretariat.ui.page_base import Page
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.reports.drill_down import CHANGED, DrillDownPanel
 from secretariat.ui.reports.figure_cards import ReportCardGrid
-from secretariat.ui.reports.header_bar import ReportHeaderBar, find_assembly_to_attach
+from secretariat.ui.reports.status_and_export_bar import ReportHeaderBar, find_assembly_to_attach
 from secretariat.ui.save_file import write_file
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import column, divider_line, row

@@ -25,8 +25,8 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.home.new_association_steps import CURRENCY_LABELS, month_name
 from secretariat.ui.settings.section_base import FormSection
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.basic_form_fields import ComboField, EnumField
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget, make_field_validator
 

@@ -15,7 +15,7 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.settings.editable_card_base import CardList, RecordEditCard
 from secretariat.ui.settings.section_base import SettingsSection
 from secretariat.ui.widgets.basic_controls import button
-from secretariat.ui.widgets.basic_form_fields import EnumField
+from secretariat.ui.widgets.labelled_search_combo_fields import EnumField
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
 
 if TYPE_CHECKING:

@@ -22,8 +22,8 @@ from secretariat.ui.events import event_text
 from secretariat.ui.settings.editable_card_base import CardList, RecordEditCard
 from secretariat.ui.settings.section_base import SettingsSection
 from secretariat.ui.widgets.basic_controls import button, label, row, with_accessible_name
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -18,8 +18,8 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.notice_and_progress_overlay import focus_into
 from secretariat.ui.widgets.basic_controls import button, column, divider_line, fill_layout, label, row
-from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.form_to_command import build_command_from_form, show_field_errors
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.validated_form_grid import FormWidget

@@ -10,8 +10,8 @@ from secretariat.core import locale_formatting
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
 from secretariat.ui.settings.statute_explanations import QUORUM_FRACTIONS
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.count_and_money_fields import ValueEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 
 class StatuteCountField(ValueEdit[int]):

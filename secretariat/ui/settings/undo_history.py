@@ -13,7 +13,7 @@ from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.settings.section_base import SettingsSection
 from secretariat.ui.widgets.basic_controls import button, fill_layout
-from secretariat.ui.widgets.basic_form_fields import SearchField
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

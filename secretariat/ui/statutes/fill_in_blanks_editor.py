@@ -13,7 +13,7 @@ from secretariat.meetings.statutes.rules import BlankValue, FilledBlanks, FillIn
 from secretariat.ui import theme
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import label, show_added_widgets
-from secretariat.ui.widgets.basic_form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.tag_and_town_fields import FlowLayout
 
 _ALT = Qt.KeyboardModifier.AltModifier

@@ -20,7 +20,7 @@ from secretariat.meetings.statutes.rules import (
     StatuteAnswer,
     StatuteQuestion,
 )
-from secretariat.meetings.statutes.rules.interview_answers import build_initial_values
+from secretariat.meetings.statutes.rules.answers_from_saved_rules import build_initial_values
 from secretariat.meetings.statutes.rules.passage_search import StatutesPassage
 from secretariat.ui.statutes.fill_in_blanks_editor import FillInBlanksEdit
 from secretariat.ui.statutes.highlighted_text import HighlightedStatutesText

@@ -25,9 +25,9 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.statutes import attach_and_print_actions
+from secretariat.ui.statutes.amend_or_correct_footer import RuleChangeFooter, suggest_effective_date
 from secretariat.ui.statutes.question_card import SILENCE_KEY, QuestionCard
 from secretariat.ui.statutes.questionnaire_dialog_layout import StatutesDialogBase
-from secretariat.ui.statutes.rule_change_footer import RuleChangeFooter, suggest_effective_date
 from secretariat.ui.statutes.rule_effects_panel import format_assembly_caption
 from secretariat.ui.widgets.ampersand_safe_controls import as_navigation_button
 from secretariat.ui.widgets.basic_controls import KeyCap, button, row, wrap_layout

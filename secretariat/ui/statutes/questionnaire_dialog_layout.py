@@ -20,8 +20,8 @@ from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.notice_and_progress_overlay import focus_into
+from secretariat.ui.statutes.amend_or_correct_footer import RuleChangeFooter
 from secretariat.ui.statutes.question_list import QuestionList
-from secretariat.ui.statutes.rule_change_footer import RuleChangeFooter
 from secretariat.ui.statutes.rule_effects_panel import StatuteEffectsPanel
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
@@ -35,9 +35,9 @@ from secretariat.ui.widgets.basic_controls import (
     with_accessible_name,
     wrap_layout,
 )
-from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import ScrollColumn
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.tab_key_navigation import TabKeyWatcher, focus_next_tab_stop

@@ -22,8 +22,8 @@ from secretariat.core.i18n import ngettext
 from secretariat.ui import theme
 from secretariat.ui.double_click_guard import call_unless_busy
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.persistent_column_layout import ColumnLayout
 from secretariat.ui.widgets.table_column import TableColumn
-from secretariat.ui.widgets.table_column_layout import ColumnLayout
 from secretariat.ui.widgets.table_delegate import TablePainter
 from secretariat.ui.widgets.table_header import ColumnChooser, TableHeader
 from secretariat.ui.widgets.table_model import RowTableModel

@@ -23,9 +23,9 @@ from secretariat.core.i18n import _
 from secretariat.core.postcode_lookup import find_communes
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.widgets.basic_controls import divider_line, label, set_layout_spacing
-from secretariat.ui.widgets.basic_form_fields import FieldRow
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.double_submit_guard import FormSubmission
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 from secretariat.ui.widgets.tag_and_town_fields import CommuneCompleter
 
 FieldValidator = Callable[[Any], tuple[str, str] | None]

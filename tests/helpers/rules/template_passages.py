@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from secretariat.application.letter_template_validation import TEMPLATES
+from secretariat.application.template_types_and_examples import TEMPLATES
 from secretariat.association.text import load_default_template
 
 TEXTS = {kind.name: load_default_template(kind.name) for kind in TEMPLATES}

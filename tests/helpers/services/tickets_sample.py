@@ -11,7 +11,7 @@ from secretariat.application import Application
 from secretariat.dues.commands import RecordPayment
 from secretariat.events.commands.tickets_and_participant_import import ImportParticipants, ParticipantFile
 from secretariat.events.rows import RegistrationRow
-from secretariat.events.rules.participant_import import step_labels
+from secretariat.events.rules.participant_import import planned_action_labels
 from secretariat.events.rules.participant_import.column_detection import detect_participant_columns
 from secretariat.events.rules.participant_import.import_planner import plan_participant_import
 from secretariat.events.rules.participant_import.plan_types import ParticipantImportPlan
@@ -161,8 +161,8 @@ def describe_steps(import_plan: ParticipantImportPlan) -> list[tuple[str, str, s
     return [
         (
             step.name,
-            step_labels.format_match_reason(step),
-            " ".join(step_labels.format_step_action(step, "EUR").split()),
+            planned_action_labels.format_match_reason(step),
+            " ".join(planned_action_labels.format_step_action(step, "EUR").split()),
         )
         for step in import_plan.steps
     ]

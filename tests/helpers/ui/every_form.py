@@ -28,7 +28,7 @@ from secretariat.meetings.models import Meeting
 from secretariat.meetings.rules import MeetingState, MinutesState
 from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.rules import enums as question_enums
-from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
+from secretariat.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.members.rules import Channel, State
 from secretariat.overview.routes import (
     AccountingRoute,
@@ -51,11 +51,11 @@ from secretariat.ui.charters.charter_and_signature_forms import (
     open_charter_dialog,
 )
 from secretariat.ui.committees.committee_and_mandate_editors import CommitteeEditor, MandateEditor
+from secretariat.ui.committees.hours_suggestions_and_rate import RateEditor
 from secretariat.ui.committees.person_field import CommitteePersonField
 from secretariat.ui.committees.volunteer_hours_page import HoursEditor
-from secretariat.ui.committees.volunteer_hours_widgets import RateEditor
 from secretariat.ui.dues.headcount_entry_form import HeadcountEntryForm
-from secretariat.ui.dues.invoice_actions import build_invoice_form
+from secretariat.ui.dues.issue_send_cancel_invoices import build_invoice_form
 from secretariat.ui.dues.member_search_field import PayerEdit
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.dues.payment_entry_panel import PaymentPanel
@@ -73,7 +73,7 @@ from secretariat.ui.live_meeting.page import LiveMeetingPage
 from secretariat.ui.mailing.failed_deliveries import FailedDeliveryRow
 from secretariat.ui.mailing.page import MailPage
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.decision_editors import DecisionEditor
+from secretariat.ui.meetings.decision_follow_up_forms import DecisionEditor
 from secretariat.ui.meetings.election_setup_dialog import ElectionSetupDialog
 from secretariat.ui.meetings.meeting_and_agenda_forms import AgendaItemEditor, DocumentTitleEditor, MeetingForm
 from secretariat.ui.meetings.minutes_generic_fact_dialog import FactDialog
@@ -85,12 +85,12 @@ from secretariat.ui.meetings.voting_method_form import VotingMethodEditor
 from secretariat.ui.members import status_and_headcount_dialogs
 from secretariat.ui.members.admission_dialog import AdmissionDialog
 from secretariat.ui.members.bulk_edit_dialog import BulkEditDialog
+from secretariat.ui.members.code_and_picker_fields import MemberPickerField
 from secretariat.ui.members.consent_history_and_dialog import open_consent_dialog
 from secretariat.ui.members.contact_dialog import open_contact_dialog
 from secretariat.ui.members.contact_transfer_death_dialogs import open_death_dialog, open_employer_change_dialog
 from secretariat.ui.members.editor_form import MemberForm
 from secretariat.ui.members.filter_criteria_dialog import open_saved_list_dialog
-from secretariat.ui.members.form_widgets import MemberPickerField
 from secretariat.ui.members.status_and_headcount_dialogs import open_headcount_dialog
 from secretariat.ui.newsletter.tenders_block import TenderForm
 from secretariat.ui.notes.task_and_note_dialogs import open_note_dialog, open_task_dialog

@@ -22,7 +22,7 @@ from secretariat.projects.models import Project
 from secretariat.projects.queries.interest_conflicts_and_meetings import load_conflicted_people
 from secretariat.ui.accounting.unlock_and_accounts_dialogs import open_account_numbers_dialog
 from secretariat.ui.charters.charter_and_signature_forms import build_bulk_signature_form, build_withdrawal_form
-from secretariat.ui.dues.invoice_actions import build_credit_note_form
+from secretariat.ui.dues.issue_send_cancel_invoices import build_credit_note_form
 from secretariat.ui.dues.side_form import (
     build_assign_payment_form,
     build_cancel_due_form,
@@ -34,7 +34,7 @@ from secretariat.ui.events.registration_and_ticket_forms import open_ticket_paym
 from secretariat.ui.grants.application_and_step_forms import open_grant_instalment_form, open_grant_step_form
 from secretariat.ui.grants.questionnaire_and_report_forms import open_grant_narrative_form
 from secretariat.ui.main_window import MainWindow
-from secretariat.ui.meetings.decision_editors import OutcomeEditor
+from secretariat.ui.meetings.decision_follow_up_forms import OutcomeEditor
 from secretariat.ui.members.contact_transfer_death_dialogs import open_become_contact_dialog
 from secretariat.ui.members.status_and_headcount_dialogs import open_readmission_dialog, open_state_change_dialog
 from secretariat.ui.projects.workflow_display import ProjectPageAction

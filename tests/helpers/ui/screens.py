@@ -7,9 +7,9 @@ from collections.abc import Callable, Iterator
 from PySide6.QtWidgets import QWidget
 
 from secretariat.application import Application
-from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
 from secretariat.meetings.voting.rules.enums import ElectionKind
 from secretariat.meetings.voting.rules.enums import VotingMethod as Voted
+from secretariat.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.overview.routes import (
     AccountingRoute,
     BankLinesRoute,

@@ -8,9 +8,9 @@ from typing import TypeVar
 from PySide6.QtWidgets import QApplication, QLabel, QWidget
 
 from secretariat.ui.meetings.minutes_header import MinutesHeader
+from secretariat.ui.meetings.minutes_signatories_followup_panel import SignedMinutesPanel
 from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.meetings.sign_approve_erratum_dialogs import ApproveDialog, SignDialog
-from secretariat.ui.meetings.signed_minutes_panel import SignedMinutesPanel
 
 Dialog = TypeVar("Dialog", bound=QWidget)
 

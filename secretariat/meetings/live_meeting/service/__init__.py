@@ -20,8 +20,8 @@ from secretariat.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.meetings.live_meeting.service.attendance_and_roll_corrections import MeetingCheckInActions
 from secretariat.meetings.live_meeting.service.chair_and_secretary import change_officers, set_opening_officers
 from secretariat.meetings.live_meeting.service.final_attendance import save_final_attendance
-from secretariat.meetings.live_meeting.service.locking_and_time_checks import lock_meeting
 from secretariat.meetings.live_meeting.service.notes_for_minutes import NoteActions
+from secretariat.meetings.live_meeting.service.service_base import lock_meeting
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.rules import MeetingState
 from secretariat.meetings.service.base_and_state_checks import check_meeting_editable

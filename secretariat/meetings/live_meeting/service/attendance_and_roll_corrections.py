@@ -20,7 +20,7 @@ from secretariat.meetings.live_meeting.commands import CorrectRoll, MeetingCheck
 from secretariat.meetings.live_meeting.models import AttendeeMovement
 from secretariat.meetings.live_meeting.rows import MeetingCheckInResult
 from secretariat.meetings.live_meeting.rules import MovementKind, ParticipationMode
-from secretariat.meetings.live_meeting.service.locking_and_time_checks import (
+from secretariat.meetings.live_meeting.service.service_base import (
     InvalidMeetingTimeError,
     LiveMeetingServiceBase,
     VoteDecidedError,

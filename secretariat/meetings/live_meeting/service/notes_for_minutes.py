@@ -5,7 +5,7 @@ from __future__ import annotations
 from secretariat.core.i18n import N_
 from secretariat.meetings.live_meeting.commands import TakeNote
 from secretariat.meetings.live_meeting.models import LiveMeetingNote
-from secretariat.meetings.live_meeting.service.locking_and_time_checks import LiveMeetingServiceBase
+from secretariat.meetings.live_meeting.service.service_base import LiveMeetingServiceBase
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.service.base_and_state_checks import check_meeting_editable
 

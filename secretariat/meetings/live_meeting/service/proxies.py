@@ -10,7 +10,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_, _
 from secretariat.db.unit_of_work import ReadUnit, WriteUnit
-from secretariat.meetings.live_meeting.service.locking_and_time_checks import LiveMeetingServiceBase, lock_meeting
+from secretariat.meetings.live_meeting.service.service_base import LiveMeetingServiceBase, lock_meeting
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.proxies import queries as proxy_queries
 from secretariat.meetings.proxies.commands import RecordProxy

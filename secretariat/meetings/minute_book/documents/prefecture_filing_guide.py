@@ -10,7 +10,7 @@ from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_long_date
 from secretariat.meetings.minute_book.rows import PostMeetingTasks
 from secretariat.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
-from secretariat.meetings.minutes.rules.opening_closing_text import format_markdown_heading
+from secretariat.meetings.minutes.rules.opening_attendance_closing_text import format_markdown_heading
 from secretariat.meetings.rows import MinutesDraft
 from secretariat.pdf.minutes import MinutesContent
 

@@ -15,7 +15,7 @@ from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.planning.rules.default_agendas import AgendaSuggestionKind
 from secretariat.meetings.queries.applicable_statutes import requires_minutes_approval
 from secretariat.meetings.rules import MeetingState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.meetings.voting.models import Resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
 

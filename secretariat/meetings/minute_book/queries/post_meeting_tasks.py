@@ -23,7 +23,7 @@ from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.queries import electoral_roll
 from secretariat.meetings.queries.convocation_recipients import load_convocation_recipients
 from secretariat.meetings.rows import RecipientRow
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
 from secretariat.meetings.text.letter_templates import MINUTES
 from secretariat.meetings.voting.models import Candidate, Election, Resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState

@@ -21,16 +21,16 @@ from secretariat.meetings.minute_book.documents import build_minute_book_listing
 from secretariat.meetings.minute_book.models import Seal
 from secretariat.meetings.minute_book.queries.minutes_approval import find_approving_meeting, load_approval_row
 from secretariat.meetings.minute_book.rows import ApprovalRow, SealRow, SignedDocumentRow
-from secretariat.meetings.minute_book.service.integrity_verification import MinuteBookVerificationActions
-from secretariat.meetings.minute_book.service.printing_and_prefecture_filing import (
+from secretariat.meetings.minute_book.service.generate_official_documents import (
     MinutesOutputActions,
     check_minutes_signed,
 )
+from secretariat.meetings.minute_book.service.integrity_verification import MinuteBookVerificationActions
 from secretariat.meetings.minute_book.service.sign_and_seal import KEEP_SEAL, archive_signed_document, seal_document
 from secretariat.meetings.minute_book.service.undo_guard import SealUndoError, check_replay_allowed
 from secretariat.meetings.minutes import queries as minutes_queries
 from secretariat.meetings.minutes.queries.draft_and_completeness_checks import load_checks_for_facts
-from secretariat.meetings.minutes.rules.chronological_entries import render_minutes
+from secretariat.meetings.minutes.rules.minutes_generator import render_minutes
 from secretariat.meetings.minutes.service.save_text_and_annexes import get_or_create_minutes
 from secretariat.meetings.models import Meeting, MeetingMinutes
 from secretariat.meetings.rules import HELD_MEETING_STATES, LOCKED_MINUTES, MeetingState, MinutesState, awaits_closing

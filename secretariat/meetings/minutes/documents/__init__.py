@@ -12,14 +12,14 @@ from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date, format_long_date
 from secretariat.meetings.documents.minutes_and_attendance_sheet import build_minutes_document
 from secretariat.meetings.minutes.documents.votes_csv import build_votes_csv
-from secretariat.meetings.minutes.rules.chronological_entries import render_minutes
 from secretariat.meetings.minutes.rules.election_text import build_election_blocks
 from secretariat.meetings.minutes.rules.fact_escaping import escape_fact
 from secretariat.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.meetings.minutes.rules.meeting_facts import ElectionFact, MeetingFacts, ResolutionFact
+from secretariat.meetings.minutes.rules.minutes_generator import render_minutes
 from secretariat.meetings.minutes.rules.name_formatting import FormattedName
 from secretariat.meetings.minutes.rules.number_spelling import spell_year
-from secretariat.meetings.minutes.rules.opening_closing_text import format_markdown_heading
+from secretariat.meetings.minutes.rules.opening_attendance_closing_text import format_markdown_heading
 from secretariat.meetings.minutes.rules.resolution_text import build_resolution_blocks, format_short_result
 from secretariat.meetings.rows import MinutesDraft
 from secretariat.meetings.text import OF_MEETING, capitalise_first

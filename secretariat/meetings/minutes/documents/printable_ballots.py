@@ -12,8 +12,8 @@ from secretariat.meetings.minutes.rules.name_formatting import join_formatted_na
 from secretariat.meetings.minutes.rules.number_spelling import format_resolution_ordinal
 from secretariat.meetings.rows import MinutesDraft
 from secretariat.meetings.text import capitalise_first, format_vote_count
-from secretariat.meetings.voting.rules.ballot_questions import VoteStage
 from secretariat.meetings.voting.rules.enums import ElectionKind, VotingMethod
+from secretariat.meetings.voting.rules.resolution_question_types import VoteStage
 from secretariat.meetings.voting.text.multi_option_vote_results import format_proposal_name
 from secretariat.pdf.printed_ballots import PrintedBallot
 

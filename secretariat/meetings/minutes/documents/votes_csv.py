@@ -9,9 +9,9 @@ from typing import NamedTuple
 from secretariat.core.i18n import _, pgettext
 from secretariat.formats.table_writer import build_csv_bytes
 from secretariat.meetings.minutes.rules.meeting_facts import ElectionFact, ResolutionFact, RoundFact
-from secretariat.meetings.voting.rules.ballot_questions import VoteStage
 from secretariat.meetings.voting.rules.enums import BallotChoice, VotingMethod
 from secretariat.meetings.voting.rules.for_against_majority import VoteTally
+from secretariat.meetings.voting.rules.resolution_question_types import VoteStage
 from secretariat.pdf.xmp_and_embedded_files import EmbeddedFile
 
 

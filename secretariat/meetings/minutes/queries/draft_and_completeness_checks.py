@@ -17,11 +17,11 @@ from secretariat.meetings.minutes.queries.participant_names import ParticipantNa
 from secretariat.meetings.minutes.queries.speakers import load_speakers
 from secretariat.meetings.minutes.rows import MinutesEditorData
 from secretariat.meetings.minutes.rules import completeness_checks
-from secretariat.meetings.minutes.rules.chronological_entries import build_minutes_entries, render_minutes
 from secretariat.meetings.minutes.rules.meeting_facts import MeetingFacts
+from secretariat.meetings.minutes.rules.minutes_generator import build_minutes_entries, render_minutes
 from secretariat.meetings.minutes.rules.speaker_autocomplete import SpeakerIndex
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
-from secretariat.meetings.rules.agenda_subjects import get_standard_resolution_text
+from secretariat.meetings.rules.subjects_and_standard_resolutions import get_standard_resolution_text
 from secretariat.meetings.text import format_reasons
 from secretariat.meetings.voting.models import Candidate, Election, Resolution
 from secretariat.meetings.voting.queries import elections as election_queries

@@ -12,11 +12,11 @@ from secretariat.association.rules import ASSEMBLIES
 from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date, format_time
 from secretariat.core.text_normalization import normalize
-from secretariat.meetings.minutes.rules.chronological_entries import is_linked_to_facts, render_minutes
 from secretariat.meetings.minutes.rules.fact_placeholders import MinutesEntry, MinutesEntryKind, build_entry_key
 from secretariat.meetings.minutes.rules.meeting_facts import ElectionFact, ItemFact, MeetingFacts, ResolutionFact
+from secretariat.meetings.minutes.rules.minutes_generator import is_linked_to_facts, render_minutes
 from secretariat.meetings.minutes.rules.number_spelling import format_resolution_ordinal
-from secretariat.meetings.minutes.rules.opening_closing_text import (
+from secretariat.meetings.minutes.rules.opening_attendance_closing_text import (
     CONVOCATION_CHANNEL_PHRASES,
     VERBAL_CONVOCATION_PHRASE,
     format_external_convocation,

@@ -10,7 +10,7 @@ from datetime import datetime, time
 from itertools import pairwise
 
 from secretariat.core.locale_formatting import format_time
-from secretariat.meetings.minutes.rules.three_way_merge import join_paragraphs, split_paragraphs
+from secretariat.meetings.minutes.rules.concurrent_edit_merge import join_paragraphs, split_paragraphs
 
 
 class MinutesEntryKind(enum.StrEnum):

@@ -10,9 +10,9 @@ from fractions import Fraction
 from secretariat.association.rules import MajorityBase, MeetingKind, TieBreak
 from secretariat.meetings.minutes.rules.name_formatting import FormattedName
 from secretariat.meetings.rules import AssemblyPart
-from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion, VoteStage
 from secretariat.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteProcedure
 from secretariat.meetings.voting.rules.for_against_majority import Verdict, VoteTally
+from secretariat.meetings.voting.rules.resolution_question_types import VoteQuestion, VoteStage
 from secretariat.meetings.voting.rules.result_snapshots import VoteFigures
 from secretariat.members.rules import Channel
 

@@ -6,9 +6,9 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.meetings.minutes.rules.number_spelling import spell_ordinal
 from secretariat.meetings.text import capitalise_first, format_vote_count, join_clauses
-from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion, VoteStage
 from secretariat.meetings.voting.rules.enums import VotingMethod
 from secretariat.meetings.voting.rules.for_against_majority import Verdict, VoteTally
+from secretariat.meetings.voting.rules.resolution_question_types import VoteQuestion, VoteStage
 from secretariat.meetings.voting.rules.result_snapshots import VoteFigures
 from secretariat.meetings.voting.text.multi_option_vote_results import (
     explain_majority_judgment,

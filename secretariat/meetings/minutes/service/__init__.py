@@ -16,9 +16,9 @@ from secretariat.meetings.minutes.documents.attendance_sheet import build_attend
 from secretariat.meetings.minutes.documents.printable_ballots import build_election_ballots, build_resolution_ballots
 from secretariat.meetings.minutes.queries import draft_and_completeness_checks
 from secretariat.meetings.minutes.queries.arrivals_and_departures import AttendanceTimeline
+from secretariat.meetings.minutes.queries.meeting_list_search_texts import iter_meeting_texts
 from secretariat.meetings.minutes.queries.participant_names import ParticipantNames
 from secretariat.meetings.minutes.queries.resolutions_and_elections import load_ballot_choices
-from secretariat.meetings.minutes.queries.searchable_text import iter_meeting_texts
 from secretariat.meetings.minutes.rows import MinutesEditorData
 from secretariat.meetings.minutes.rules.completeness_checks import MinutesCheck, find_missing_content
 from secretariat.meetings.minutes.rules.meeting_facts import MeetingFacts, ResolutionFact

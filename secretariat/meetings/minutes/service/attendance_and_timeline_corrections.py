@@ -22,7 +22,7 @@ from secretariat.meetings.live_meeting.service.attendance_and_roll_corrections i
     RemoteAttendanceForbiddenError,
 )
 from secretariat.meetings.live_meeting.service.final_attendance import save_final_attendance
-from secretariat.meetings.live_meeting.service.locking_and_time_checks import (
+from secretariat.meetings.live_meeting.service.service_base import (
     InvalidMeetingTimeError,
     format_meeting_local_time,
 )
@@ -39,7 +39,7 @@ from secretariat.meetings.minutes.service.vote_recalculation import recompute_vo
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.proxies.models import Proxy
 from secretariat.meetings.rules import AttendanceStatus
-from secretariat.meetings.voting.service.timeline_and_undo_guard import load_vote_decision_times
+from secretariat.meetings.voting.service.vote_times_undo_guard import load_vote_decision_times
 
 
 class NoClosedLiveMeetingError(UserError):

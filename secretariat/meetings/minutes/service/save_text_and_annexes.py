@@ -10,10 +10,15 @@ from secretariat.core.text_normalization import collapse_spaces
 from secretariat.db.attachments import store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.meetings import queries as meeting_queries
-from secretariat.meetings.live_meeting.service.locking_and_time_checks import lock_meeting
+from secretariat.meetings.live_meeting.service.service_base import lock_meeting
 from secretariat.meetings.minutes import queries
 from secretariat.meetings.minutes.commands import AddAnnex, RecordExternalConvocation
-from secretariat.meetings.minutes.rules.chronological_entries import build_minutes_entries, is_linked_to_facts
+from secretariat.meetings.minutes.rules.concurrent_edit_merge import (
+    TextMergeResult,
+    join_paragraphs,
+    merge_texts,
+    split_paragraphs,
+)
 from secretariat.meetings.minutes.rules.fact_placeholders import (
     MinutesEntryKind,
     MinutesPosition,
@@ -24,13 +29,8 @@ from secretariat.meetings.minutes.rules.fact_placeholders import (
     insert_fact_reference,
     sync_fact_references,
 )
-from secretariat.meetings.minutes.rules.opening_closing_text import format_external_convocation
-from secretariat.meetings.minutes.rules.three_way_merge import (
-    TextMergeResult,
-    join_paragraphs,
-    merge_texts,
-    split_paragraphs,
-)
+from secretariat.meetings.minutes.rules.minutes_generator import build_minutes_entries, is_linked_to_facts
+from secretariat.meetings.minutes.rules.opening_attendance_closing_text import format_external_convocation
 from secretariat.meetings.models import Annex, Meeting, MeetingMinutes
 from secretariat.meetings.rules import MinutesState
 from secretariat.meetings.service.base_and_state_checks import MeetingsServiceBase

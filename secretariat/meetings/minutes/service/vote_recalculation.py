@@ -21,11 +21,11 @@ from secretariat.meetings.voting import queries
 from secretariat.meetings.voting.models import Election, Resolution
 from secretariat.meetings.voting.queries import elections as election_queries
 from secretariat.meetings.voting.queries.live_vote_detail import build_tie_reason
-from secretariat.meetings.voting.rules.ballot_questions import VoteStage
 from secretariat.meetings.voting.rules.electorate import Electorate
 from secretariat.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel
 from secretariat.meetings.voting.rules.for_against_majority import VoteTally, serialize_fraction
 from secretariat.meetings.voting.rules.resolution_outcome import find_missing_grades
+from secretariat.meetings.voting.rules.resolution_question_types import VoteStage
 from secretariat.meetings.voting.rules.result_snapshots import (
     GroupTally,
     QuorumSnapshot,

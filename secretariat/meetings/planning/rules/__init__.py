@@ -15,7 +15,7 @@ from secretariat.association.rules import (
 )
 from secretariat.core.i18n import N_, TextChoices
 from secretariat.meetings.rules import compute_convocation_deadline
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
 
 AUDITORS_DAYS = 45
 """Days before the meeting when an auditor receives the accounts to be approved."""

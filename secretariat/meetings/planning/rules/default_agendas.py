@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from secretariat.association.rules import MeetingKind
 from secretariat.core.i18n import N_, TextChoices, get_choice_labels
 from secretariat.meetings.rules import AssemblyPart, Ballot
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 
 _ItemSpec = tuple[str, str, Ballot, AgendaSubject]
 

@@ -24,7 +24,7 @@ from secretariat.meetings.planning.rules.default_agendas import DEFAULT_AGENDAS,
 from secretariat.meetings.planning.service.agenda_suggestions import load_agenda_suggestions
 from secretariat.meetings.planning.service.reconvene_after_failed_quorum import create_second_meeting
 from secretariat.meetings.rules import SERIES, AssemblyPart, Ballot, MeetingState, format_meeting_reference
-from secretariat.meetings.rules.agenda_subjects import (
+from secretariat.meetings.rules.subjects_and_standard_resolutions import (
     get_default_ballot,
     get_standard_resolution_text,
 )

@@ -23,7 +23,7 @@ from secretariat.meetings.planning.rows import AgendaSuggestion
 from secretariat.meetings.planning.rules.default_agendas import PREVIOUS_MINUTES, AgendaSuggestionKind
 from secretariat.meetings.queries.applicable_statutes import requires_minutes_approval
 from secretariat.meetings.rules import AssemblyPart, Ballot, MeetingState, MinutesState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject, get_standard_resolution_text
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, get_standard_resolution_text
 from secretariat.meetings.text import OF_MEETING
 from secretariat.meetings.voting.models import Election, Resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState

@@ -8,9 +8,9 @@ from dataclasses import replace
 from secretariat.association.rules import MeetingKind, Statutes
 from secretariat.core.i18n import N_
 from secretariat.meetings.statutes.rules import StatuteQuestion
-from secretariat.meetings.statutes.rules import question_sentences as s
+from secretariat.meetings.statutes.rules import fill_in_blank_sentences as s
+from secretariat.meetings.statutes.rules.fill_in_blank_sentences import build_extraordinary_variant
 from secretariat.meetings.statutes.rules.question_blanks import MORE_FOR_PATTERN, REQUEST_PATTERN
-from secretariat.meetings.statutes.rules.question_sentences import build_extraordinary_variant
 
 _CONVENING, _VOTERS, _QUORUM, _PROXIES = N_("Convening"), N_("Who votes"), N_("Quorum"), N_("Proxies")
 _VOTES, _EXTRAORDINARY = N_("Votes and majorities"), N_("Extraordinary general meeting")

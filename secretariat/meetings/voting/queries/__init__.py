@@ -33,11 +33,11 @@ from secretariat.meetings.voting.models import (
     VoteCount,
 )
 from secretariat.meetings.voting.rows import RecusalRow, ResolutionRow
-from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion, VoteStage
 from secretariat.meetings.voting.rules.electorate import ADVANCE_CHANNELS, Electorate, build_electorate
 from secretariat.meetings.voting.rules.enums import BallotChoice, ResolutionState, VoteChannel
 from secretariat.meetings.voting.rules.for_against_majority import MajorityRule, VoteTally, deserialize_fraction
 from secretariat.meetings.voting.rules.resolution_outcome import CountingRules, decide_stage
+from secretariat.meetings.voting.rules.resolution_question_types import VoteQuestion, VoteStage
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally, VoteDecision, VoteFigures
 from secretariat.members.models import Party
 

@@ -20,7 +20,7 @@ from secretariat.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.queries.convocation_recipients import load_convocation_recipients
 from secretariat.meetings.queries.electoral_roll import load_roll_detail
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.meetings.voting import queries
 from secretariat.meetings.voting.models import Election, ElectionRound, OnlineBox, OnlineVote, Resolution
 from secretariat.meetings.voting.queries import elections as election_queries

@@ -10,7 +10,6 @@ from math import lcm
 from secretariat.association.rules import EmptyCollegePolicy
 from secretariat.core.i18n import N_
 from secretariat.meetings.rules import Reason
-from secretariat.meetings.voting.rules.ballot_questions import VoteStage
 from secretariat.meetings.voting.rules.college_weighting import decide_by_college
 from secretariat.meetings.voting.rules.enums import BallotChoice, VotingMethod
 from secretariat.meetings.voting.rules.for_against_majority import (
@@ -21,6 +20,7 @@ from secretariat.meetings.voting.rules.for_against_majority import (
     decide_by_majority,
 )
 from secretariat.meetings.voting.rules.majority_judgment import rank_by_majority_judgment
+from secretariat.meetings.voting.rules.resolution_question_types import VoteStage
 from secretariat.meetings.voting.rules.result_snapshots import (
     GroupTally,
     ProposalRanking,

@@ -17,7 +17,7 @@ from secretariat.meetings import queries as meeting_queries
 from secretariat.meetings.live_meeting import queries as live_meeting_queries
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.rules import AssemblyPart, Ballot, MeetingState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.meetings.voting import queries
 from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.models import Election, NamedVote, OnlineBox, Resolution, VoteCount

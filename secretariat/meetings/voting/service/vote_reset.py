@@ -8,9 +8,9 @@ from secretariat.db.model_base import Record
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.meetings.voting import queries
 from secretariat.meetings.voting.models import OnlineBox, Resolution
-from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
 from secretariat.meetings.voting.rules.electorate import ADVANCE_CHANNELS
 from secretariat.meetings.voting.rules.enums import VoteProcedure, VotingMethod
+from secretariat.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.meetings.voting.rules.result_snapshots import VoteFigures
 from secretariat.meetings.voting.service.base_and_state_checks import VoteStateError
 from secretariat.meetings.voting.service.imported_election_ballots import delete_poll_boxes

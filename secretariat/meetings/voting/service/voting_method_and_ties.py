@@ -15,8 +15,8 @@ from secretariat.meetings.voting.queries import elections as election_queries
 from secretariat.meetings.voting.queries.evoting_imports import load_round_ballot_boxes
 from secretariat.meetings.voting.queries.live_vote_detail import load_vote_detail
 from secretariat.meetings.voting.queries.vote_end_time import compute_vote_end_time
-from secretariat.meetings.voting.rules.ballot_questions import VoteQuestion
 from secretariat.meetings.voting.rules.enums import ElectionKind, ResolutionState, RoundState
+from secretariat.meetings.voting.rules.resolution_question_types import VoteQuestion
 from secretariat.meetings.voting.service.base_and_state_checks import VoteStateError, VotingServiceBase
 from secretariat.meetings.voting.service.imported_election_ballots import delete_poll_boxes
 from secretariat.meetings.voting.service.slate_vote import sync_slate_resolution

@@ -8,7 +8,6 @@ from fractions import Fraction
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list, format_percent
 from secretariat.meetings.text import format_vote_count, join_clauses
-from secretariat.meetings.voting.rules.ballot_questions import VoteStage
 from secretariat.meetings.voting.rules.enums import VotingMethod
 from secretariat.meetings.voting.rules.for_against_majority import Verdict, VoteTally
 from secretariat.meetings.voting.rules.majority_judgment import (
@@ -16,6 +15,7 @@ from secretariat.meetings.voting.rules.majority_judgment import (
     find_grade_difference,
     rank_by_majority_judgment,
 )
+from secretariat.meetings.voting.rules.resolution_question_types import VoteStage
 from secretariat.meetings.voting.rules.result_snapshots import ProposalRanking, VoteDecision, VoteFigures
 
 VoteResult = VoteDecision | VoteFigures

@@ -11,8 +11,8 @@ from secretariat.core.i18n import _, get_choice_labels
 from secretariat.events.commands.tickets_and_participant_import import ParticipantFile
 from secretariat.events.rules.participant_import.column_detection import REPEATABLE_COLUMNS, ParticipantColumn
 from secretariat.ui.widgets.basic_controls import label, row, with_accessible_name
-from secretariat.ui.widgets.basic_form_fields import EnumField
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.labelled_search_combo_fields import EnumField
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
 
 _SAMPLES_SHOWN, _ROWS_SAMPLED, _MAX_COLUMNS = 3, 20, 120

@@ -19,8 +19,8 @@ from secretariat.events.rules.participant_import.plan_types import (
 )
 from secretariat.ui import theme
 from secretariat.ui.dialogs.base import ModalDialog
+from secretariat.ui.events.participant_import.highlighted_pasted_text import PastedPane
 from secretariat.ui.events.participant_import.match_candidates_pane import ParticipantCandidatesPane
-from secretariat.ui.events.participant_import.pasted_text_pane import PastedPane
 from secretariat.ui.events.participant_import.preview_table import EventCapacityCard, ParticipantPreviewTable
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,

@@ -9,7 +9,7 @@ from PySide6.QtGui import QKeyEvent
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_money
-from secretariat.events.rules.participant_import import step_labels
+from secretariat.events.rules.participant_import import planned_action_labels
 from secretariat.events.rules.participant_import.plan_types import (
     ADDING_ACTIONS,
     ParticipantImportAction,
@@ -63,15 +63,19 @@ class ParticipantPreviewTable(CheckableTableView):
         person = TableColumn(
             key="name",
             title=lambda: _("Person"),
-            second=step_labels.format_step_firm,
+            second=planned_action_labels.format_step_firm,
             kind="two_lines",
             width=160,
             min_width=120,
             stretch=1,
-            tip=lambda step: "\n".join(filter(None, (step.name, step_labels.format_step_firm(step)))),
+            tip=lambda step: "\n".join(filter(None, (step.name, planned_action_labels.format_step_firm(step)))),
         )
         reason = TableColumn(
-            key="by", title=lambda: _("Recognised by"), text=step_labels.format_match_reason, kind="muted", width=128
+            key="by",
+            title=lambda: _("Recognised by"),
+            text=planned_action_labels.format_match_reason,
+            kind="muted",
+            width=128,
         )
         price = TableColumn(
             key="price",
@@ -100,7 +104,7 @@ class ParticipantPreviewTable(CheckableTableView):
             return _("Tick to withdraw")
         if not step.is_ticked and step.action in (*ADDING_ACTIONS, ParticipantImportAction.UPDATE):
             return _("Nothing: not ticked")
-        return step_labels.format_step_action(step, self.currency)
+        return planned_action_labels.format_step_action(step, self.currency)
 
     def _format_price(self, step: ParticipantImportStep) -> str:
         price = step.registration.price if step.registration else step.line.amount
@@ -132,7 +136,7 @@ def _get_pill_style(step: ParticipantImportStep) -> tuple[str, str]:
         return "neutral", "none"
     return (
         ("warn", "part")
-        if step_labels.has_balance(step) or step.action is ParticipantImportAction.WITHDRAW
+        if planned_action_labels.has_balance(step) or step.action is ParticipantImportAction.WITHDRAW
         else ("info", "wait")
     )
 

@@ -12,12 +12,6 @@ from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_types import VoteFile, VoteFileQuestion
 from secretariat.meetings.rules import Reason
 from secretariat.meetings.voting.rules.election_winners import RoundCount, check_round_count
-from secretariat.meetings.voting.rules.evoting.answer_parsing import (
-    VoteAnswerParser,
-    build_topic_title,
-    normalize_phrase,
-    parse_vote_choice,
-)
 from secretariat.meetings.voting.rules.evoting.ballot_parsing_and_validity import PollTitleResolver
 from secretariat.meetings.voting.rules.evoting.import_context import (
     BALLOT_COUNT_KEY,
@@ -25,6 +19,12 @@ from secretariat.meetings.voting.rules.evoting.import_context import (
     NULL,
     Poll,
     VoteImportContext,
+)
+from secretariat.meetings.voting.rules.evoting.poll_and_answer_matching import (
+    VoteAnswerParser,
+    build_topic_title,
+    normalize_phrase,
+    parse_vote_choice,
 )
 from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.meetings.voting.rules.resolution_outcome import find_missing_grades

@@ -13,13 +13,6 @@ from secretariat.core.i18n import N_, _
 from secretariat.formats.table_types import VoteFile
 from secretariat.meetings.rules import Reason
 from secretariat.meetings.voting.rules.election_winners import get_max_names_per_ballot
-from secretariat.meetings.voting.rules.evoting.answer_parsing import (
-    MappingPrompt,
-    VoteAnswerParser,
-    build_topic_title,
-    list_poll_targets,
-    match_poll_title,
-)
 from secretariat.meetings.voting.rules.evoting.column_detection import (
     IDENTITY_ROLES,
     VoteColumnMapping,
@@ -27,6 +20,13 @@ from secretariat.meetings.voting.rules.evoting.column_detection import (
     is_submission_time_header,
 )
 from secretariat.meetings.voting.rules.evoting.import_context import BLANK, NULL, Poll, VoteImportContext
+from secretariat.meetings.voting.rules.evoting.poll_and_answer_matching import (
+    MappingPrompt,
+    VoteAnswerParser,
+    build_topic_title,
+    list_poll_targets,
+    match_poll_title,
+)
 from secretariat.meetings.voting.rules.evoting.timestamp_parsing import parse_vote_timestamps
 
 

@@ -12,7 +12,8 @@ from dataclasses import dataclass
 from secretariat.core.i18n import N_, TextChoices, _
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.table_types import VoteFile
-from secretariat.meetings.voting.rules.evoting.answer_parsing import (
+from secretariat.meetings.voting.rules.evoting.import_context import Poll, VoteImportContext
+from secretariat.meetings.voting.rules.evoting.poll_and_answer_matching import (
     MappingPrompt,
     VoteAnswerParser,
     has_resolution_number,
@@ -23,7 +24,6 @@ from secretariat.meetings.voting.rules.evoting.answer_parsing import (
     parse_tick,
     parse_vote_choice,
 )
-from secretariat.meetings.voting.rules.evoting.import_context import Poll, VoteImportContext
 from secretariat.meetings.voting.rules.evoting.timestamp_parsing import starts_with_date
 
 

@@ -13,12 +13,12 @@ from secretariat.meetings.live_meeting.rows import LiveMeetingDetail
 from secretariat.meetings.live_meeting.rules import Elector, PresenceSnapshot
 from secretariat.meetings.proxies.rules import VALID_PROXY_STATUSES
 from secretariat.meetings.rules import Ballot, MeetingState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
-from secretariat.meetings.voting.rules.ballot_questions import VoteStage, build_grade_key
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.meetings.voting.rules.election_winners import Contender, find_list_heads
 from secretariat.meetings.voting.rules.enums import BallotChoice, ElectionKind, VoteChannel, VotingMethod
 from secretariat.meetings.voting.rules.evoting.voter_matching import VoterLookup
 from secretariat.meetings.voting.rules.resolution_outcome import CountingRules
+from secretariat.meetings.voting.rules.resolution_question_types import VoteStage, build_grade_key
 from secretariat.meetings.voting.rules.result_snapshots import GroupTally
 
 CHOICES_BY_COUNT_KEY = {f"{choice.value}_count": choice for choice in BallotChoice}

@@ -26,7 +26,6 @@ from secretariat.meetings.voting.rules.evoting.anonymous_totals_parsing import (
     parse_result_totals,
     parse_table_totals,
 )
-from secretariat.meetings.voting.rules.evoting.answer_parsing import MappingPrompt, VoteAnswerParser
 from secretariat.meetings.voting.rules.evoting.ballot_parsing_and_validity import (
     UNRESOLVED_BALLOT_STATUSES,
     BallotLine,
@@ -55,6 +54,7 @@ from secretariat.meetings.voting.rules.evoting.import_context import (
     VoteImportContext,
     VoteImportSummary,
 )
+from secretariat.meetings.voting.rules.evoting.poll_and_answer_matching import MappingPrompt, VoteAnswerParser
 
 _MAX_DAYS_FROM_MEETING = 92  # votes are cast within some weeks of their meeting
 CHANNEL_NOT_ALLOWED_MESSAGES = {

@@ -13,7 +13,7 @@ from secretariat.grants import text as grants_text
 from secretariat.grants.rows import GrantDetail, GrantRow
 from secretariat.grants.rows.dossier import DossierDocumentRow, GrantDossier
 from secretariat.grants.rules import PAYMENT_STEPS, GrantStepKind
-from secretariat.grants.rules.dossier_requirements import STORY_KEY, DocumentReadiness, GrantDocumentKind
+from secretariat.grants.rules.dossier_documents_and_questions import STORY_KEY, DocumentReadiness, GrantDocumentKind
 from secretariat.grants.text.dossier_checklist import format_document_readiness
 from secretariat.ui import badge_and_gauge_painting
 from secretariat.ui.widgets.basic_controls import button, label, row

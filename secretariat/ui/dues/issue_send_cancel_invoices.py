@@ -23,7 +23,7 @@ from secretariat.ui.dues.side_form import SideForm
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.widgets.basic_controls import label
-from secretariat.ui.widgets.basic_form_fields import ComboField
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 DueMenuAction = tuple[str, Callable[[], object]]

@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.meetings.minutes.rules.completeness_checks import is_for_or_against
+from secretariat.meetings.minutes.rules.concurrent_edit_merge import split_paragraphs
 from secretariat.meetings.minutes.rules.fact_escaping import escape_fact
 from secretariat.meetings.minutes.rules.fact_placeholders import MinutesEntry, MinutesEntryKind
 from secretariat.meetings.minutes.rules.meeting_facts import (
@@ -19,7 +20,6 @@ from secretariat.meetings.minutes.rules.meeting_facts import (
 from secretariat.meetings.minutes.rules.name_formatting import prefix_with_of
 from secretariat.meetings.minutes.rules.quorum_text import format_quorum_numbers, format_quorum_update
 from secretariat.meetings.minutes.rules.resolution_text import build_resolution_text_blocks, format_voting_rule_sentence
-from secretariat.meetings.minutes.rules.three_way_merge import split_paragraphs
 from secretariat.meetings.text import capitalise_first
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.meetings.voting.rules.for_against_majority import Verdict, VoteTally

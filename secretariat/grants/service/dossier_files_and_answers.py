@@ -31,7 +31,7 @@ from secretariat.grants.queries import dossier_readiness, grant_details, load_fi
 from secretariat.grants.rows import YearActivitySummary
 from secretariat.grants.rows.dossier import DossierFile, GrantDossier
 from secretariat.grants.rules import GrantStepKind
-from secretariat.grants.rules.dossier_requirements import (
+from secretariat.grants.rules.dossier_documents_and_questions import (
     DOCUMENTS_BY_STEP,
     MULTI_FILE_KINDS,
     PROPOSED,

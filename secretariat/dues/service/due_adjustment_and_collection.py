@@ -26,7 +26,7 @@ from secretariat.dues.commands import (
 )
 from secretariat.dues.models import Due, DueLine, Instalment
 from secretariat.dues.queries.balance_sql import LATEST, DuesBalanceSql
-from secretariat.dues.queries.debt_collection import load_debtor_summary, load_debts_detail, load_member_payments
+from secretariat.dues.queries.debts_by_member import load_debtor_summary, load_debts_detail, load_member_payments
 from secretariat.dues.queries.letter_recipients_and_staleness import PendingBankPaymentsLoader
 from secretariat.dues.queries.scales import load_currency
 from secretariat.dues.rows import DueRow, PaymentRow

@@ -13,6 +13,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _
 from secretariat.mailing.documents import Correspondence
 from secretariat.ui.context import UiContext
+from secretariat.ui.mailing.composer_dry_run_validation import LetterPageCounter, MailValidationResult, MailValidator
 from secretariat.ui.mailing.composer_footer_text import build_send_summary, format_send_label
 from secretariat.ui.mailing.composer_header_footer import ComposerFooter
 from secretariat.ui.mailing.composer_preview_pane import MailPreviewPane
@@ -20,7 +21,6 @@ from secretariat.ui.mailing.composer_preview_rendering import MailPreviewRequest
 from secretariat.ui.mailing.composer_recipient_selection import ComposerRecipient, RecipientSelection
 from secretariat.ui.mailing.composer_sender_selection import SenderSettings
 from secretariat.ui.mailing.composer_sending import ComposerSendActions
-from secretariat.ui.mailing.composer_validation import LetterPageCounter, MailValidationResult, MailValidator
 from secretariat.ui.page_base import Page
 
 NARROW_COMPOSER_WIDTH = 1100

@@ -6,7 +6,7 @@ from PySide6.QtCore import Qt, Signal
 from PySide6.QtWidgets import QGridLayout
 
 from secretariat.core.i18n import _
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject
 from secretariat.meetings.text import format_reasons
 from secretariat.meetings.voting.rows import AdvanceVoteIssue, ElectionRow, ResolutionRow
 from secretariat.meetings.voting.rules.enums import ResolutionState, VotingMethod

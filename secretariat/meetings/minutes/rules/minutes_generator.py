@@ -35,7 +35,7 @@ from secretariat.meetings.minutes.rules.meeting_facts import (
     NoteFact,
     ResolutionFact,
 )
-from secretariat.meetings.minutes.rules.opening_closing_text import (
+from secretariat.meetings.minutes.rules.opening_attendance_closing_text import (
     build_agenda_blocks,
     build_attendance_blocks,
     build_closing_blocks,
@@ -45,7 +45,7 @@ from secretariat.meetings.minutes.rules.opening_closing_text import (
 )
 from secretariat.meetings.minutes.rules.resolution_text import build_resolution_blocks
 from secretariat.meetings.rules import AssemblyPart
-from secretariat.meetings.rules.agenda_subjects import omit_standard_text
+from secretariat.meetings.rules.subjects_and_standard_resolutions import omit_standard_text
 from secretariat.meetings.voting.rules.enums import ResolutionState
 
 _PARTS = {AssemblyPart.ORDINARY: N_("Ordinary part"), AssemblyPart.EXTRAORDINARY: N_("Extraordinary part")}

@@ -16,9 +16,9 @@ from secretariat.core.text_normalization import name_key, normalize
 from secretariat.members.rules.extra_fields import ExtraField, ExtraKind, format_extra_value
 from secretariat.ui.members.formatters_and_sort_keys import LEGAL_FORMS
 from secretariat.ui.widgets.autocomplete import make_completer
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.count_and_money_fields import CountEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 
 CodeParser = Callable[[str], Any]
 _UNKNOWN_NAME_MESSAGE = N_("No member has this name: choose one from the list, or leave the field empty.")

@@ -21,8 +21,8 @@ from secretariat.meetings.rows import MeetingRow
 from secretariat.meetings.voting.rows import ResolutionRow
 from secretariat.ui.committees.person_field import CommitteePersonField
 from secretariat.ui.form_drafts import FormDrafts
-from secretariat.ui.widgets.basic_form_fields import ComboField, EnumField
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.record_editor import RecordEditor
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 

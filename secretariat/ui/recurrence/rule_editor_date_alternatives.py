@@ -21,9 +21,9 @@ from secretariat.ui.recurrence.plan_state import RecurrencePlan
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import ThemedIcon, button, label, row, set_shown, with_accessible_name
-from secretariat.ui.widgets.basic_form_fields import ComboField
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.filter_chips import Chip, SegmentedControl
+from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import Panel
 
 _RANKS = tuple(NthWeekday(number, weekday) for weekday in range(7) for number in range(1, LAST_IN_MONTH + 1))

@@ -29,7 +29,7 @@ from secretariat.dues.rules.reminder_schedule import (
     list_reminder_dates,
 )
 from secretariat.mailing.queries import load_bounced_addresses
-from secretariat.members.rules.member_fields import TEMPLATE_FACTS
+from secretariat.members.rules.field_definitions_and_defaults import TEMPLATE_FACTS
 
 _PHONE_INDEX = TEMPLATE_FACTS.index("phone")
 

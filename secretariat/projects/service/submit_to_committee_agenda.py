@@ -36,7 +36,7 @@ from secretariat.projects.models import Examination
 from secretariat.projects.queries import interest_conflicts_and_meetings, load_projects
 from secretariat.projects.rows import OpinionRow, ProjectRow
 from secretariat.projects.rules import format_label_number
-from secretariat.projects.service.locking_and_resolution_sync import (
+from secretariat.projects.service.loading_and_resolution_sync import (
     ProjectStageError,
     check_project_undecided,
     format_project_agenda_title,

@@ -21,14 +21,14 @@ from secretariat.meetings.models import Meeting
 from secretariat.meetings.queries.committee_members import load_meeting_mandates
 from secretariat.members.queries.addressees import load_addressees
 from secretariat.pdf.atomic_output import Target
-from secretariat.pdf.attestation import write_attestation
+from secretariat.pdf.generic_attestation_writer import write_attestation
 from secretariat.pdf.sectioned_summary import write_summary
 from secretariat.projects import documents
 from secretariat.projects.documents.project_lead_letters import ATTESTATION, ProjectLeadLetters
 from secretariat.projects.models import Project
 from secretariat.projects.queries import load_projects
 from secretariat.projects.rows import ProjectRow
-from secretariat.projects.service.locking_and_resolution_sync import ProjectStageError, load_project
+from secretariat.projects.service.loading_and_resolution_sync import ProjectStageError, load_project
 from secretariat.projects.text.letter_templates import NEWS, NOTIFICATION
 
 _NEWS_REQUEST_LEAD = timedelta(days=30)

@@ -13,9 +13,9 @@ from secretariat.core.i18n import _
 from secretariat.core.money import get_currency
 from secretariat.ui.dues.payment_batch_payer_field import BatchPayerEdit, PayerCache
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, label, row, wrap_layout
-from secretariat.ui.widgets.basic_form_fields import FieldRow
 from secretariat.ui.widgets.count_and_money_fields import MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
+from secretariat.ui.widgets.labelled_search_combo_fields import FieldRow
 
 ALIGN_TOP = Qt.AlignmentFlag.AlignTop
 

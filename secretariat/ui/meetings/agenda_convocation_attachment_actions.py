@@ -29,7 +29,7 @@ from secretariat.overview.routes import MeetingStep, SendConvocationRoute, YearR
 from secretariat.pdf.atomic_output import build_pdf_write_error
 from secretariat.ui.actions import act
 from secretariat.ui.evoting.dialog_launcher import open_evoting_dialog
-from secretariat.ui.meetings.print_actions import MeetingPrintActions
+from secretariat.ui.meetings.print_extract_decisions_ballots import MeetingPrintActions
 from secretariat.ui.meetings.resolution_editor import ResolutionEditor
 from secretariat.ui.open_external import open_file
 from secretariat.ui.pdf_preview_and_printing import preview_print

@@ -34,7 +34,7 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.meetings.minutes_header import format_approving_meeting
 from secretariat.ui.meetings.minutes_sign_approve_actions import MinutesWorkflow
 from secretariat.ui.meetings.prefecture_pack_dialog import open_prefecture_pack_dialog
-from secretariat.ui.meetings.print_actions import MeetingPrintActions
+from secretariat.ui.meetings.print_extract_decisions_ballots import MeetingPrintActions
 from secretariat.ui.widgets.basic_controls import (
     Avatar,
     IconTile,

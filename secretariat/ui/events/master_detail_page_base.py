@@ -14,9 +14,9 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.events import detail_panel as panel_module
 from secretariat.ui.events import editor as editor_module
 from secretariat.ui.events.calendar_entries import YearCalendar, get_entry_heading
-from secretariat.ui.events.calendar_view_switcher import EventViewSwitcher
 from secretariat.ui.events.detail_panel import EventPanel
 from secretariat.ui.events.editor import EventEditor
+from secretariat.ui.events.month_or_list_view import EventViewSwitcher
 from secretariat.ui.events.month_view import MonthView
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page

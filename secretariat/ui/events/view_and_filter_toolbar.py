@@ -16,8 +16,8 @@ from secretariat.ui import theme
 from secretariat.ui.events import event_text
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, icon_button, label
-from secretariat.ui.widgets.basic_form_fields import SearchField
 from secretariat.ui.widgets.filter_chips import Chip, ChipBar, SegmentedControl
+from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import Toolbar
 
 ALL_GROUPS = ""

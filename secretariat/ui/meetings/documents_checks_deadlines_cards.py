@@ -22,7 +22,7 @@ from secretariat.meetings.planning.text import (
 )
 from secretariat.meetings.rows import DocumentRow, MeetingDetail
 from secretariat.meetings.rules import DocumentState, MeetingState
-from secretariat.meetings.rules.agenda_subjects import AgendaSubject, guess_subject
+from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaSubject, guess_subject
 from secretariat.meetings.text import (
     explain_sending_deadline,
     format_reasons,

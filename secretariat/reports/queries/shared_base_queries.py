@@ -17,7 +17,7 @@ from secretariat.association.rules import MembershipYearKind
 from secretariat.events.models import Event, Registration
 from secretariat.events.queries.kinds_and_venues import load_event_kinds
 from secretariat.events.rules import NOT_COUNTED, EventState, RegistrationState, local_time_to_utc
-from secretariat.events.rules.event_kinds import build_kind_key
+from secretariat.events.rules.kind_keys_and_labels import build_kind_key
 from secretariat.members.models import Consent, Membership, MembershipState, Party
 from secretariat.members.queries import select_absorbed_ids
 from secretariat.members.rules import ENDED, Purpose, State
