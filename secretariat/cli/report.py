@@ -84,10 +84,10 @@ def _apply_version_option(context: CommandContext, arguments: Any, year: int) ->
 
 
 def _serialize_report(detail: ReportDetail) -> dict[str, Any]:
-    from secretariat.reports.exporting import get_unit_symbol
     from secretariat.reports.rules import ReportCard
     from secretariat.reports.rules.indicators import INDICATORS
     from secretariat.reports.text import convert_figure_value, format_figure_label
+    from secretariat.reports.workbook_export import get_unit_symbol
 
     report = detail.report
     # Scripts can rely on the main keys: an unknown figure is null.

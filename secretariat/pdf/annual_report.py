@@ -1,4 +1,4 @@
-"""Write the annual report PDF: key figures, then one page per chapter with definitions at the foot (design 39c)."""
+"""Write the annual report PDF: key figures, then one page per chapter with definitions at the foot."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Write « Votre année avec nous », a summary of exactly one page per member (design 39b)."""
+"""Write « Votre année avec nous », a summary of exactly one page per member."""
 
 from __future__ import annotations
 

@@ -10,7 +10,7 @@ import pytest
 
 from secretariat.core.errors import UserError
 from secretariat.core.money import get_currency
-from secretariat.grants.importing import parse_expense_table
+from secretariat.grants.expense_import import parse_expense_table
 
 
 def read(table: str, year_to: int = 2026, closed_on: date = date(2026, 12, 31)) -> list[tuple[object, ...]]:

@@ -19,7 +19,7 @@ from secretariat.formats.vcards import read_vcards
 from secretariat.members.commands import AddMember, EditMember, NewAddress, NewContact, SaveCategory, SaveCollege
 from secretariat.members.models import Consent
 from secretariat.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
-from secretariat.overview.exporting import ExportColumn
+from secretariat.overview.member_export import ExportColumn
 from tests.helpers.services.import_files import counts, create_association, csv_file
 from tests.helpers.tables import dump_tables
 

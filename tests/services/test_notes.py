@@ -18,7 +18,7 @@ from secretariat.members.commands import AddContact, EditContact, EditMember, Ne
 from secretariat.notes.commands import AddNote, EditNote, SaveTask
 from secretariat.notes.mutations import ArchivedPartyError
 from secretariat.notes.rules import NoteKind
-from secretariat.notes.service.attachments import FileAlreadyAttachedError
+from secretariat.notes.service.party_attachments import FileAlreadyAttachedError
 from secretariat.overview.routes import PaymentRoute
 from secretariat.overview.rows import MemberTimelineTopic
 from tests.helpers.services.dues_sample import prepare, prepare_with_dues

@@ -9,7 +9,7 @@ from secretariat.association.commands import CreateAssociation
 from secretariat.core.errors import UserError
 from secretariat.core.total_row_detection import is_total_label
 from secretariat.events.rules.participant_import.participant_line import is_summary_label
-from secretariat.grants.importing import parse_expense_table
+from secretariat.grants.expense_import import parse_expense_table
 from tests.helpers.services.grants import granted, row
 from tests.helpers.services.tickets_sample import build_list_import, plan_list_import, prepare_workshop
 

@@ -17,7 +17,7 @@ import secretariat.accounting.service
 import secretariat.application.mail_resend_guard
 import secretariat.application.mobile_checkin.web_page
 import secretariat.association.text
-import secretariat.charters.exporting
+import secretariat.charters.signatory_export
 import secretariat.core.catalogues
 import secretariat.core.i18n
 import secretariat.core.lock_preserving_file_reads
@@ -41,7 +41,7 @@ import secretariat.formats.workbook_writer
 import secretariat.grants.service.dossier_files_and_answers
 import secretariat.meetings.minute_book.queries.workstation_fingerprint_log
 import secretariat.meetings.minute_book.service.generate_official_documents
-import secretariat.meetings.voting.exporting
+import secretariat.meetings.voting.voter_list_export
 import secretariat.pdf.atomic_output
 import secretariat.pdf.merge_and_sanitize
 import secretariat.pdf.xmp_and_embedded_files
@@ -110,7 +110,7 @@ OPENERS = {
     secretariat.formats.table_writer: "a new file, made by replacing",
     secretariat.meetings.minute_book.queries.workstation_fingerprint_log: "what the seat remembers of fingerprints",
     secretariat.meetings.minute_book.service.generate_official_documents: "new files, made by replacing",
-    secretariat.charters.exporting: "a new file, made by replacing",
+    secretariat.charters.signatory_export: "a new file, made by replacing",
     secretariat.privacy.service.access_requests: "a new file, made by replacing",
     secretariat.search.rules.query_parser: "the synonyms of the program",
     secretariat.selftest: "files of its own",
@@ -121,7 +121,7 @@ OPENERS = {
     secretariat.db.backup_restore: "a file that nobody has open",
     secretariat.db.checksum: "a new copy; the file itself only in another process",
     secretariat.grants.service.dossier_files_and_answers: "a new file, made by replacing",
-    secretariat.meetings.voting.exporting: "a new file of voters, put in its place when it is whole",
+    secretariat.meetings.voting.voter_list_export: "a new file of voters, put in its place when it is whole",
     secretariat.ui.form_drafts: "the drafts of the seat",
     secretariat.ui.home.help_and_about_dialogs: "the help of the program, and the licences",
     secretariat.ui.home.unsafe_database_location_banner: "the drafts of the seat",

@@ -9,8 +9,8 @@ from importlib import import_module
 import pytest
 
 import secretariat.cli.bank
+import secretariat.cli.dues_scales_and_headcounts
 import secretariat.cli.member_lists_and_filters
-import secretariat.cli.scales
 import secretariat.core.text_normalization
 import secretariat.events.rules.participant_import.table_parser
 import secretariat.formats.workbook_writer
@@ -54,7 +54,7 @@ ALLOWED = {
     # Names of domains, categories, fields, lists, scales, accounts, tariffs and sheets.
     secretariat.cli.bank: 1,
     secretariat.cli.member_lists_and_filters: 1,
-    secretariat.cli.scales: 2,
+    secretariat.cli.dues_scales_and_headcounts: 2,
     secretariat.events.rules.participant_import.table_parser: 1,
     secretariat.formats.workbook_writer: 1,
     secretariat.members.mutations.edit_member: 1,

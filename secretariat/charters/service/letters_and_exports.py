@@ -15,10 +15,10 @@ from secretariat.association.documents import build_letterhead
 from secretariat.association.queries import load_stationery
 from secretariat.charters import queries
 from secretariat.charters.documents import SIGNING_FORM_KEY, CharterLetters, build_signatory_poster, build_signing_form
-from secretariat.charters.exporting import export_signatories
 from secretariat.charters.models import CharterEdition
 from secretariat.charters.rows import CharterDetail, SignatoryLine
 from secretariat.charters.rules import SignatureStatus
+from secretariat.charters.signatory_export import export_signatories
 from secretariat.charters.text import CERTIFICATE, REQUEST, format_edition
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, Reason, _

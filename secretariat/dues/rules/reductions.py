@@ -80,7 +80,7 @@ class Reduction:
 
 
 def format_reduction_rule(kind: ReductionKind, count: int) -> str:
-    """Format the condition of a reduction rule, such as « 2e société d’un groupe »."""
+    """Format the condition of a reduction rule, such as « Groupe, dès la 2e société »."""
     match kind:
         case ReductionKind.YOUNG:
             return ngettext("Founded less than {count} year ago", "Founded less than {count} years ago", count)

@@ -78,7 +78,7 @@ class ExpenseActions(GrantServiceBase):
         ``InfrastructureError``, and can be cancelled.
         """
         from secretariat.formats.sandboxed_readers import open_table
-        from secretariat.grants.importing import parse_expense_table
+        from secretariat.grants.expense_import import parse_expense_table
 
         table = open_table(file, progress=progress)
         with (

@@ -12,7 +12,7 @@ from secretariat.notes.commands import AddNote, EditNote, SaveTask
 from secretariat.notes.models import Note, PartyFile, Task
 from secretariat.notes.mutations import load_writable_party
 from secretariat.notes.rules import find_colleague
-from secretariat.notes.service.attachments import PartyFileActions
+from secretariat.notes.service.party_attachments import PartyFileActions
 
 
 class NotesService(PartyFileActions):

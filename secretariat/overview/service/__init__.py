@@ -9,8 +9,8 @@ from typing import TypeVar
 
 from secretariat.association.base_service import BaseService
 from secretariat.core.progress import Progress
-from secretariat.overview import exporting, queries
-from secretariat.overview.exporting import ExportColumn
+from secretariat.overview import member_export, queries
+from secretariat.overview.member_export import ExportColumn
 from secretariat.overview.queries import member_inspector_data
 from secretariat.overview.queries.dues_scale_resolutions import load_assembly_votes
 from secretariat.overview.queries.member_change_history import describe_party_changes
@@ -56,14 +56,14 @@ class MemberOverviewService(BaseService):
 
     def export_members(
         self, target: Path, search: str = "", progress: Progress | None = None, only: Collection[int] | None = None
-    ) -> exporting.MemberExportResult:
+    ) -> member_export.MemberExportResult:
         """Export members as a re-importable table or as vCards (.vcf).
 
         Args:
             only: Party ids to export; by default all members that match ``search``.
         """
         with self._store.read() as unit:
-            return exporting.export_members(
+            return member_export.export_members(
                 unit.session, target, self._today(unit), search=search, progress=progress, only=only
             )
 
@@ -76,4 +76,4 @@ class MemberOverviewService(BaseService):
         progress: Progress | None = None,
     ) -> int:
         """Write the given columns and rows to a table file, in order, and return the row count."""
-        return exporting.export_rows(target, columns, rows, title=title, progress=progress)
+        return member_export.export_rows(target, columns, rows, title=title, progress=progress)

@@ -1,4 +1,4 @@
-"""Build the page of a member's yearly summary, never comparing members (design 39b)."""
+"""Build the page of a member's yearly summary, never comparing members."""
 
 from __future__ import annotations
 

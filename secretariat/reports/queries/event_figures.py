@@ -1,4 +1,4 @@
-"""Count events and participations by kind, area, member and month (design 39)."""
+"""Count events and participations by kind, area, member and month."""
 
 from __future__ import annotations
 

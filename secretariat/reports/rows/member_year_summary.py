@@ -1,4 +1,4 @@
-"""Define the data of a member's yearly summary (design 39b)."""
+"""Define the data of a member's yearly summary."""
 
 from __future__ import annotations
 

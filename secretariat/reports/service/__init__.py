@@ -175,8 +175,8 @@ class ReportsService(BaseService):
     def write_workbook(self, report: AnnualReport, target: Path, progress: Progress | None = None) -> None:
         """Write a workbook with a sheet per card and a sheet of all participations as known today."""
         from secretariat.formats.table_writer import write_workbook
-        from secretariat.reports.exporting import build_report_worksheets
         from secretariat.reports.queries.figure_builders import ReportContext, area_name
+        from secretariat.reports.workbook_export import build_report_worksheets
 
         with self._store.read() as unit:
             context = ReportContext(unit.session, self._store.clock.now())

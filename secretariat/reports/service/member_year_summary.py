@@ -1,4 +1,4 @@
-"""Print members' yearly summaries (« Votre année avec nous ») or enclose them (design 39b)."""
+"""Print members' yearly summaries (« Votre année avec nous ») or enclose them."""
 
 from __future__ import annotations
 

@@ -17,8 +17,8 @@ from secretariat.formats.icalendar_writer import write_calendar
 from secretariat.meetings import queries as meeting_queries
 from secretariat.meetings.models import Meeting, MeetingAgendaItem
 from secretariat.meetings.planning import queries
+from secretariat.meetings.planning.calendar_export import build_calendar_entries
 from secretariat.meetings.planning.commands import AcceptAgendaSuggestions, CallSecondMeeting
-from secretariat.meetings.planning.exporting import build_calendar_entries
 from secretariat.meetings.planning.rows import AgendaSuggestion, MeetingPlan, SecondMeetingWindow
 from secretariat.meetings.planning.rules.default_agendas import DEFAULT_AGENDAS, PREVIOUS_MINUTES, AgendaSuggestionKind
 from secretariat.meetings.planning.service.agenda_suggestions import load_agenda_suggestions

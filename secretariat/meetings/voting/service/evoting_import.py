@@ -19,7 +19,6 @@ from secretariat.meetings.rules import AssemblyPart
 from secretariat.meetings.service.roll_and_attendance import save_frozen_roll
 from secretariat.meetings.voting import queries
 from secretariat.meetings.voting.commands import ImportOnlineVotes
-from secretariat.meetings.voting.exporting import build_archived_vote_file, write_voters
 from secretariat.meetings.voting.models import (
     BallotMark,
     Candidate,
@@ -60,6 +59,7 @@ from secretariat.meetings.voting.service.resolution_vote_lifecycle import (
     ResolutionVotingActions,
     check_resolution_votable,
 )
+from secretariat.meetings.voting.voter_list_export import build_archived_vote_file, write_voters
 
 
 class VoteFileRejectedError(UserError):
