@@ -153,13 +153,13 @@ class SetStatute:
 class SetTemplate:
     """Change the body and subject of a letter template; an empty value restores the default.
 
-    ``replaces`` is the ``(subject, body)`` at the start of editing, so that a concurrent change is not overwritten.
+    ``previous`` is the ``(subject, body)`` at the start of editing, so that a concurrent change is not overwritten.
     """
 
     name: str
     body: str
     subject: str = ""
-    replaces: tuple[str, str] | None = None
+    previous: tuple[str, str] | None = None
 
 
 def _check_identity(check: FieldValidator, territory: Territory) -> None:

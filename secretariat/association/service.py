@@ -158,12 +158,12 @@ class AssociationService(BaseService):
                 body = subject = ""
         with self._store.write(N_("Wording of the letters changed")) as unit:
             row = unit.session.scalar(select(CustomisedTemplate).where(CustomisedTemplate.name == command.name))
-            if command.replaces is not None and row is not None:
+            if command.previous is not None and row is not None:
                 current = (
                     queries.load_template_subject(unit.session, row.name),
                     queries.load_template_body(unit.session, row.name),
                 )
-                if current not in (command.replaces, (command.subject, command.body)):
+                if current not in (command.previous, (command.subject, command.body)):
                     raise TemplateConflictError(N_("This model was changed since you began"))
             if title := command.name.partition(":")[2]:  # a custom template
                 message = N_("Model “{title}” kept") if body else N_("Model “{title}” deleted")

@@ -1,5 +1,7 @@
 """Decisions followed up on screen: filtered, written down from a resolution, ended with what came of them."""
 
+# ruff: noqa: F811  (imported fixtures are also parameters)
+
 from __future__ import annotations
 
 from datetime import date
@@ -18,8 +20,16 @@ from secretariat.ui.meetings.page import MeetingsPage
 from secretariat.ui.pdf_preview_and_printing import PrintPreview
 from tests.helpers.services.board_sample import at
 from tests.helpers.services.decisions import board
-from tests.helpers.ui.closed_board_meeting import (
+from tests.helpers.ui.closed_board_meeting import (  # noqa: F401  (fixtures)
     Settle,
+    app,
+    asked,
+    clock,
+    context,
+    meeting,
+    notice_texts,
+    page,
+    settle,
 )
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 

@@ -890,7 +890,7 @@ EXPECTED_STATE_FIELDS = (
     lambda: SetBlock.over,
     lambda: SetRelatedMembersLimits.over,
     lambda: SetTicketTypes.previous,
-    lambda: SetTemplate.replaces,
+    lambda: SetTemplate.previous,
     lambda: WriteResolution.over,
     lambda: MergeRecords.versions,
 )

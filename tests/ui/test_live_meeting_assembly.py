@@ -1,5 +1,7 @@
 """Assemblies of every kind held in the window: by college, with a casting vote, in two parts, closed and failed."""
 
+# ruff: noqa: F811  (imported fixtures are also parameters)
+
 from __future__ import annotations
 
 from collections.abc import Iterator
@@ -24,8 +26,9 @@ from tests.helpers.services.meetings_sample import build_assembly as meeting_of
 from tests.helpers.services.meetings_sample import prepare
 from tests.helpers.services.voting_sample import add_resolution, set_rule
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
-from tests.helpers.ui.live_assembly import (
+from tests.helpers.ui.live_assembly import (  # noqa: F401  (fixture)
     PARIS,
+    assembly,
     check_in_members,
     enable_colleges,
     evening,

@@ -54,7 +54,7 @@ class BracketRow(QWidget):
     """Edit the bounds and amount of one bracket and show its error; an empty upper bound is unlimited."""
 
     edited = Signal()
-    upper_bound_edited = Signal(int)
+    upper_bound_changed = Signal(int)
     remove_requested = Signal()
 
     def __init__(self, line: ScaleLineRow | None, currency: Currency, parent: QWidget | None = None) -> None:
@@ -87,7 +87,7 @@ class BracketRow(QWidget):
         buttons = row(self.remove, self.split, spacing=0)
         cells = row(self._flat_label, self._bounds, self.amount, buttons, None, self.effect_label)
         self.setLayout(column(cells, self.message, spacing=2))
-        self.to_edit.textEdited.connect(lambda text: self.upper_bound_edited.emit(int(text)) if text else None)
+        self.to_edit.textEdited.connect(lambda text: self.upper_bound_changed.emit(int(text)) if text else None)
         for edit in (self.from_edit, self.to_edit, self.amount):
             edit.textEdited.connect(lambda _text: self.edited.emit())
         self.amount.editingFinished.connect(lambda: self.edited.emit() if self.has_unparsed_amount else None)
@@ -213,7 +213,7 @@ class ScaleCategoryCard(CardPanel):
         bracket.split.clicked.connect(self.add_row)
         bracket.set_read_only(self._is_read_only)
         bracket.edited.connect(self.changed)
-        bracket.upper_bound_edited.connect(lambda count: self._update_next_lower_bound(bracket, count))
+        bracket.upper_bound_changed.connect(lambda count: self._update_next_lower_bound(bracket, count))
         bracket.remove_requested.connect(lambda: self._remove_row(bracket))
         self.rows.append(bracket)
         self._box.addWidget(bracket)

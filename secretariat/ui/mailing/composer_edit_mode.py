@@ -240,7 +240,7 @@ class ComposerEditMode(QObject):
             else (text.kind, self._base_template)
         )
         self._save_template(
-            SetTemplate(name=name, body=text.body, subject=text.subject, replaces=over), is_new_template=is_new_template
+            SetTemplate(name=name, body=text.body, subject=text.subject, previous=over), is_new_template=is_new_template
         )
 
     def _save_template(self, command: SetTemplate, *, is_new_template: bool) -> None:
@@ -250,7 +250,7 @@ class ComposerEditMode(QObject):
             elif is_new_template:
                 self.editor.show_error(_("Another model is called so already: change the subject, or keep no model."))
             elif confirm_template_overwrite(self._context, self.editor, error):
-                self._save_template(replace(command, replaces=None), is_new_template=False)
+                self._save_template(replace(command, previous=None), is_new_template=False)
 
         app = self._context.opened
         act(

@@ -76,5 +76,5 @@ class PrivacySection(SettingsSection):
         """Handle Escape; return True if handled, or False to let the dialog close."""
         return False
 
-    def offer_unfinished(self) -> None:
+    def show_pending_drafts(self) -> None:
         """Do nothing: a closed form restores its draft when it is reopened."""
