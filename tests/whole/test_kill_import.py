@@ -114,7 +114,7 @@ def test_a_killed_batch_of_lines_leaves_all_of_its_payments_and_matches_or_none(
     app.store.close()
     accept = (
         "from tests.helpers.services.bank_sample import accept_first_proposals;"
-        "accept_first_proposals(app, *app.bank.waiting())"
+        "accept_first_proposals(app, *app.bank.unmatched_lines())"
     )
     content = _killed(
         SCRIPT.replace("app.imports.import_file(Path(source), progress=Dies())", accept), file, file, step
