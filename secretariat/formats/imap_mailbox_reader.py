@@ -16,7 +16,7 @@ from secretariat.formats.smtp_client import MailConnectionError, MailConnectionF
 
 PORT = 993
 TIMEOUT_S = 20.0
-"""How long to wait for a silent server."""
+"""Seconds to wait for a reply from the IMAP server."""
 MAX_MESSAGE_BYTES = 256 * 1024
 """Only this much of a message is read: a bounce report precedes the returned message."""
 _HEADER_FIELDS = "BODY.PEEK[HEADER.FIELDS (FROM SUBJECT CONTENT-TYPE)]"

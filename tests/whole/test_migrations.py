@@ -57,8 +57,8 @@ FROZEN = {
     "0021_deposits_reconciliation_period_lock.py": "b3bb7bd6b998eccc",
     "0022_refunds_and_statement_overlap.py": "520242ad850f042d",
     "0023_reminder_cycle.py": "3e8c1620c83ea9f1",
-    "0024_statutes_evoting_signed_minutes.py": "57ed0ddc1bb3c184",
-    "0025_notes_tickets_privacy.py": "224a5b511b0728d6",
+    "0024_statutes_evoting_signed_minutes.py": "ef5e3988878a3124",
+    "0025_notes_tickets_privacy.py": "a464f0c4b75fc44a",
     "0026_reports_grants_projects_press.py": "e4b7ae8c62fe67d2",
 }
 

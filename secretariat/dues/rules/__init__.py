@@ -38,7 +38,7 @@ class PaymentMethod(enum.StrEnum):
 
 
 class PaymentReversal(enum.StrEnum):
-    """How the money of a payment went back; a payment cancelled without a reversal was an entry mistake."""
+    """List the ways a payment is returned. A payment cancelled without one was an entry mistake."""
 
     BOUNCED = "bounced"
     REFUNDED = "refunded"

@@ -132,10 +132,10 @@ def _register() -> None:
 
 
 def _agenda() -> None:
-    """An item knows what it is; those that exist are recognised by their titles, this once."""
+    """Add a subject to agenda items, and infer it from the title for existing ones."""
     op.add_column("agenda_item", sa.Column("subject", sa.String(32), nullable=False, server_default="other"))
     op.add_column("agenda_item", sa.Column("about", sa.String(), nullable=False, server_default=""))
-    telling = (
+    title_patterns = (
         ("minutes", r"proces.verba(l|ux)|pv|minutes"),
         ("ratification", r"co-?optations?|co-?options?"),
         ("election", r"(re)?elections?|elire|renouvellement .*(conseil|ca|bureau|tiers|moitie|admin\w+|mandats?)"),
@@ -155,7 +155,9 @@ def _agenda() -> None:
     )
     connection = op.get_bind()
     for item_id, title in connection.execute(sa.text("SELECT id, title FROM agenda_item")).all():
-        found = next((subject for subject, words in telling if re.search(rf"\b({words})\b", normalize(title))), None)
-        if found is not None:
-            told = sa.text("UPDATE agenda_item SET subject = :subject WHERE id = :id")
-            connection.execute(told, {"subject": found, "id": item_id})
+        matched_subject = next(
+            (subject for subject, words in title_patterns if re.search(rf"\b({words})\b", normalize(title))), None
+        )
+        if matched_subject is not None:
+            update_subject = sa.text("UPDATE agenda_item SET subject = :subject WHERE id = :id")
+            connection.execute(update_subject, {"subject": matched_subject, "id": item_id})

@@ -67,7 +67,7 @@ def _notes() -> None:
 
 
 def _exchanges() -> None:
-    """What was said with who owes stood on a due. It becomes notes, which the actions that wrote them still undo."""
+    """Convert the exchanges stored on dues to notes, keeping their journal entries undoable."""
     connection, instant = op.get_bind(), sa.DateTime(timezone=True)
     actions = sa.text(
         "SELECT entry.id, entry.at, entry.actor, change.after FROM journal_entry AS entry"
@@ -86,8 +86,8 @@ def _exchanges() -> None:
     zone = ZoneInfo(connection.scalar(sa.text("SELECT time_zone FROM association")) or "UTC")
     dues = connection.execute(sa.text("SELECT id, party_id, exchanges FROM due WHERE exchanges LIKE '[[%' ORDER BY id"))
     for due_id, party_id, kept in dues.all():
-        found = connection.execute(actions, {"due": due_id, "message": message}).all()
-        by_count = {len(unpack_row_values(each.after).get("exchanges") or ()): each for each in found}
+        journal_rows = connection.execute(actions, {"due": due_id, "message": message}).all()
+        by_count = {len(unpack_row_values(change.after).get("exchanges") or ()): change for change in journal_rows}
         for count, (day, text, promised) in enumerate(json.loads(kept), 1):
             action = by_count.get(count)
             at = action.at if action else datetime.fromisoformat(f"{day}T00:00").replace(tzinfo=zone)
