@@ -12,7 +12,7 @@ from typing import Any
 from secretariat.bootstrap import open_association
 from secretariat.core.workstation_settings import Settings
 from secretariat.meetings.documents import ConvocationBuilder, ConvocationOptions
-from secretariat.members.documents import build_card_issuer, build_membership_card
+from secretariat.members.membership_card_content import build_card_issuer, build_membership_card
 
 
 def export_convocations(file: str, target: str) -> list[str]:

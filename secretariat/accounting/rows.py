@@ -39,7 +39,7 @@ class ClosingIssueKind(enum.StrEnum):
     STATEMENT = "statement"
     DISAGREEING = "disagreeing"
     LATE_LINES = "late_lines"
-    APART = "apart"
+    BANK_DIFFERENCE = "apart"
     TWICE = "twice"
     CHEQUES = "cheques"
     KEPT = "kept"

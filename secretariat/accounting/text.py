@@ -102,7 +102,7 @@ def format_closing_issue(gap: ClosingIssue, code: str) -> tuple[str, str]:
             first, last = map(format_short_date, gap.days)
             title = _("Two statements disagree from {first} to {last}", first=first, last=last)
             return title, _("{account}: a movement may be counted twice", account=gap.account)
-        case ClosingIssueKind.APART:
+        case ClosingIssueKind.BANK_DIFFERENCE:
             assert gap.amount is not None
             title, amount = _("The accounts differ from the statements"), format_money(abs(gap.amount), code)
             if gap.amount > 0:

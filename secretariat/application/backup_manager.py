@@ -23,7 +23,7 @@ from secretariat.db.backup import (
     read_backup_folder_info,
     update_backup_folder_info,
 )
-from secretariat.db.file_ancestry import read_last_entry_key
+from secretariat.db.file_lineage_check import read_last_entry_key
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
 from secretariat.db.verified_copy import translate_copy_error

@@ -81,11 +81,11 @@ class Application:
     members: MembersService = lazy_service(
         "members.service:MembersService",
         cancel_dues="dues.service.due_adjustment_and_collection:write_off_dues",
-        add_tasks="notes.mutations:add_tasks",
+        add_tasks="notes.task_mutations:add_tasks",
     )
     imports: MemberImportService = lazy_service(
         "members.importing.service:MemberImportService",
-        dues="application.dues_importer_loader:load_listed_dues",
+        dues="application.lazy_dues_import_loader:load_listed_dues",
         are_of_tickets="events.rules.participant_import.column_detection:are_ticket_sale_headers",
     )
     notes: NotesService = lazy_service("notes.service:NotesService")
@@ -113,7 +113,7 @@ class Application:
     accounting: AccountingService = lazy_service(
         "accounting.service:AccountingService",
         volunteered="committees.queries.volunteer_hours:load_hours_by_rate",
-        for_places="events.queries.ticket_prices_and_payments:compute_unbanked_ticket_total",
+        load_unbanked_tickets="events.queries.ticket_prices_and_payments:compute_unbanked_ticket_total",
         places="events.queries.registration_balances:load_period_ticket_payments",
     )
     events: EventsService = lazy_service("events.service:EventsService")
@@ -126,7 +126,7 @@ class Application:
         proxies="meetings.proxies.queries:load_proxy_holders",
         begin_agenda="meetings.planning.service:create_default_agenda",
         mark="meetings.minute_book.queries:load_latest_citation",
-        sitting_attendees="meetings.live_meeting.queries:find_meeting_attendees",
+        load_attendees="meetings.live_meeting.queries:find_meeting_attendees",
         elections="meetings.voting.queries.elections:load_announced_elections",
         drop_votes="meetings.voting.service.resolution_setup:delete_votes",
     )
@@ -197,34 +197,34 @@ class Application:
     def __init__(self, store: Store) -> None:
         self.store = store
         store.notice_hooks = (
-            lazy_import("events.hooks:build_events_notices"),
-            lazy_import("meetings.proxies.hooks:build_meetings_notices"),
-            lazy_import("meetings.voting.hooks:build_vote_notices"),
-            lazy_import("meetings.statutes.hooks:build_rules_notices"),
-            lazy_import("projects.hooks:build_opinion_notices"),
-            lazy_import("committees.hooks:build_mandate_notices"),
-            lazy_import("dues.hooks:build_dues_notices"),
+            lazy_import("events.commit_hooks:build_events_notices"),
+            lazy_import("meetings.proxies.change_notices:build_meetings_notices"),
+            lazy_import("meetings.voting.commit_hooks:build_vote_notices"),
+            lazy_import("meetings.statutes.majority_sync:build_rules_notices"),
+            lazy_import("projects.committee_vote_sync:build_opinion_notices"),
+            lazy_import("committees.departure_notices:build_mandate_notices"),
+            lazy_import("dues.commit_hooks:build_dues_notices"),
             lazy_import("application.bank_match_payment_sync:build_bank_line_notices"),
-            lazy_import("grants.hooks:build_grant_notices"),
-            lazy_import("members.hooks:build_members_notices"),
-            lazy_import("notes.hooks:build_notes_notices"),
-            lazy_import("mailing.hooks:build_mailing_notices"),
+            lazy_import("grants.bank_payment_sync:build_grant_notices"),
+            lazy_import("members.commit_hooks:build_members_notices"),
+            lazy_import("notes.commit_hooks:build_notes_notices"),
+            lazy_import("mailing.address_change_sync:build_mailing_notices"),
         )
         store.before_commit_hooks = (
             lazy_import("application.bank_match_payment_sync:sync_matches_with_payments"),
             lazy_import("application.bank_match_payment_sync:reopen_unlocked_bank_lines"),
-            lazy_import("grants.hooks:link_new_grant_payments"),
-            lazy_import("meetings.minute_book.hooks:sync_minutes_approvals"),
-            lazy_import("projects.hooks:update_project_recusals"),
-            lazy_import("reports.hooks:sync_report_approvals"),
-            lazy_import("notes.hooks:flag_tasks_on_death"),
+            lazy_import("grants.bank_payment_sync:link_new_grant_payments"),
+            lazy_import("meetings.minute_book.approval_sync:sync_minutes_approvals"),
+            lazy_import("projects.committee_vote_sync:update_project_recusals"),
+            lazy_import("reports.approval_sync:sync_report_approvals"),
+            lazy_import("notes.commit_hooks:flag_tasks_on_death"),
         )
         store.commit_validators = (
-            lazy_import("accounting.hooks:check_period_unlocked"),
-            lazy_import("events.hooks:check_ticket_payments_unlocked"),
-            lazy_import("dues.hooks:check_no_duplicate_due"),
-            lazy_import("merge.hooks:check_no_write_to_absorbed"),
-            lazy_import("meetings.voting.hooks.vote_reopening_undo_guard:check_undo_does_not_reopen_vote"),
+            lazy_import("accounting.period_lock_check:check_period_unlocked"),
+            lazy_import("events.commit_hooks:check_ticket_payments_unlocked"),
+            lazy_import("dues.commit_hooks:check_no_duplicate_due"),
+            lazy_import("merge.merged_record_write_check:check_no_write_to_absorbed"),
+            lazy_import("meetings.voting.commit_hooks.vote_reopening_undo_guard:check_undo_does_not_reopen_vote"),
         )
         self.backup_manager = BackupManager(
             store,
@@ -326,7 +326,7 @@ class Application:
     import_sample_statement = lazy_import("demo.bank_statement:import_sample_statement")
     anonymise = lazy_import("application.anonymisation:anonymise")
     check = lazy_import("application.integrity_checks:build_integrity_report")
-    paid_ahead = lazy_import("application.integrity_checks:load_prepaid_members")
+    paid_ahead = lazy_import("application.prepaid_members:load_prepaid_members")
 
     def next_assembly_reference(self) -> str:
         """Return the reference of the next general assembly to convene.

@@ -1,13 +1,10 @@
-"""Combine several services to check a file's integrity and to list the members who paid in advance."""
+"""Check a file's integrity with the help of several services."""
 
 from __future__ import annotations
 
-from datetime import timedelta
 from typing import TYPE_CHECKING, Any
 
-from secretariat.association.rules import MembershipPeriod, MembershipYearKind
 from secretariat.db.migrate import get_head_revision
-from secretariat.dues.rules import DuesStatus
 
 if TYPE_CHECKING:
     from secretariat.application import Application
@@ -38,20 +35,3 @@ def build_integrity_report(app: Application) -> dict[str, Any]:
         "register_sealed": len(app.minute_book.entries()),
         "register": "ok" if broken is None else str(broken),
     }
-
-
-def load_prepaid_members(app: Application) -> tuple[MembershipPeriod, frozenset[int] | None] | None:
-    """Return the next membership year and the party ids of the members who owe nothing for it.
-
-    The ids are None until that year's dues are called. Returns None with rolling membership years.
-    """
-    if app.association.detail().year_kind is MembershipYearKind.ROLLING:
-        return None
-    next_period = app.association.period(app.association.period().ends_on + timedelta(days=1))
-    detail = app.dues.campaign_detail(next_period.year)
-    if detail.campaign is None:
-        return next_period, None
-    settled = (DuesStatus.UP_TO_DATE, DuesStatus.EXEMPT)
-    return next_period, frozenset(
-        row.party_id for row in detail.rows if row.standing in settled and not row.is_cancelled
-    )

@@ -6,7 +6,7 @@ import io
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.association.queries import load_stationery
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _
@@ -14,7 +14,7 @@ from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
 from secretariat.mailing.rows import MessageRow, OutgoingMessage, format_delivery_mention
 from secretariat.mailing.rules import MessageState
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.bulk_letter_writer import write_letters
 from secretariat.pdf.letter_content import Letter, LetterParagraphs
 from secretariat.pdf.merge_and_sanitize import (

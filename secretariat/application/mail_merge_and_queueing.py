@@ -22,18 +22,18 @@ from secretariat.dues.service.campaigns import check_no_concurrent_reminders, on
 from secretariat.formats.eml_writer import build_eml_bytes, generate_message_id, write_mail
 from secretariat.mailing.accounts import send_test
 from secretariat.mailing.commands import QueueMailing
-from secretariat.mailing.documents import Correspondence
+from secretariat.mailing.correspondence import Correspondence
 from secretariat.mailing.models import Mailing
 from secretariat.mailing.rows import Addressee, ClaimedEmail, MailAttachment, MessageRow, OutgoingMessage
 from secretariat.mailing.rules import SEND_DELAY_S, MessageState
-from secretariat.meetings.minute_book.hooks import check_mailed_minutes_current
+from secretariat.meetings.minute_book.approval_sync import check_mailed_minutes_current
 from secretariat.meetings.service.convocations import check_convocation_mailing, on_convocations_sent
 from secretariat.members.rules import Channel
 from secretariat.newsletter.service import on_newsletter_queued
-from secretariat.pdf.atomic_output import PdfWriteError
+from secretariat.pdf.atomic_file_output import PdfWriteError
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
 from secretariat.pdf.merge_and_sanitize import is_pdf
-from secretariat.privacy.hooks import mark_access_requests_answered
+from secretariat.privacy.mark_requests_answered import mark_access_requests_answered
 
 if TYPE_CHECKING:
     from secretariat.application.facade import Application

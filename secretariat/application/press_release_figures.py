@@ -11,7 +11,7 @@ from sqlalchemy.orm import Session
 from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.association.queries import load_time_zone
 from secretariat.press.rows import PressFigures
-from secretariat.reports.queries.shared_base_queries import load_year_span
+from secretariat.reports.queries.attendance_and_membership_sql import load_year_span
 from secretariat.reports.service.api import compute_current_headlines, load_frozen_headlines
 
 _YEARS_BACK = 3  # an older report no longer describes the association

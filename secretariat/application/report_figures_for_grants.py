@@ -7,14 +7,14 @@ from datetime import datetime
 
 from sqlalchemy.orm import Session
 
-from secretariat.reports.queries.draft_and_frozen_reports import to_association_date
-from secretariat.reports.queries.shared_base_queries import (
+from secretariat.reports.queries.attendance_and_membership_sql import (
     load_held_events,
     load_membership_periods,
     load_participations,
     load_year_span,
     members_on,
 )
+from secretariat.reports.queries.draft_and_frozen_reports import to_association_date
 from secretariat.reports.service.api import load_frozen_headlines
 
 

@@ -23,8 +23,8 @@ from secretariat.dues.text.letter_template_types import (
     RECEIPT,
 )
 from secretariat.dues.text.letter_template_types import TEMPLATES as DUES
-from secretariat.events.text import TEMPLATES as EVENTS
-from secretariat.mailing.documents import Correspondence, LetterCorrespondence
+from secretariat.events.letter_templates import TEMPLATES as EVENTS
+from secretariat.mailing.correspondence import Correspondence, LetterCorrespondence
 from secretariat.mailing.rows import Addressee, build_addressee
 from secretariat.mailing.text.template_engine import TemplateType
 from secretariat.meetings.documents.convocation_letters import ConvocationLetters, build_convocation_letters
@@ -33,7 +33,12 @@ from secretariat.meetings.rules import LOCKED_MINUTES
 from secretariat.meetings.text.letter_templates import CANCELLATION, CONVOCATION, MINUTES, PROXY
 from secretariat.members.rows import MemberAddressee
 from secretariat.members.rules import State
-from secretariat.overview.text import COPYABLE_TEMPLATES, CUSTOM_TEMPLATE_PREFIX, LETTER, NEW_TEMPLATE
+from secretariat.overview.member_letter_templates import (
+    COPYABLE_TEMPLATES,
+    CUSTOM_TEMPLATE_PREFIX,
+    LETTER,
+    NEW_TEMPLATE,
+)
 from secretariat.press.text import RELEASE
 from secretariat.projects.text.letter_templates import TEMPLATES as PROJECTS
 

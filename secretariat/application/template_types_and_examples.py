@@ -8,13 +8,13 @@ from typing import Any
 from secretariat.charters.text import TEMPLATES as CHARTERS
 from secretariat.core.i18n import N_, _
 from secretariat.dues.text.letter_template_types import TEMPLATES as DUES
-from secretariat.events.text import TEMPLATES as EVENTS
+from secretariat.events.letter_templates import TEMPLATES as EVENTS
 from secretariat.mailing.text.template_engine import TemplateType, check_template, find_custom_merge_fields
 from secretariat.meetings.documents.sample_convocation import build_sample_convocation_values
 from secretariat.meetings.text.letter_templates import CONVOCATION
 from secretariat.meetings.text.letter_templates import TEMPLATES as MEETINGS
-from secretariat.overview.text import CUSTOM_TEMPLATE_PREFIX, get_custom_template
-from secretariat.overview.text import TEMPLATES as MEMBERS
+from secretariat.overview.member_letter_templates import CUSTOM_TEMPLATE_PREFIX, get_custom_template
+from secretariat.overview.member_letter_templates import TEMPLATES as MEMBERS
 from secretariat.press.text import TEMPLATES as PRESS
 from secretariat.projects.text.letter_templates import TEMPLATES as PROJECTS
 

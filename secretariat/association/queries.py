@@ -9,6 +9,7 @@ from datetime import date, datetime, timedelta
 from sqlalchemy import func, select
 from sqlalchemy.orm import Session
 
+from secretariat.association.default_letter_texts import load_default_subject, load_default_template
 from secretariat.association.models import (
     Association,
     AssociationSignatory,
@@ -20,7 +21,6 @@ from secretariat.association.models import (
 from secretariat.association.rows import AssociationDetail, SignatoryRow, Stationery, StatuteRow
 from secretariat.association.rules import MeetingKind, Statutes, Territory, resolve_statutes
 from secretariat.association.rules.signed_qr_codes import ScannedCodeVerifier
-from secretariat.association.text import load_default_subject, load_default_template
 from secretariat.core.errors import NotFoundError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import N_

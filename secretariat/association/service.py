@@ -21,10 +21,10 @@ from secretariat.association.commands import (
     SetTemplate,
     UpdateAssociation,
 )
+from secretariat.association.default_letter_texts import load_default_subject, load_default_template
 from secretariat.association.models import Association, AssociationSignatory, CustomisedTemplate, StatuteParameter
-from secretariat.association.mutations import save_statute_rules
 from secretariat.association.rules import PARAMETERS_BY_NAME, MembershipPeriod, compute_membership_period
-from secretariat.association.text import load_default_subject, load_default_template
+from secretariat.association.save_statute_rules import save_statute_rules
 from secretariat.core.errors import NotFoundError, UserError
 from secretariat.core.field_copying_and_validation import UNCHANGED, copy_fields
 from secretariat.core.i18n import N_, _

@@ -20,7 +20,7 @@ from secretariat.charters.text import (
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date, format_short_date
-from secretariat.mailing.documents import LetterCorrespondence
+from secretariat.mailing.correspondence import LetterCorrespondence
 from secretariat.mailing.rows import Addressee, MailAttachment
 from secretariat.pdf.charter_form_and_poster import CharterSigningForm, SignatoryPoster, write_signing_forms
 

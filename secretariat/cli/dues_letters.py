@@ -15,7 +15,7 @@ from secretariat.members.rules import Channel
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.mailing.documents import Correspondence
+    from secretariat.mailing.correspondence import Correspondence
     from secretariat.mailing.rows import Addressee
 
 

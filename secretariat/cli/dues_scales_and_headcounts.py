@@ -157,9 +157,9 @@ def _parse_scale_lines(detail: ScaleDetail, specs: Iterable[str]) -> list[ScaleL
 
 def print_scale(context: CommandContext, arguments: Any) -> None:
     """Write a dues scale and its forecast as a PDF for the general assembly."""
-    from secretariat.association.documents import build_letterhead
+    from secretariat.association.letterhead_data import build_letterhead
     from secretariat.dues.documents.scale_handout import build_scale_handout
-    from secretariat.pdf.table_document import write_table_document
+    from secretariat.pdf.letterhead_document_with_tables import write_table_document
 
     app, target = context.app, check_document_path(arguments.target, ending=".pdf")
     row = next(

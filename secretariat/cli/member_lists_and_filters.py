@@ -13,12 +13,12 @@ from secretariat.core.text_normalization import normalize
 
 if TYPE_CHECKING:
     from secretariat.application import Application
-    from secretariat.overview.criteria import MemberPredicate
+    from secretariat.overview.member_filter_evaluation import MemberPredicate
 
 
 def list_saved_lists(context: CommandContext, arguments: Any) -> None:
     """Print the saved member lists with their sizes and criteria."""
-    from secretariat.overview.criteria import build_filter_fields, build_list_predicate
+    from secretariat.overview.member_filter_evaluation import build_filter_fields, build_list_predicate
 
     app = context.app
     rows, fields, today = app.overview.rows(), build_filter_fields(app.members.extra_fields()), app.today
@@ -46,7 +46,7 @@ def parse_member_filter(app: Application, arguments: Any) -> MemberPredicate | N
         return None
     from secretariat.members.commands import SaveList
     from secretariat.members.rules.filter_criteria import Criterion, CriterionOperator
-    from secretariat.overview.criteria import (
+    from secretariat.overview.member_filter_evaluation import (
         FORMER,
         GROUP,
         SEARCH,

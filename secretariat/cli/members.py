@@ -21,7 +21,7 @@ from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_money, format_number
 from secretariat.core.text_normalization import matches_search_key
 from secretariat.members.rules.errors import NoNameColumnError
-from secretariat.overview.rules import STATUS_LABELS, MemberStatus
+from secretariat.overview.member_display_status import STATUS_LABELS, MemberStatus
 
 
 class ColumnMappingOptionError(UserError):

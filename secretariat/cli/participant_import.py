@@ -36,13 +36,13 @@ def import_participants(context: CommandContext, arguments: Any) -> None:
     Lines that need a choice by the user are reported and skipped.
     """
     from secretariat.events.commands.tickets_and_participant_import import ImportParticipants
+    from secretariat.events.letter_templates import format_wrong_event_warning
     from secretariat.events.rules.participant_import import planned_action_labels
     from secretariat.events.rules.participant_import.import_planner import plan_participant_import
     from secretariat.events.rules.participant_import.plan_types import (
         ParticipantImportAction,
         ParticipantImportAnswers,
     )
-    from secretariat.events.text import format_wrong_event_warning
 
     tickets = context.app.tickets
     file = tickets.read_participant_file(Path(arguments.source)) if arguments.source else None

@@ -107,7 +107,7 @@ def add_note(context: CommandContext, arguments: Any) -> None:
     """Add a note to a member and create the tasks detected in its text."""
     from secretariat.notes.commands import AddNote, SaveTask
     from secretariat.notes.rules.task_extraction_from_notes import extract_tasks
-    from secretariat.notes.text import format_task_preview
+    from secretariat.notes.task_text import format_task_preview
 
     app, party_id = context.app, find_member_id(context.app, arguments.member)
     detected_tasks = (

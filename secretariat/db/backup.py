@@ -21,7 +21,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.user_dirs import backups_root
 from secretariat.db.engines_and_file_checks import SUFFIX
 from secretariat.db.errors import DamagedFileError, WrongFileError, translate_access_error
-from secretariat.db.file_ancestry import (
+from secretariat.db.file_lineage_check import (
     JournalEntryKey,
     has_journal_entry,
     read_association_identity,

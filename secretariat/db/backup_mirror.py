@@ -22,7 +22,7 @@ from secretariat.db.backup import (
     update_backup_folder_info,
     write_backup,
 )
-from secretariat.db.file_ancestry import read_association_identity
+from secretariat.db.file_lineage_check import read_association_identity
 
 _MIRROR_FAILED = N_("The backup is made on this computer, but not in “{place}”. {reason}")
 

@@ -16,7 +16,7 @@ from secretariat.core.tempfiles import register_temp_path
 from secretariat.db.backup import BACKUP_TIME_FORMAT, BEFORE_RESTORING, mark_backup_on_damage
 from secretariat.db.engines_and_file_checks import check_database_file, check_file_not_open
 from secretariat.db.errors import WrongFileError
-from secretariat.db.file_ancestry import are_different_associations
+from secretariat.db.file_lineage_check import are_different_associations
 from secretariat.db.verified_copy import (
     DamagedSourceError,
     check_different_files,

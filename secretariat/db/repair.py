@@ -20,7 +20,7 @@ from secretariat.db.change_journal import counter, journal_change, journal_entry
 from secretariat.db.checksum import compute_database_checksum, has_checksum
 from secretariat.db.engines_and_file_checks import APPLICATION_ID, check_database_file, create_private_file
 from secretariat.db.errors import DamagedFileError, WrongFileError
-from secretariat.db.file_ancestry import has_journal_entry, read_last_entry_key
+from secretariat.db.file_lineage_check import has_journal_entry, read_last_entry_key
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.store import Store
 from secretariat.db.verified_copy import copy_database

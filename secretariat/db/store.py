@@ -18,7 +18,6 @@ from secretariat.core.credentials import extract_passwords
 from secretariat.core.errors import InfrastructureError, OperationCancelledError, SecretariatError
 from secretariat.db.change_feed import ChangeFeed, Changes
 from secretariat.db.change_journal import journal_entry
-from secretariat.db.checkpoint import IdleTaskRunner
 from secretariat.db.checksum import ChecksumStatus, mark_altered, verify_checksum, write_checksum
 from secretariat.db.engines_and_file_checks import (
     check_database_file,
@@ -39,6 +38,7 @@ from secretariat.db.errors import (
     translating_database_errors,
 )
 from secretariat.db.idempotency import RetryableOperation, get_current_operation
+from secretariat.db.idle_wal_checkpoint import IdleTaskRunner
 from secretariat.db.query_table_dependencies import TableReadTracker
 from secretariat.db.raw_sqlite import raw_connection
 from secretariat.db.replaced_file_detection import OpenFileGuard

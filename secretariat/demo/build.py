@@ -47,7 +47,7 @@ from secretariat.members.commands import NewMemberData, SaveCategory, SaveColleg
 from secretariat.members.models import Headcount
 from secretariat.members.rules import State
 from secretariat.members.rules.filter_criteria import Criterion, CriterionOperator
-from secretariat.overview.criteria import GROUP, LATE
+from secretariat.overview.member_filter_evaluation import GROUP, LATE
 
 SEED = 1901
 _BOARD_RESERVE_COUNT = 22  # candidates and former members of the board

@@ -18,7 +18,7 @@ from sqlalchemy.orm import Session
 from secretariat.association.queries import load_time_zone
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.text_normalization import normalize
-from secretariat.db.blob_dedup import assemble_blobs, prefetch_small_blob_pieces
+from secretariat.db.attachment_chunk_deduplication import assemble_blobs, prefetch_small_blob_pieces
 from secretariat.db.change_journal import journal_change
 from secretariat.db.model_base import Record
 from secretariat.db.statement_cache import alias, cache_statement

@@ -11,7 +11,7 @@ from urllib.parse import quote
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext, pgettext
-from secretariat.mailing.documents import LetterCorrespondence
+from secretariat.mailing.correspondence import LetterCorrespondence
 from secretariat.mailing.rows import Addressee, MailAttachment
 from secretariat.mailing.text.template_engine import compile_template, render_subject
 from secretariat.members.rules import Channel, Gender, Purpose, infer_gender

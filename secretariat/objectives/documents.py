@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.association.rows import Stationery
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date, format_short_date

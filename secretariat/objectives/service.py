@@ -20,7 +20,7 @@ from secretariat.objectives import documents, queries
 from secretariat.objectives.commands import SaveObjective, SaveObjectiveAction
 from secretariat.objectives.models import Action, Objective
 from secretariat.objectives.rows import ActionPlan, ActionRow
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.sectioned_summary import write_summary
 
 

@@ -18,8 +18,8 @@ from secretariat.members.rows import ContactRow, MemberDetail
 from secretariat.members.rules import ENDED, Channel, PartyKind, State
 from secretariat.members.rules.field_definitions_and_defaults import PARTY_FACTS, RECORD_ONLY, list_fields_tagged
 from secretariat.notes.rows import PartyFileRow, PartyNoteRow, TaskRow
+from secretariat.overview.member_display_status import MemberStatus
 from secretariat.overview.routes import Route
-from secretariat.overview.rules import MemberStatus
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

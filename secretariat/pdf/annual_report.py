@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 
 from secretariat.pdf.accessibility_tags import CHAPTER, PARAGRAPH, PART, TITLE
 from secretariat.pdf.annual_report_charts import AnnualReportPart, KeyFigureTile, build_part_strips, build_tiles_strip
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, BlockSlice, Strip, gap, paginate, paragraph
 from secretariat.pdf.canvas import PdfCanvas
 from secretariat.pdf.fonts import Face

@@ -16,7 +16,7 @@ from secretariat.pdf.accessibility_tags import (
     ITEM_PARAGRAPH,
     NEXT_ITEM,
 )
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, PlacedBox, PlacedText, Strip, gap, paragraph
 from secretariat.pdf.fonts import Face, measure_text
 from secretariat.pdf.letterhead import Letterhead

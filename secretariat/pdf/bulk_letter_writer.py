@@ -10,7 +10,7 @@ from typing import TypeVar
 
 from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import PARAGRAPH
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, BlockSlice, paginate
 from secretariat.pdf.canvas import PdfCanvas, SharedDrawing
 from secretariat.pdf.letter_block_builders import (

@@ -9,7 +9,7 @@ from functools import partial
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import add_non_breaking_spaces
 from secretariat.pdf.accessibility_tags import PARAGRAPH, TITLE
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, PlacedBox, PlacedText, Strip, gap, paragraph, sum_strip_heights
 from secretariat.pdf.canvas import PdfCanvas
 from secretariat.pdf.fonts import Face, measure_text

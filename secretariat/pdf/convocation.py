@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable
 
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.bulk_letter_writer import LetterPageWriter, build_series_pdfs, write_series
 from secretariat.pdf.convocation_content import Convocation, ConvocationRecipient
 from secretariat.pdf.letter_content import Letter, LetterList, LetterParagraphs

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import PARAGRAPH, picture_mark
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.canvas import PdfCanvas
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.label_sheet_geometry import LabelSheet, check_label_placement, get_label_sheet

@@ -8,7 +8,7 @@ from functools import cache
 
 from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import CHAPTER, PARAGRAPH, TITLE, StructureMark
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.bulk_letter_writer import build_series_pdfs, write_series
 from secretariat.pdf.cached_canvas import (
     END,

@@ -10,7 +10,7 @@ from typing import TypeVar
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import PARAGRAPH, StructureMark, picture_mark
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.canvas import PdfCanvas, SharedDrawing
 from secretariat.pdf.fonts import Face, measure_text
 from secretariat.pdf.label_sheet_geometry import LabelSheet, check_label_placement, get_label_sheet, locate_cell

@@ -14,7 +14,7 @@ from threading import Lock
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.sandbox import WorkerDiedError, run_in_sandbox, transform_in_sandbox
-from secretariat.pdf.atomic_output import Target, open_pdf_output
+from secretariat.pdf.atomic_file_output import Target, open_pdf_output
 
 A4 = (595.276, 841.89)
 _MAX_TEXT_PAGES, _MAX_PAGE_CHARACTERS = 100, 20_000

@@ -10,7 +10,7 @@ from enum import Enum
 from secretariat.core.i18n import N_, _
 from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import CHAPTER, FIRST_CHOICE, FIRST_ITEM, ITEM_BODY, NEXT_CHOICE, NEXT_ITEM
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, PlacedText, Strip, gap, paragraph
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import CHAPTER
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, Strip, gap, paragraph
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead

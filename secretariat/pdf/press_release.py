@@ -7,7 +7,7 @@ from functools import partial
 
 from secretariat.core.i18n import _
 from secretariat.pdf.accessibility_tags import CHAPTER, TITLE
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, PlacedBox, Strip, gap, paragraph
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead

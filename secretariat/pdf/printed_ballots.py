@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from secretariat.core.progress import Progress
 from secretariat.pdf.accessibility_tags import FIRST_CHOICE, NEXT_CHOICE, PARAGRAPH, TITLE
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.canvas import PdfCanvas
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.styles import INK, INK_SOFT, MARK, PAGE_HEIGHT, PAGE_WIDTH

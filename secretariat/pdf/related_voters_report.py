@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from secretariat.pdf.accessibility_tags import CHAPTER
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, gap, paragraph
 from secretariat.pdf.fonts import Face
 from secretariat.pdf.letterhead import Letterhead

@@ -11,7 +11,7 @@ from typing import Any, BinaryIO
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, get_language
 from secretariat.pdf.accessibility_tags import PageShape, PdfSection, SectionTemplate
-from secretariat.pdf.atomic_output import Target, open_pdf_output, remember_generated_pdf
+from secretariat.pdf.atomic_file_output import Target, open_pdf_output, remember_generated_pdf
 from secretariat.pdf.canvas import PdfCanvas, PlacedDrawing, SharedDrawing
 from secretariat.pdf.font_subset_encoding import PdfTextEncoder
 from secretariat.pdf.fonts import subsetting_lock
@@ -56,7 +56,7 @@ class PdfWriter:
     ) -> None:
         from reportlab.pdfbase import pdfdoc
 
-        from secretariat.pdf.pdf_objects import PagesDocument
+        from secretariat.pdf.preserialized_pages import PagesDocument
 
         self._file = file
         self._embedded_files = (*([held] if held else ()), *annexes)

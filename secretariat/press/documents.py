@@ -13,7 +13,7 @@ from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.text_normalization import add_non_breaking_spaces
-from secretariat.mailing.documents import LetterCorrespondence
+from secretariat.mailing.correspondence import LetterCorrespondence
 from secretariat.mailing.rows import Addressee, MailAttachment
 from secretariat.mailing.text.template_engine import Placeholder
 from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart

@@ -6,13 +6,13 @@ from sqlalchemy import select
 
 from secretariat.association import queries as association
 from secretariat.association.base_service import BaseService
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.db.version_conflicts import check_value_unchanged
 from secretariat.meetings.models import Meeting
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.related_voters_report import write_findings
 from secretariat.related_members import queries
 from secretariat.related_members import text as related_members_text

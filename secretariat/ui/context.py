@@ -111,7 +111,7 @@ class UiContext:
         return self.app
 
     @cached_property
-    def postman(self) -> BackgroundMailSender:
+    def mail_sender(self) -> BackgroundMailSender:
         """Return the background sender of queued e-mails."""
         from secretariat.ui.mailing.background_sender import BackgroundMailSender
 

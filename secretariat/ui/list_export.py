@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from PySide6.QtWidgets import QWidget
 
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_date

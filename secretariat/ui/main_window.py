@@ -14,8 +14,8 @@ from PySide6.QtWidgets import QMainWindow, QStackedWidget, QTextEdit, QVBoxLayou
 from secretariat.core.i18n import _, set_language
 from secretariat.core.workstation_settings import Settings
 from secretariat.ui.barcode_scanner import ScanHandler, install_scan_filter
-from secretariat.ui.dialog_and_theme_actions import WindowDialogsMixin
 from secretariat.ui.loading_page import LoadingPage
+from secretariat.ui.main_window_dialog_and_theme_actions import WindowDialogsMixin
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.ampersand_safe_controls import as_navigation_button
 from secretariat.ui.widgets.basic_controls import fill_layout
@@ -174,7 +174,7 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
         self.menus.show_recent(self.settings.recent_files, self.open_target)
         self.show_tab("home")
         self.context.runner.call_when_database_idle(lambda: preload_pages(self, self.context, app))
-        self.context.runner.call_when_database_idle(self.context.postman.start)
+        self.context.runner.call_when_database_idle(self.context.mail_sender.start)
 
     def handle_scan(self, code: str) -> bool:
         """Warn that a barcode scan was not handled, and explain where scans are accepted."""
@@ -245,7 +245,7 @@ class MainWindow(QMainWindow, WindowDialogsMixin, WindowPagesMixin, WindowChange
             event.accept()
             return
         if self._is_closing:
-            self.context.postman.close()
+            self.context.mail_sender.close()
             self.context.runner.close()
             event.accept()
             return

@@ -99,7 +99,7 @@ class WindowPagesMixin:
     def leave_association(self) -> None:
         """Close the pages, stop sending mail and cancel all jobs. The caller must close the database."""
         self.close_pages()
-        self.context.postman.stop()
+        self.context.mail_sender.stop()
         self.context.app = None
         self.context.runner.cancel_all()
 

@@ -18,7 +18,7 @@ from secretariat.core.text_normalization import normalize
 from secretariat.formats.table_reader import read_table
 from secretariat.members.importing.column_mapping import detect_column_mapping, list_skipped_columns
 from secretariat.members.importing.importable_fields import FIELDS
-from secretariat.members.importing.member_draft import MemberImportDraft
+from secretariat.members.importing.imported_line_draft import MemberImportDraft
 from secretariat.members.importing.row_parser import MemberRowParser
 
 REAL = Path(__file__).resolve().parents[3] / "shared" / "real" / "members"

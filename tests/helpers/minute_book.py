@@ -9,7 +9,7 @@ from sqlalchemy import select, text
 
 from secretariat.application import Application
 from secretariat.db.attachments import store_attachment
-from secretariat.mailing.documents import Correspondence
+from secretariat.mailing.correspondence import Correspondence
 from secretariat.meetings.commands import SaveMinutes
 from secretariat.meetings.minute_book.models import Seal, SignedDocument
 from secretariat.meetings.minute_book.queries.snapshot_for_sealing import build_meeting_snapshot

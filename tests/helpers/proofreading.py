@@ -8,7 +8,7 @@ import re
 
 import pypdfium2
 
-from secretariat.mailing.documents import Correspondence
+from secretariat.mailing.correspondence import Correspondence
 from secretariat.mailing.rows import Addressee
 from secretariat.pdf.letter_to_email import render_letter_html, render_letter_text
 

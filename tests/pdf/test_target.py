@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from secretariat.pdf.atomic_output import PdfWriteError, open_pdf_output
+from secretariat.pdf.atomic_file_output import PdfWriteError, open_pdf_output
 
 
 def test_a_missing_folder_is_said(tmp_path: Path) -> None:

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from secretariat.core import amount_in_words
 from secretariat.core.amount_in_words import spell_amount
 from secretariat.core.money import EUR, XPF
-from secretariat.dues.rules.expected_and_control_totals import (
+from secretariat.dues.rules.expected_payment_and_batch_total import (
     ControlTotalStatus,
     compare_control_total,
     compute_expected_amounts,

@@ -12,7 +12,7 @@ from secretariat.notes.commands import SaveTask
 from secretariat.notes.rules import ParsedTask, find_colleague
 from secretariat.notes.rules.email_signature_phones import extract_signature_phones
 from secretariat.notes.rules.task_extraction_from_notes import extract_tasks, split_due_date
-from secretariat.notes.text import format_task_due_date, format_task_preview
+from secretariat.notes.task_text import format_task_due_date, format_task_preview
 
 TODAY = date(2027, 6, 1)
 

@@ -7,7 +7,11 @@ from hypothesis import given
 from hypothesis import strategies as some
 
 from secretariat.application.template_types_and_examples import TEMPLATES, build_example_fields
-from secretariat.association.text import load_default_subject, load_default_template, load_stock_paragraphs
+from secretariat.association.default_letter_texts import (
+    load_default_subject,
+    load_default_template,
+    load_stock_paragraphs,
+)
 from secretariat.mailing.text.template_engine import (
     CompiledTemplate,
     TemplateType,

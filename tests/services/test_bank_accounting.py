@@ -343,7 +343,10 @@ def test_money_that_a_lock_holds_twice_is_told_in_its_period_only(app: Applicati
     import_bank_lines(app, BRUME)
     app.accounting.lock(LOCKED.last_on)
     accept_first_proposals(app, *app.bank.unmatched_lines())
-    assert (lacks(app, LOCKED), lacks(app, OPEN)) == ({ClosingIssueKind.APART: 600, ClosingIssueKind.LATER: 600}, {})
+    assert (lacks(app, LOCKED), lacks(app, OPEN)) == (
+        {ClosingIssueKind.BANK_DIFFERENCE: 600, ClosingIssueKind.LATER: 600},
+        {},
+    )
 
 
 def test_a_line_waits_in_the_accounts_for_a_deposit_slip_of_a_later_day(app: Application, brume: int) -> None:

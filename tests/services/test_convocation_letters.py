@@ -11,7 +11,7 @@ from icalendar import Calendar
 
 from secretariat.application import Application
 from secretariat.core.clock import FixedClock
-from secretariat.mailing.documents import Correspondence
+from secretariat.mailing.correspondence import Correspondence
 from secretariat.mailing.rows import Addressee
 from secretariat.mailing.text.template_engine import InvalidTemplateError
 from secretariat.meetings.commands import SaveAgendaItem, SaveDocument

@@ -31,7 +31,7 @@ from secretariat.meetings.text.letter_templates import CONVOCATION
 from secretariat.members.commands import AddMember, ChangeState, NewAddress, NewContact
 from secretariat.members.models import Membership
 from secretariat.members.rules import AddressKind, Channel, ContactRoleKind, PartyKind, State
-from secretariat.pdf.atomic_output import PdfWriteError
+from secretariat.pdf.atomic_file_output import PdfWriteError
 from tests.helpers.services.convocations import text_of
 from tests.helpers.services.meetings_sample import (
     COMPANIES,

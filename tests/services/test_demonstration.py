@@ -156,13 +156,13 @@ def shown(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Application]:
 def test_the_board_has_its_officers_its_thirds_and_its_history(shown: Application) -> None:
     board = next(body for body in shown.committees.committees() if body.kind is CommitteeKind.BOARD)
     rows = shown.committees.mandates(board.id)
-    sitting = [row for row in rows if row.is_sitting]
-    functions = Counter(row.function for row in sitting)
+    live_meeting = [row for row in rows if row.is_sitting]
+    functions = Counter(row.function for row in live_meeting)
     assert functions[MandateFunction.CO_PRESIDENT] == 2
     assert functions[MandateFunction.VICE_PRESIDENT] == 3
-    assert any(row.title.startswith("3e vice-président") for row in sitting)
-    assert sorted(Counter(row.lot for row in sitting).values()) == [5, 5, 6]
-    (co_opted,) = (row for row in sitting if row.origin is MandateOrigin.CO_OPTED)
+    assert any(row.title.startswith("3e vice-président") for row in live_meeting)
+    assert sorted(Counter(row.lot for row in live_meeting).values()) == [5, 5, 6]
+    (co_opted,) = (row for row in live_meeting if row.origin is MandateOrigin.CO_OPTED)
     assert co_opted.ratified_on is None
     assert co_opted.replaces
     then = [row for row in shown.committees.mandates(board.id, on=date(2018, 12, 31)) if row.is_sitting]

@@ -15,7 +15,7 @@ from secretariat.dues.commands import CancelPayment, SetDueFollowUp
 from secretariat.dues.rules import PaymentMethod, PaymentReversal
 from secretariat.dues.service.campaigns import ConcurrentRemindersError
 from secretariat.dues.text.letter_template_types import TEMPLATES
-from secretariat.mailing.documents import Correspondence
+from secretariat.mailing.correspondence import Correspondence
 from secretariat.mailing.rules import MessageState
 from secretariat.mailing.text.template_engine import TemplateType
 from secretariat.mailing.text.template_parser import describe_condition, parse_paragraphs

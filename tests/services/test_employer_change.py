@@ -13,7 +13,7 @@ from secretariat.members.queries.preferred_email_address import MemberEmailResol
 from secretariat.members.rules import ContactRoleKind, PartyKind, State
 from secretariat.merge.commands import BecomeContact
 from secretariat.merge.rules import ContactChangeError
-from secretariat.privacy.service import access_requests
+from secretariat.privacy.service import answer_access_request as access_requests
 from tests.helpers.services.employer_change import JUNE_10, NEW_MAIL, OLD_MAIL, mandates, marc, move, tasks
 from tests.helpers.services.meetings_sample import COMPANIES, convoke, mark_convocations_sent
 from tests.helpers.tables import assert_undoable

@@ -20,11 +20,11 @@ from secretariat.events.commands.tickets_and_participant_import import (
     RenameReason,
     SetTicketTypes,
 )
+from secretariat.events.letter_templates import REGISTRATION, REMINDER
 from secretariat.events.queries.registration_balances import load_period_ticket_payments
 from secretariat.events.rows import RegistrationRow
 from secretariat.events.rules.ticket_prices_and_balances import TicketType
 from secretariat.events.service.ticket_edits_and_payments import NoOverpaymentError
-from secretariat.events.text import REGISTRATION, REMINDER
 from tests.helpers.services.bank_sample import accept_first_proposals, import_bank_lines
 from tests.helpers.services.event_tickets import again, listed, pay
 from tests.helpers.services.tickets_sample import (

@@ -14,7 +14,7 @@ from secretariat.core.i18n import _
 from secretariat.dues.commands import AdjustDue, CreditInvoice
 from secretariat.dues.rules.invoice_tax import Taxation
 from secretariat.dues.text.undeliverable_invoice_warning import format_undeliverable_invoice_warning
-from secretariat.mailing.documents import LETTER
+from secretariat.mailing.correspondence import LETTER
 from secretariat.members.models import Party
 from tests.helpers.services.dues_letters_sample import create_debtors, pay
 from tests.helpers.services.invoices import SIRET, due_of, issue, settle

@@ -18,7 +18,7 @@ from secretariat.members.importing.rows import ImportMembers, ImportReport, Memb
 from secretariat.members.rows import MemberDetail
 from secretariat.members.rules import AddressKind, PartyKind, State
 from secretariat.members.rules.errors import NotMemberListError
-from secretariat.overview.rules import STATUS_LABELS
+from secretariat.overview.member_display_status import STATUS_LABELS
 from tests.helpers.services.import_files import counts, create_association, names
 
 

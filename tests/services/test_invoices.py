@@ -22,7 +22,7 @@ from secretariat.dues.commands import AddDueLines, AdjustDue, CancelDue, CreditI
 from secretariat.dues.rules import DueLineKind
 from secretariat.dues.rules.invoice_tax import Taxation, compute_late_penalty, compute_net_amounts
 from secretariat.dues.service.invoices import CannotInvoiceError, InvoiceImmutableError
-from secretariat.mailing.documents import Correspondence
+from secretariat.mailing.correspondence import Correspondence
 from secretariat.mailing.rules import MessageState, StaleReason
 from secretariat.members.commands import EditMember
 from secretariat.members.rules import Channel

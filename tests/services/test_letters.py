@@ -13,14 +13,14 @@ from pypdf import PdfReader
 from secretariat.application import Application
 from secretariat.association.commands import CreateAssociation, SaveSignatory
 from secretariat.events.commands import CreateEvent, PostponeEvent, RegisterParticipant
+from secretariat.events.letter_templates import INVITATION
+from secretariat.events.letter_templates import TEMPLATES as ABOUT_EVENTS
 from secretariat.events.rules import EventMode
-from secretariat.events.text import INVITATION
-from secretariat.events.text import TEMPLATES as ABOUT_EVENTS
 from secretariat.mailing.text.template_engine import EmptyFieldError, TemplateType
 from secretariat.members.commands import AddMember, EditMember, NewContact
 from secretariat.members.models import Category
 from secretariat.members.rules import Channel, ContactRoleKind, PartyKind
-from secretariat.overview.text import TEMPLATES as TO_MEMBERS
+from secretariat.overview.member_letter_templates import TEMPLATES as TO_MEMBERS
 from tests.helpers.proofreading import extract_pdf_text, proofread_letter
 from tests.helpers.setup_cache import cached_setup
 

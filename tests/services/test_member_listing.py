@@ -35,9 +35,9 @@ from secretariat.members.commands import (
     SetHeadcount,
 )
 from secretariat.members.rules import ContactRoleKind, State
+from secretariat.overview.member_display_status import MemberStatus
 from secretariat.overview.routes import MemberRoute
 from secretariat.overview.rows import GatheringKind, MemberRow
-from secretariat.overview.rules import MemberStatus
 from secretariat.search.rows import SearchEntry
 from secretariat.search.rules import SearchGroup
 from tests.helpers.tables import assert_undoable

@@ -8,7 +8,7 @@ from pathlib import Path
 from secretariat.application import Application
 from secretariat.association.rules.signed_qr_codes import has_valid_signature
 from secretariat.members.commands import AddContact, NewContact
-from secretariat.members.documents import build_membership_card
+from secretariat.members.membership_card_content import build_membership_card
 from secretariat.members.service.membership_cards import CardsService
 from tests.helpers.services.convocations import text_of
 from tests.helpers.services.meetings_sample import prepare

@@ -16,9 +16,9 @@ from secretariat.db.attachments import AttachmentTooLargeError
 from secretariat.dues.commands import RecordDebtorNote, RecordPayment
 from secretariat.members.commands import AddContact, EditContact, EditMember, NewContact
 from secretariat.notes.commands import AddNote, EditNote, SaveTask
-from secretariat.notes.mutations import ArchivedPartyError
 from secretariat.notes.rules import NoteKind
 from secretariat.notes.service.party_attachments import FileAlreadyAttachedError
+from secretariat.notes.task_mutations import ArchivedPartyError
 from secretariat.overview.routes import PaymentRoute
 from secretariat.overview.rows import MemberTimelineTopic
 from tests.helpers.services.dues_sample import prepare, prepare_with_dues

@@ -12,7 +12,7 @@ import pytest
 from sqlalchemy import Date, select
 
 from secretariat.accounting.commands import UnlockAccounts
-from secretariat.accounting.hooks import LOCKED_TABLES
+from secretariat.accounting.period_lock_check import LOCKED_TABLES
 from secretariat.accounting.rules import LockedDateError, PeriodLockedError
 from secretariat.accounting.service.period_locks import InvalidLockDateError
 from secretariat.application import Application

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from secretariat.application import Application
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.core.errors import ValidationError
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.money import EUR
@@ -29,7 +29,7 @@ from secretariat.dues.rules.reductions import Reduction, ReductionKind
 from secretariat.dues.rules.scale_brackets import ScaleLineRow
 from secretariat.members.models import Membership, Party
 from secretariat.members.rules import State
-from secretariat.pdf.table_document import write_table_document
+from secretariat.pdf.letterhead_document_with_tables import write_table_document
 from tests.helpers.pdf.pdf_samples import flat
 from tests.helpers.proofreading import extract_pdf_text
 from tests.helpers.services.dues_letters_sample import create_debtors, read_letter_texts

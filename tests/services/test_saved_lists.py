@@ -12,7 +12,7 @@ from secretariat.members.commands import ChangeState, SaveCustomField, SaveList
 from secretariat.members.rules import State
 from secretariat.members.rules.extra_fields import ExtraKind
 from secretariat.members.rules.filter_criteria import Criterion, CriterionOperator
-from secretariat.overview.criteria import (
+from secretariat.overview.member_filter_evaluation import (
     GROUP,
     LATE,
     FilterFieldType,

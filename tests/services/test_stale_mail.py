@@ -19,7 +19,7 @@ from secretariat.core.i18n import _
 from secretariat.db.change_feed import Changes
 from secretariat.dues.commands import CancelPayment
 from secretariat.events.commands import RegisterParticipant
-from secretariat.mailing.documents import Correspondence
+from secretariat.mailing.correspondence import Correspondence
 from secretariat.mailing.rules import COPY_MAILING_KIND, StaleReason
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.rules import MeetingState

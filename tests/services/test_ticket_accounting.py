@@ -116,7 +116,11 @@ def test_one_deposit_of_dues_and_places_is_at_the_bank_once(app: Application, gu
     banked = sum(
         entry.net_amount(LedgerAccount.BANK) for entry in app.accounting.accounts(YEAR).entries if entry.on == app.today
     )
-    assert (stands(app, guests), banked, lacking(app).keys() & {ClosingIssueKind.APART, ClosingIssueKind.SLIPS}) == (
+    assert (
+        stands(app, guests),
+        banked,
+        lacking(app).keys() & {ClosingIssueKind.BANK_DIFFERENCE, ClosingIssueKind.SLIPS},
+    ) == (
         (90, 90, 0),
         190,
         set(),

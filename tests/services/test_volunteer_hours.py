@@ -26,7 +26,7 @@ from secretariat.committees.rules.volunteer_valuation import (
     sum_volunteer_hours,
 )
 from secretariat.committees.service.volunteer_hours import NoHoursError
-from secretariat.committees.text import format_hours_summary, format_rate_warning
+from secretariat.committees.volunteer_hours_text import format_hours_summary, format_rate_warning
 from secretariat.core.errors import ValidationError
 from secretariat.core.money import EUR
 from secretariat.events.commands import CreateEvent

@@ -16,8 +16,8 @@ from secretariat.mailing.rows import Addressee, Enclosure
 from secretariat.members.commands import AddContact, NewContact
 from secretariat.members.models import Contact
 from secretariat.members.rules import Channel
+from secretariat.overview.member_letter_templates import CUSTOM_TEMPLATE_PREFIX, list_custom_templates
 from secretariat.overview.routes import ComposerRoute, MembersRoute, WriteToMembersRoute, WriteToParticipantsRoute
-from secretariat.overview.text import CUSTOM_TEMPLATE_PREFIX, list_custom_templates
 from secretariat.pdf.letter_content import Letter, LetterParagraphs
 from secretariat.ui.mailing import composer_sending, eml_drafts_folder_picker
 from secretariat.ui.mailing.account_dialog import MailAccountDialog

@@ -30,9 +30,9 @@ from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.dialogs.uncaught_exception_dialog import BugDialog
 from secretariat.ui.dues.request_dues_dialog import RequestAnnualDuesDialog, RequestMissingDuesDialog
 from secretariat.ui.dues.scale_income_forecast import ScaleComparisonDialog
-from secretariat.ui.events.attendance_dialog_launchers import open_badges, open_half_days
 from secretariat.ui.events.badge_print_dialog import BadgesDialog
 from secretariat.ui.events.half_day_attendance_dialog import HalfDaysDialog
+from secretariat.ui.events.open_badge_and_checkin_dialogs import open_badges, open_half_days
 from secretariat.ui.events.participant_import.dialog import ParticipantImportDialog
 from secretariat.ui.events.participant_import.event_picker import WhichEventDialog
 from secretariat.ui.evoting.export_import_dialog import EvotingDialog

@@ -29,9 +29,9 @@ from secretariat.overview.routes import (
 from secretariat.ui.context import make_context
 from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.dues.request_dues_dialog import RequestDuesDialog
-from secretariat.ui.dues.side_form import SideForm
 from secretariat.ui.list_export import build_exportable_list
 from secretariat.ui.theme import Theme
+from secretariat.ui.widgets.side_panel_form import SideForm
 from tests.helpers.services.dues_sample import add_member, build_dues_call, prepare, prepare_with_dues, save_scale
 from tests.helpers.ui.dues_page import Screen
 from tests.helpers.ui.dues_page import app as app

@@ -20,8 +20,8 @@ from secretariat.core.progress import Progress
 from secretariat.db.store import Store
 from secretariat.events.commands import RegisterParticipant
 from secretariat.events.commands.tickets_and_participant_import import ImportParticipants
+from secretariat.events.letter_templates import format_wrong_event_warning
 from secretariat.events.rules import RegistrationState
-from secretariat.events.text import format_wrong_event_warning
 from secretariat.overview.routes import EventRoute, WriteToParticipantsRoute
 from secretariat.ui.events.participant_export import build_caterer_list, build_participant_list
 from secretariat.ui.events.participant_import.dialog import ParticipantImportDialog

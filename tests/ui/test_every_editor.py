@@ -24,10 +24,10 @@ import secretariat.ui.committees.committee_and_mandate_editors
 import secretariat.ui.committees.main_view
 import secretariat.ui.committees.volunteer_hours_page
 import secretariat.ui.dues.campaign_controller
+import secretariat.ui.dues.due_and_payment_side_forms
 import secretariat.ui.dues.due_menu
 import secretariat.ui.dues.payment_batch
 import secretariat.ui.dues.scale_editor
-import secretariat.ui.dues.side_form
 import secretariat.ui.events.editor
 import secretariat.ui.events.lifecycle_export_print_actions
 import secretariat.ui.events.registration_and_ticket_forms
@@ -169,7 +169,6 @@ from secretariat.ui.grants.questionnaire_and_report_forms import open_grant_answ
 from secretariat.ui.mailing.page import MailPage
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.meetings.election_setup_dialog import ElectionSetupDialog
-from secretariat.ui.meetings.master_detail import build_identity_kwargs
 from secretariat.ui.meetings.minutes_fact_dialogs import MinutesLocation, open_opening_dialog
 from secretariat.ui.meetings.minutes_vote_dialogs import open_resolution_text_dialog
 from secretariat.ui.members.contact_dialog import open_contact_dialog
@@ -177,6 +176,7 @@ from secretariat.ui.privacy.personal_data_main_dialog import open_privacy
 from secretariat.ui.projects.workflow_step_forms import ProjectForms
 from secretariat.ui.settings.dialog import open_settings
 from secretariat.ui.widgets.form_to_command import build_command_from_form
+from secretariat.ui.widgets.master_detail_page import build_identity_kwargs
 from secretariat.ui.widgets.validated_form_grid import ORIGINAL_VALUES_KEY, FormWidget, set_control_value
 from tests.helpers.discovery import (
     attribute_name,
@@ -847,7 +847,7 @@ ELSEWHERE = {
     secretariat.ui.dues.campaign_controller: "steps, nothing typed",
     secretariat.ui.dues.due_menu: "a step, nothing typed",
     secretariat.ui.dues.payment_batch: "a line that was just typed: refused when the payment is no longer the same",
-    secretariat.ui.dues.side_form: "an amount and why: refused when the due is no longer the same",
+    secretariat.ui.dues.due_and_payment_side_forms: "an amount and why: refused when the due is no longer the same",
     secretariat.ui.events.lifecycle_export_print_actions: "steps, nothing typed",
     secretariat.ui.home.help_and_about_dialogs: "the version of the program",
     secretariat.ui.mailing.outbox_actions: "one address, refused when the record is no longer the same",

@@ -31,8 +31,8 @@ from secretariat.core.errors import UserError
 from secretariat.db.store import Store
 from secretariat.ui.accounting.period_field import PeriodField
 from secretariat.ui.bank.statement_and_balance_pane import AccountPane
-from secretariat.ui.dues.other_member_deferred_deposit import OtherMemberLine
 from secretariat.ui.dues.payment_batch_entry_row import BatchEntryRow
+from secretariat.ui.dues.payment_batch_optional_fields import OtherMemberLine
 from secretariat.ui.dues.payment_batch_summary import PaymentBatchSummary
 from secretariat.ui.dues.payment_entry_panel import PaymentPanel
 from secretariat.ui.dues.scale_bracket_editor import BracketRow
@@ -46,7 +46,7 @@ from secretariat.ui.members.label_printing_dialog_base import LabelSheetDialog
 from secretariat.ui.members.membership_cards_dialog import MembershipCardsDialog
 from secretariat.ui.projects.workflow_step_forms import ProjectForms
 from secretariat.ui.settings.advanced_statute_rules import StatuteRuleCard
-from secretariat.ui.settings.workstation import WorkstationSection
+from secretariat.ui.settings.user_name_language_and_theme import WorkstationSection
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget

@@ -14,7 +14,7 @@ from PySide6.QtWidgets import QAbstractButton, QLabel, QLineEdit, QTableView, QW
 
 from secretariat import bootstrap
 from secretariat.application import Application
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.money import XPF
 from secretariat.core.workstation_settings import Settings
@@ -33,7 +33,7 @@ from secretariat.dues.rules import PaymentMethod
 from secretariat.dues.rules.invoice_tax import Taxation
 from secretariat.pdf.letter_content import PaymentInstructions
 from secretariat.pdf.letter_to_email import render_letter_text
-from secretariat.pdf.table_document import write_table_document
+from secretariat.pdf.letterhead_document_with_tables import write_table_document
 from secretariat.ui.main_window import MainWindow
 from secretariat.ui.widgets.elided_label import ElidedLabel
 from tests.helpers.proofreading import extract_pdf_text

@@ -8,7 +8,7 @@ from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QApplication
 
 from secretariat.meetings.voting.rules.enums import BallotChoice
-from secretariat.ui.live_meeting.azerty_digit_input import FRENCH_TOP_ROW, VoteCountField, get_key_digit
+from secretariat.ui.widgets.azerty_digit_input import FRENCH_TOP_ROW, VoteCountField, get_key_digit
 from tests.helpers.ui.live_meeting import Held, held, notice_texts, open_sitting  # noqa: F401  (fixtures)
 
 NONE, SHIFT, PAD = (

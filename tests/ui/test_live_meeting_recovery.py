@@ -30,7 +30,7 @@ from tests.helpers.ui.voting_steps import choose_voting_method, count_boxes, rea
 SMALL = (911, 485)
 
 
-def is_in_sight(widget: QWidget) -> bool:
+def is_visible(widget: QWidget) -> bool:
     return widget.visibleRegion().boundingRect() == widget.rect()
 
 
@@ -65,7 +65,7 @@ def test_a_list_that_is_too_long_leads_back_to_its_seats(held: Held, hands: Simu
     hands.press("Ctrl+Return")
     held.page.activateWindow()
     hands.wait()
-    assert is_in_sight(held.page.vote.card.candidates_button)
+    assert is_visible(held.page.vote.card.candidates_button)
     app_theme(held)
     if is_by_keys:
         choose_voting_method(hands, 4)
@@ -131,7 +131,7 @@ def test_enter_in_the_empty_box_of_arrivals_opens_the_sitting_unless_struck_twic
     page.resize(*SMALL)
     page.activateWindow()
     check_in_people(held)
-    assert is_in_sight(page.opening.open)
+    assert is_visible(page.opening.open)
     page.presence.check_in._repeat_guard.setInterval(60_000)  # however slow the computer
     hands.type("gue")
     hands.press("Return", "Return")
@@ -158,7 +158,7 @@ def test_on_a_small_window_the_versions_are_read_above_their_boxes(held: Held, h
     assert card.expand_button.text() == "Textes"
     hands.click(card.expand_button)
     assert "C : Un seul collège." in plain(card.text.text())
-    assert is_in_sight(card.text)
+    assert is_visible(card.text)
 
 
 def test_the_last_point_leads_to_the_closing_after_a_question(held: Held, hands: SimulatedUser) -> None:

@@ -15,8 +15,8 @@ from secretariat.meetings.rules import Ballot
 from secretariat.meetings.voting.rules.enums import ResolutionState, VoteProcedure
 from secretariat.members.commands import AddContact, EditMember, NewContact
 from secretariat.ui.accidental_shortcut_guard import GAP_MS
-from secretariat.ui.live_meeting.azerty_digit_input import VoteCountField
 from secretariat.ui.live_meeting.page import LiveMeetingPage
+from secretariat.ui.widgets.azerty_digit_input import VoteCountField
 from tests.helpers.ui.live_assembly import assembly, check_in_members  # noqa: F401  (a fixture)
 from tests.helpers.ui.live_meeting import Held
 from tests.helpers.ui.simulated_user import SimulatedUser

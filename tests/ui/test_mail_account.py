@@ -195,11 +195,11 @@ def test_what_was_leaving_when_the_program_was_closed_goes_on_and_it_is_said_onc
     write_to(app, EMAIL, EMAIL)
     hands.wait()
     notice.dismiss()
-    opened.context.postman.start()
+    opened.context.mail_sender.start()
     hands.wait()
     assert notice.isHidden()  # there is no address to send from yet
     save_mail_account(opened.settings, account(server), PASSWORD)
-    opened.context.postman.start()
+    opened.context.mail_sender.start()
     hands.wait()
     assert len(server.readers) == 2
     assert "l’envoi reprend, encore 2 e-mails" in notice.text.text()
@@ -225,7 +225,7 @@ def test_refusals_are_read_where_the_tick_allows_it_a_minute_after_the_e_mails_l
         assert set(states(app.outbox.messages(mailing)).values()) == {"accepted"}
         box.messages[1] = build_raw_report(POSTFIX, str(server.message(server.readers[-1])["Message-ID"]))
         notice.dismiss()
-        watch = opened.context.postman.bounce_watcher
+        watch = opened.context.mail_sender.bounce_watcher
         assert watch.is_polling_soon
         watch.poll()
         hands.wait()

@@ -16,7 +16,7 @@ from PySide6.QtTest import QTest
 from PySide6.QtWidgets import QCheckBox
 
 from secretariat.dues.commands import CallDues, RecordPayment
-from secretariat.overview.rules import MemberStatus
+from secretariat.overview.member_display_status import MemberStatus
 from secretariat.pdf.address_labels import AddressLabel, write_labels
 from secretariat.pdf.label_sheet_geometry import LABEL_SHEETS
 from secretariat.ui.members.address_labels_dialog import AddressLabelsDialog

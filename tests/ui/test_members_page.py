@@ -28,9 +28,9 @@ from secretariat.meetings.models import Meeting
 from secretariat.meetings.rules import MeetingState
 from secretariat.members.commands import EditMember
 from secretariat.members.rules import ENDED, Channel, State
-from secretariat.overview.criteria import FORMER, LATE, UP_TO_DATE
+from secretariat.overview.member_display_status import STATUS_LABELS, MemberStatus
+from secretariat.overview.member_filter_evaluation import FORMER, LATE, UP_TO_DATE
 from secretariat.overview.routes import MembersRoute
-from secretariat.overview.rules import STATUS_LABELS, MemberStatus
 from secretariat.ui.members.admission_dialog import AdmissionDialog
 from secretariat.ui.members.bulk_edit_dialog import BulkEditDialog
 from secretariat.ui.members.filters import count_states, format_state_chip

@@ -392,7 +392,7 @@ def test_no_e_mail_leaves_from_an_association_that_was_left(
     opened: MainWindow, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     ended: list[bool] = []
-    monkeypatch.setattr(opened.context.postman, "stop", lambda: ended.append(opened.context.app is not None))
+    monkeypatch.setattr(opened.context.mail_sender, "stop", lambda: ended.append(opened.context.app is not None))
     app = opened.context.opened
     opened.leave_association()
     app.close_without_backup()

@@ -184,20 +184,20 @@ def test_what_is_printed_checks_its_bearer_in_and_nothing_else_does(
     scan(good, door.field)
     assert {row.state for row in app.events.registrations(event_id)} == {RegistrationState.PRESENT}
 
-    sitting = shown(LiveMeetingPage)
-    assert isinstance(sitting, LiveMeetingPage)
-    sitting.show_record(sample.meeting_id)
+    live_meeting = shown(LiveMeetingPage)
+    assert isinstance(live_meeting, LiveMeetingPage)
+    live_meeting.show_record(sample.meeting_id)
     hands.wait()
-    arrivals = sitting.presence.check_in
+    arrivals = live_meeting.presence.check_in
     for code, reason in ((expired, EXPIRED), (forged, FORGED), (old_form, ELSEWHERE), (form, ABSENT)):
         scan(code, arrivals.arrival.field)
         assert reason in arrivals.status_strip.text.text().replace("\u00a0", " ")
         assert (arrivals.arrival.field.selectedText() == "Abeille Data") is (code == expired), "one Entrée admits her"
-    assert sitting.live is not None
-    assert not sitting.live.is_present(abeille)
+    assert live_meeting.live is not None
+    assert not live_meeting.live.is_present(abeille)
     scan(good, arrivals.arrival.field)
-    assert sitting.live.is_present(abeille)
-    assert not sitting.live.is_present(tramontane)
+    assert live_meeting.live.is_present(abeille)
+    assert not live_meeting.live.is_present(tramontane)
 
 
 def test_the_number_on_the_card_of_a_contact_names_him_at_an_event_and_on_the_attendance_list(
@@ -263,13 +263,13 @@ def test_a_card_checks_nobody_into_a_board_but_who_sits_in_it(
     app.committees.save_mandate(mandate)
     assert app.live_meeting.find_card_holder(meeting, his[:-3]) == (named.person_id, "")
     clock.instant += timedelta(days=3)
-    sitting = shown(LiveMeetingPage)
-    sitting.show_record(meeting)
+    live_meeting = shown(LiveMeetingPage)
+    live_meeting.show_record(meeting)
     hands.wait()
     for number in (his, his[:-3], "0002"):
         hands.type(build_card_code(app.association.detail().card_key, number, HELD_ON))
         hands.press("Return")
-    assert set(sitting.live.attendee_ids()) == {person, named.person_id}
+    assert set(live_meeting.live.attendee_ids()) == {person, named.person_id}
 
 
 def test_keys_that_marked_lines_stay_when_a_name_follows_them(

@@ -84,7 +84,7 @@ def test_every_place_is_answered_by_its_page() -> None:
     """A place that no page names in its « match » would show its page, and nothing else."""
     import inspect
 
-    from secretariat.ui import dialog_and_theme_actions
+    from secretariat.ui import main_window_dialog_and_theme_actions as dialog_and_theme_actions
     from secretariat.ui.dues.page import DuesPage
     from secretariat.ui.events.page import EventsPage
     from secretariat.ui.mailing.page import MailPage

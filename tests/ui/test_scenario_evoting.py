@@ -164,15 +164,15 @@ def test_a_board_is_renewed_online_and_the_room_amends_and_chooses(
     (election,) = office.app.voting.elections(office.meeting)
     online = {candidate.name: election.round_rows[0].votes[candidate.id] for candidate in election.candidates}
     assert online == {MORIN: 5, AUBERT: 11, HADDAD: 7, LENOIR: 9}
-    shown = visible_text(office.sitting.centre)
+    shown = visible_text(office.live_meeting.centre)
     assert "Ne tapez que la salle : 13 bulletins déposés à l’avance s’y ajoutent" in shown
     assert "Serait" not in shown
-    assert not office.sitting.election.main.isEnabled()
-    assert not any(box.text() for box in office.sitting.election.candidates.boxes)
+    assert not office.live_meeting.election.main.isEnabled()
+    assert not any(box.text() for box in office.live_meeting.election.candidates.boxes)
     count_boxes(hands, 2, 0, 0, 1, 2, 1, 1)
-    assert read_result_strip(office.sitting)[0] == "Les décomptes concordent"
+    assert read_result_strip(office.live_meeting)[0] == "Les décomptes concordent"
     hands.press("Return", "Return")
-    assert read_result_strip(office.sitting)[2] == "Proclamer les élus"
+    assert read_result_strip(office.live_meeting)[2] == "Proclamer les élus"
     hands.wait(1000)
     hands.press("Return")
     office.advance_to(19, 45)

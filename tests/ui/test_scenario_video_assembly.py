@@ -100,9 +100,9 @@ def test_nine_people_are_elected_together_by_video(office: AssemblyDriver, hands
     office.advance_to(9, 55, date(2027, 3, 20))
     office.go_to_sitting()
     office.arrive(range(1, 7))
-    assert not office.sitting.opening.open.isEnabled()
+    assert not office.live_meeting.opening.open.isEnabled()
     office.arrive([7])
-    assert office.sitting.opening.open.isEnabled()
+    assert office.live_meeting.opening.open.isEnabled()
     office.arrive(range(8, 12))
     office.advance_to(10, 5)
     office.open_sitting("Roux", "Perrin")
@@ -118,7 +118,7 @@ def test_nine_people_are_elected_together_by_video(office: AssemblyDriver, hands
     names = [member.split()[-1] for member in MEMBERS[:9]]
     office.enter_candidates(*names, seats="9", kind="Toute la liste d’un coup")
     count_keys(hands, "c1 a1 pr")
-    assert read_result_strip(office.sitting)[0] == "Les 9 candidats sont élus"
+    assert read_result_strip(office.live_meeting)[0] == "Les 9 candidats sont élus"
     hands.press("Return")
     office.advance_to(11, 10)
     hands.press("F9")

@@ -15,7 +15,7 @@ from PySide6.QtWidgets import QApplication
 from secretariat.search.rules import SearchGroup
 from secretariat.search.rules.fts_expressions import QueryCoverage
 from secretariat.search.rules.query_parser import SearchQuery
-from secretariat.search.service.indexed_words import SearchVocabulary
+from secretariat.search.service.index_vocabulary import SearchVocabulary
 from secretariat.ui.main_window import MainWindow
 from tests.helpers.search_archive import write_archive
 from tests.helpers.search_questions import QUESTIONS

@@ -36,7 +36,7 @@ from secretariat.ui.settings.logo_and_signatories import SignatoriesSection
 from secretariat.ui.settings.member_categories_and_colleges import CategoriesSection, MemberCategoryCard
 from secretariat.ui.settings.statute_explanations import explain_statute_rule, has_explanation
 from secretariat.ui.settings.undo_history import HistorySection
-from secretariat.ui.settings.workstation import WorkstationSection
+from secretariat.ui.settings.user_name_language_and_theme import WorkstationSection
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text
 from tests.helpers.ui.windows import settle, until
 

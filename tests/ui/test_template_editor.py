@@ -11,15 +11,15 @@ from PySide6.QtGui import QGuiApplication, QTextCursor
 from PySide6.QtWidgets import QLabel
 from pytestqt.qtbot import QtBot
 
-from secretariat.association.text import load_stock_paragraphs
+from secretariat.association.default_letter_texts import load_stock_paragraphs
 from secretariat.mailing.text.template_engine import CompiledTemplate, TemplateType
 from secretariat.meetings.documents.sample_convocation import build_sample_convocation_values
 from secretariat.meetings.text.letter_templates import CONVOCATION, MERGE_FIELDS, PROXY
-from secretariat.overview.text import LETTER
+from secretariat.overview.member_letter_templates import LETTER
 from secretariat.ui import theme
 from secretariat.ui.template_editor.editor_widget import LetterTemplateEditor
-from secretariat.ui.template_editor.field_origin_popup import FieldOriginPopup
 from secretariat.ui.template_editor.merge_field_list import MergeFieldList
+from secretariat.ui.template_editor.merge_field_value_popup import FieldOriginPopup
 from secretariat.ui.template_editor.paragraph_editor import ParagraphEditor
 from tests.helpers.rules.template_passages import TEXTS
 from tests.helpers.ui.simulated_user import SimulatedUser

@@ -155,7 +155,7 @@ class Secretary:
         return page
 
     @property
-    def sitting(self) -> LiveMeetingPage:
+    def live_meeting(self) -> LiveMeetingPage:
         page = self.window.current_page()
         assert isinstance(page, LiveMeetingPage)
         return page
@@ -297,10 +297,10 @@ class Secretary:
 
     def arrive(self, numbers: list[str]) -> None:
         """Each by number and Enter; the last ones by video."""
-        door = self.sitting.presence.check_in
+        door = self.live_meeting.presence.check_in
         door.begin_arrival()
         for rank, number in enumerate(numbers):
-            live = self.sitting.live
+            live = self.live_meeting.live
             assert live is not None
             came = len(live.detail.movements)
             QTest.keyClicks(door.arrival.field, number)
@@ -319,13 +319,13 @@ class Secretary:
         self.key(Qt.Key.Key_Return)
         self.write(holder)
         self.key(Qt.Key.Key_Return)
-        self.sitting.take_focus()
+        self.live_meeting.take_focus()
         self.settle()
 
     def hold_votes(self, counts: tuple[tuple[int, int], ...], between: dict[int, Callable[[], None]]) -> None:
         """Point by point to the end of the agenda; ``between`` happens before the resolution of that number."""
         for _point in range(3 * len(counts)):
-            point = self.sitting.current_point()
+            point = self.live_meeting.current_point()
             if point is None:
                 return
             if point.resolution is not None:
@@ -338,7 +338,7 @@ class Secretary:
             elif point.election is not None:
                 self.clock.instant += timedelta(minutes=4)
                 self.elect()
-            elif self.sitting.next_point() is None:
+            elif self.live_meeting.next_point() is None:
                 return
             else:
                 self.key(Qt.Key.Key_Return)
@@ -389,7 +389,7 @@ class Secretary:
 
     def _more_than(self, count: int) -> Callable[[], bool]:
         """Whether more arrivals and departures are shown than so many."""
-        page = self.sitting
+        page = self.live_meeting
         return lambda: page.live is not None and len(page.live.detail.movements) > count
 
     def _until(self, is_true: Callable[[], bool]) -> None:
@@ -458,7 +458,7 @@ def test_an_assembly_is_played_in_the_window_from_its_making_to_the_register(
     who.arrive(members[:ARRIVALS])
     assert len(app.live_meeting.snapshot(who.meeting).present) == ARRIVALS
     who.at(18, 35)
-    opening = who.sitting.opening
+    opening = who.live_meeting.opening
     who.fill(opening.secretary, "Basile Bonneau-Aubert")
     who.click(opening.open)
     assert app.meetings.detail(who.meeting).state is MeetingState.OPEN
@@ -466,7 +466,7 @@ def test_an_assembly_is_played_in_the_window_from_its_making_to_the_register(
     who.at(18, 40)
     who.look_here()
     who.note("Trois clubs sont nés dans l'année.")
-    who.sitting.take_focus()
+    who.live_meeting.take_focus()
     who.hold_votes(
         COUNTS,
         {
@@ -494,7 +494,7 @@ def test_an_assembly_is_played_in_the_window_from_its_making_to_the_register(
     left = [row for row in app.live_meeting.detail(who.meeting).movements if row.kind is MovementKind.LEFT]
     assert len(left) == 3
     who.clock.instant += timedelta(minutes=5)
-    who.click(who.sitting.header.end)
+    who.click(who.live_meeting.header.end)
     assert app.meetings.detail(who.meeting).state is MeetingState.CLOSED
     who.write_minutes("Claire Aubert-Aubert", "Basile Bonneau-Aubert")
     assert "## " in app.minutes.rendered_minutes(who.meeting)

@@ -17,7 +17,7 @@ from secretariat.core import credentials
 from secretariat.core.clock import FixedClock, SystemClock
 from secretariat.core.workstation_settings import Settings
 from secretariat.formats.eml_writer import to_ascii_address
-from secretariat.mailing.documents import Correspondence
+from secretariat.mailing.correspondence import Correspondence
 from secretariat.mailing.rows import Addressee
 from secretariat.meetings.rows import ConvocationProgress
 from secretariat.meetings.rules import MeetingState

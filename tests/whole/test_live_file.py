@@ -16,7 +16,7 @@ import secretariat.accounting.documents
 import secretariat.accounting.service
 import secretariat.application.mail_resend_guard
 import secretariat.application.mobile_checkin.web_page
-import secretariat.association.text
+import secretariat.association.default_letter_texts
 import secretariat.charters.signatory_export
 import secretariat.core.catalogues
 import secretariat.core.i18n
@@ -42,10 +42,10 @@ import secretariat.grants.service.dossier_files_and_answers
 import secretariat.meetings.minute_book.queries.workstation_fingerprint_log
 import secretariat.meetings.minute_book.service.generate_official_documents
 import secretariat.meetings.voting.voter_list_export
-import secretariat.pdf.atomic_output
+import secretariat.pdf.atomic_file_output
 import secretariat.pdf.merge_and_sanitize
 import secretariat.pdf.xmp_and_embedded_files
-import secretariat.privacy.service.access_requests
+import secretariat.privacy.service.answer_access_request
 import secretariat.search.rules.query_parser
 import secretariat.selftest
 import secretariat.ui.charters.menu_actions
@@ -87,7 +87,7 @@ from tests.helpers.external_reader import count_entries_externally, holds_file_l
 # Who opens files by itself, and why none of them can be an association: all others use ``read_chosen``.
 OPENERS = {
     secretariat.application.mail_resend_guard: "the numbers of what left this seat, in its own folder",
-    secretariat.association.text: "the texts of the program",
+    secretariat.association.default_letter_texts: "the texts of the program",
     secretariat.core.sandbox: "the lines between two processes",
     secretariat.core.catalogues: "the catalogues of the program",
     secretariat.core.lock_preserving_file_reads: "what it has found to be no database",
@@ -101,7 +101,7 @@ OPENERS = {
     secretariat.accounting.service: "a new file, made by replacing",
     secretariat.pdf.merge_and_sanitize: "letters that were just printed",
     secretariat.pdf.xmp_and_embedded_files: "the colours of the program",
-    secretariat.pdf.atomic_output: "a new file, made by replacing",
+    secretariat.pdf.atomic_file_output: "a new file, made by replacing",
     secretariat.dues.service.letters: "a paper that was sent, written anew",
     secretariat.formats.icalendar_writer: "a new file, made by replacing",
     secretariat.formats.eml_writer: "a new file, made by replacing",
@@ -111,7 +111,7 @@ OPENERS = {
     secretariat.meetings.minute_book.queries.workstation_fingerprint_log: "what the seat remembers of fingerprints",
     secretariat.meetings.minute_book.service.generate_official_documents: "new files, made by replacing",
     secretariat.charters.signatory_export: "a new file, made by replacing",
-    secretariat.privacy.service.access_requests: "a new file, made by replacing",
+    secretariat.privacy.service.answer_access_request: "a new file, made by replacing",
     secretariat.search.rules.query_parser: "the synonyms of the program",
     secretariat.selftest: "files of its own",
     secretariat.db.backup: "the notes beside backups",

@@ -172,14 +172,14 @@ def test_each_figure_of_both_years_equals_a_count_by_hand(app: Application, deta
 def test_the_board_of_the_demonstration_sits_for_active_members(app: Application) -> None:
     states = {row.id: row.state for row in app.overview.rows()}
     with app.store.read() as unit:
-        sitting = (
+        live_meeting = (
             select(Mandate.organisation_id)
             .join(Committee, Committee.id == Mandate.body_id)
             .where(
                 Committee.kind == CommitteeKind.BOARD, Mandate.ended_on.is_(None), Mandate.organisation_id.is_not(None)
             )
         )
-        assert {states[party_id] for party_id in unit.session.scalars(sitting) if party_id} == {"active"}
+        assert {states[party_id] for party_id in unit.session.scalars(live_meeting) if party_id} == {"active"}
 
 
 def test_each_figure_is_its_lines_and_each_card_adds_up(detail: ReportDetail) -> None:

@@ -33,7 +33,7 @@ from secretariat.core.money import get_currency
 from secretariat.core.progress import Progress
 from secretariat.formats.fec_writer import build_fec_bytes, build_fec_file_name
 from secretariat.formats.table_writer import write_table
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.letterhead import Letterhead
 from secretariat.pdf.printed_list import Align, PdfColumn, PrintedList, write_listing
 from secretariat.pdf.sectioned_summary import SectionedSummaryContent, SummarySection, write_summary

@@ -67,7 +67,7 @@ def find_closing_issues(
     checked_numbers = {row.number for row in (*history.deposit_slip_rows.values(), *cancelled)}
     money_gaps += _find_missing_from_statements(history, span, missing_periods, checked_numbers)
     if difference := compute_bank_discrepancy(entries, history.lines.values(), history.unmatched, span):
-        money_gaps.append(ClosingIssue(lack=ClosingIssueKind.APART, amount=difference))
+        money_gaps.append(ClosingIssue(lack=ClosingIssueKind.BANK_DIFFERENCE, amount=difference))
     money_gaps.sort(key=lambda gap: [*ClosingIssueKind].index(gap.lack))
     return (*_check_has_statement(session, history, span), *statement_gaps, *money_gaps)
 

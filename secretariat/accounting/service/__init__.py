@@ -29,7 +29,7 @@ from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.accounting.service.period_locks import PeriodLockActions
 from secretariat.accounting.text import format_accounting_period
 from secretariat.association.base_service import query_method
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.association.queries import load_logo
 from secretariat.core.atomic_write import write_atomically
 from secretariat.core.errors import InfrastructureError, NotFoundError, UserError
@@ -56,7 +56,7 @@ class AccountingService(PeriodLockActions):
         store: Store,
         *,
         volunteered: Callable[[Session, date, date], tuple[VolunteerPeriodRow, ...]],
-        for_places: Callable[[Session, date, date], Decimal],
+        load_unbanked_tickets: Callable[[Session, date, date], Decimal],
         places: Callable[[Session, date, date], tuple[PeriodTicketRow, ...]],
     ) -> None:
         """Store the period queries supplied by higher-level features.
@@ -69,7 +69,7 @@ class AccountingService(PeriodLockActions):
         super().__init__(store)
         self._load_volunteer_time, self._load_unbooked_ticket_total, self._load_tickets = (
             volunteered,
-            for_places,
+            load_unbanked_tickets,
             places,
         )
 

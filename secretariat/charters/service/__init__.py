@@ -33,7 +33,7 @@ from secretariat.core.locale_formatting import format_date
 from secretariat.db.attachments import attachment, load_attachment_content, read_attachment_file, store_attachment
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.mailing.models import Mailing
-from secretariat.notes.mutations import load_writable_party
+from secretariat.notes.task_mutations import load_writable_party
 
 _FUTURE_DATE_MESSAGE = N_("This day is still to come: record what has happened.")
 

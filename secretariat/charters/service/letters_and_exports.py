@@ -11,7 +11,7 @@ from typing import Any
 from sqlalchemy import select
 from sqlalchemy.orm import Session
 
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.association.queries import load_stationery
 from secretariat.charters import queries
 from secretariat.charters.documents import SIGNING_FORM_KEY, CharterLetters, build_signatory_poster, build_signing_form
@@ -31,10 +31,10 @@ from secretariat.mailing.rows import (
     build_guest_recipient,
     find_already_sent_reason,
 )
-from secretariat.mailing.service.letter_service_base import LetterServiceBase
+from secretariat.mailing.service.common_letter_data import LetterServiceBase
 from secretariat.members.queries.addressees import load_addressees
 from secretariat.members.rows import MemberAddressee
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.charter_form_and_poster import write_signatory_poster, write_signing_forms
 from secretariat.pdf.letterhead import Letterhead
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from secretariat.association.documents import build_letterhead, format_registered_address
+from secretariat.association.letterhead_data import build_letterhead, format_registered_address
 from secretariat.association.rows import AssociationDetail, SignatoryRow
 from secretariat.committees.rows import OfficerRow, OfficersDiff
 from secretariat.committees.rules.mandate_terms_and_deadlines import compute_declaration_deadline

@@ -7,11 +7,11 @@ from collections.abc import Sequence
 from datetime import date
 
 from secretariat.accounting.rows import VolunteerPeriodRow
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.association.rows import Stationery
 from secretariat.committees.rows import AnnualVolunteerHours, HoursRow
 from secretariat.committees.rules.volunteer_valuation import minutes_to_workdays, sum_volunteer_hours
-from secretariat.committees.text import format_hours, format_hours_purpose, format_rate_warning
+from secretariat.committees.volunteer_hours_text import format_hours, format_hours_purpose, format_rate_warning
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import (
     format_date,

@@ -11,7 +11,7 @@ from secretariat.association.base_service import BaseService, query_method
 from secretariat.association.queries import load_association, load_stationery
 from secretariat.association.rules.quorum_and_statutory_dates import compute_membership_period
 from secretariat.committees.commands import SaveHours, SetHourRate
-from secretariat.committees.documents import volunteer_hours as documents
+from secretariat.committees.documents import volunteer_hours
 from secretariat.committees.models import HourRate, VolunteerHours
 from secretariat.committees.queries import volunteer_hours as queries
 from secretariat.core.errors import UserError, ValidationError
@@ -97,10 +97,12 @@ class VolunteerHoursActions(BaseService):
         with self._store.read() as unit:
             year_hours = queries.load_hours_year(unit.session, year)
             letter_stationery = load_stationery(unit.session, self._today(unit), self._store.person)
-        build_document = documents.build_volunteer_certificate if is_attestation else documents.build_timesheet
+        build_document = (
+            volunteer_hours.build_volunteer_certificate if is_attestation else volunteer_hours.build_timesheet
+        )
         summaries = [
             build_document(lines, year, letter_stationery)
-            for lines in documents.group_entries_by_person(year_hours)
+            for lines in volunteer_hours.group_entries_by_person(year_hours)
             if person_id in (None, lines[0].person_id)
         ]
         if not summaries:
@@ -127,5 +129,5 @@ class VolunteerHoursActions(BaseService):
         if not year_hours.entries:
             raise NoHoursError(period.label)
         return write_summary(
-            target, documents.build_volunteering_annex(year_hours, period.label, periods, letter_stationery)
+            target, volunteer_hours.build_volunteering_annex(year_hours, period.label, periods, letter_stationery)
         )

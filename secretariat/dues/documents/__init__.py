@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from decimal import Decimal
 
-from secretariat.association.documents import format_registered_address
+from secretariat.association.letterhead_data import format_registered_address
 from secretariat.association.rows import AssociationDetail
 from secretariat.association.rules.sepa_qr_code import build_sepa_qr_payload
 from secretariat.core.i18n import _, pgettext

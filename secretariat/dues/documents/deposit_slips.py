@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from itertools import accumulate
 
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.association.rows import AssociationDetail
 from secretariat.core.amount_in_words import spell_amount
 from secretariat.core.i18n import _, ngettext, pgettext

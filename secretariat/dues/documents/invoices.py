@@ -15,7 +15,7 @@ from secretariat.dues.rows import DueRow
 from secretariat.dues.rows.invoices import InvoiceRow
 from secretariat.dues.text.letter_template_types import INVOICE_LINES, PARTIES, PAYMENT_INSTRUCTIONS
 from secretariat.formats.facturx_xml_writer import FacturXInvoice, FacturXParty, build_facturx_xml
-from secretariat.mailing.documents import LETTER, LetterCorrespondence
+from secretariat.mailing.correspondence import LETTER, LetterCorrespondence
 from secretariat.mailing.rows import Addressee
 from secretariat.mailing.text.template_engine import Placeholder
 from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart, LetterTable, PaymentInstructions

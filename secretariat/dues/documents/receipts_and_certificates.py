@@ -13,7 +13,7 @@ from secretariat.dues.rows import DueRow, Payer
 from secretariat.dues.rules import ZERO
 from secretariat.dues.text import format_due_period, format_dues_phrase, format_payment_dates, format_payments_total
 from secretariat.dues.text.letter_template_types import PAYMENTS
-from secretariat.mailing.documents import LetterCorrespondence
+from secretariat.mailing.correspondence import LetterCorrespondence
 from secretariat.mailing.rows import Addressee
 from secretariat.mailing.text.template_engine import Placeholder
 from secretariat.pdf.letter_content import LetterPart

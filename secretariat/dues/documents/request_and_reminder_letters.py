@@ -29,7 +29,7 @@ from secretariat.dues.text import (
     format_reminders_phrase,
 )
 from secretariat.dues.text.letter_template_types import COUPON, DUES_TABLE, PAYMENT_INSTRUCTIONS
-from secretariat.mailing.documents import LetterCorrespondence
+from secretariat.mailing.correspondence import LetterCorrespondence
 from secretariat.mailing.rows import Addressee
 from secretariat.mailing.text.template_engine import Placeholder
 from secretariat.pdf.letter_content import LetterPart

@@ -24,7 +24,7 @@ from secretariat.dues.text.income_forecast import (
 )
 from secretariat.pdf.letter_content import LetterTable
 from secretariat.pdf.letterhead import Letterhead
-from secretariat.pdf.table_document import TableDocument
+from secretariat.pdf.letterhead_document_with_tables import TableDocument
 
 
 def build_scale_handout(

@@ -29,7 +29,7 @@ _MAX_IDS_IN_QUERY = 500
 
 
 def load_headcount_detail(session: Session, campaign: CampaignRow | None, on: date) -> HeadcountDetail:
-    """Load the campaign's dues that depend on a headcount, by name, excluding former members."""
+    """Load the campaign's dues that depend on a headcount, sorted by name, excluding former members."""
     if campaign is None:
         return HeadcountDetail(
             campaign=None, counted_on=on, is_open=False, lines={}, currency=load_currency(session).code

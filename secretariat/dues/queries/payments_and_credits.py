@@ -29,7 +29,7 @@ from secretariat.dues.queries.balance_sql import (
 from secretariat.dues.queries.scales import load_currency
 from secretariat.dues.rows import OpenDue, PayerRow, PaymentDraft, PaymentRow, RefundRow
 from secretariat.dues.rules import ZERO, Charge, PartlyRefundedError, apply_allocations
-from secretariat.dues.rules.expected_and_control_totals import compute_expected_amounts
+from secretariat.dues.rules.expected_payment_and_batch_total import compute_expected_amounts
 from secretariat.members.models import Contact, Membership, Party
 from secretariat.members.rules import ENDED
 

@@ -21,7 +21,7 @@ from secretariat.dues.commands import CorrectPayment, RecordChequeDeposit
 from secretariat.dues.models import Allocation, DepositSlip, Due, Payment
 from secretariat.dues.queries import deposit_slips_and_batches
 from secretariat.dues.queries.balance_sql import is_allocation_held
-from secretariat.dues.queries.payment_entry_preload import load_payer_accounts, load_payer_and_debtor_ids
+from secretariat.dues.queries.preload_open_dues_for_payment_entry import load_payer_accounts, load_payer_and_debtor_ids
 from secretariat.dues.queries.scales import load_currency
 from secretariat.dues.rows import PaymentRow
 from secretariat.dues.rows.deposit_slips_and_batches import (
@@ -39,7 +39,7 @@ from secretariat.dues.service.payments import (
     reallocate,
     reverse_payment,
 )
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 
 _COUNTER = "dues.undo_slip"
 

@@ -10,7 +10,7 @@ from typing import Any
 from sqlalchemy import select
 
 from secretariat.association.base_service import BaseService, query_method
-from secretariat.association.documents import format_registered_address
+from secretariat.association.letterhead_data import format_registered_address
 from secretariat.association.queries import load_association_detail
 from secretariat.association.rows import AssociationDetail
 from secretariat.core import locale_formatting

@@ -64,7 +64,7 @@ from secretariat.mailing.models import Mailing
 from secretariat.mailing.queries import load_messages_by_document, load_personal_document, load_previous_messages
 from secretariat.mailing.rows import Addressee, Enclosure, MessageRow, build_addressee, find_already_sent_reason
 from secretariat.mailing.rules import UNDELIVERED_STATES
-from secretariat.mailing.service.letter_service_base import LetterServiceBase
+from secretariat.mailing.service.common_letter_data import LetterServiceBase
 from secretariat.mailing.service.optional_attachment_builders import build_previous_documents_enclosure
 from secretariat.mailing.text.template_engine import TemplateType
 from secretariat.members.queries.addressees import DUES_RECIPIENT_ROLES, load_addressees

@@ -9,11 +9,11 @@ from typing import Any
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_iban, format_money
 from secretariat.events.documents import format_event_dates, format_event_schedule, format_event_venue
+from secretariat.events.letter_templates import LINK
 from secretariat.events.rows import EventDetail, RegistrationRow
 from secretariat.events.rules import EventState, RegistrationState
 from secretariat.events.rules.ticket_prices_and_balances import ZERO
-from secretariat.events.text import LINK
-from secretariat.mailing.documents import LetterCorrespondence
+from secretariat.mailing.correspondence import LetterCorrespondence
 from secretariat.mailing.rows import Addressee, MailAttachment
 from secretariat.mailing.text.template_engine import Placeholder
 from secretariat.pdf.letter_content import LetterLink, LetterPart

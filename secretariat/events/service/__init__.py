@@ -18,7 +18,7 @@ from secretariat.core.i18n import N_
 from secretariat.core.money import check_amount, get_currency
 from secretariat.core.progress import Progress
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.events import documents, import_export, queries
+from secretariat.events import calendar_export, documents, queries
 from secretariat.events.commands import BulkEvent, CreateEvent, EditEvent, EventFields, PostponeEvent
 from secretariat.events.models import Event, Registration, RegistrationPayment
 from secretariat.events.queries.check_in_card_lookup import find_card_holder
@@ -34,6 +34,7 @@ from secretariat.events.rows import (
     YearCounts,
 )
 from secretariat.events.rules import EventState, NonexistentTimeError, local_time_to_utc
+from secretariat.events.service.bulk_import_values import build_payment_values, build_registration_values
 from secretariat.events.service.kinds_and_venues import EventKindActions, resolve_built_in_kind
 from secretariat.events.service.registration_and_check_in import RegistrationActions, promote_waiting
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
@@ -197,17 +198,17 @@ class EventsService(EventKindActions, RegistrationActions):
                 name = f"{bulk.details.title}|{values['starts_at'].isoformat()}|{event_id}"
                 uid = bulk.uid or f"{uuid.uuid5(uuid.NAMESPACE_URL, name)}@secretariat"
                 rows.append({"id": event_id, "uid": uid, "state": bulk.state, "changed_at": unit.now, **values})
-                people.extend(import_export.build_registration_values(event_id, bulk, values))
+                people.extend(build_registration_values(event_id, bulk, values))
             unit.insert_rows(Event, rows)
             unit.insert_rows(Registration, people)
-            unit.insert_rows(RegistrationPayment, import_export.build_payment_values(events, people))
+            unit.insert_rows(RegistrationPayment, build_payment_values(events, people))
             return ids
 
     def export_calendar(self, target: Path, starts: date, ends: date) -> int:
         """Write the events of a date range, except drafts, to an iCalendar file; return their number."""
         with self._store.read() as unit:
-            events = import_export.load_calendar_events(unit.session, starts, ends)
-        import_export.write_events_calendar(target, events)
+            events = calendar_export.load_calendar_events(unit.session, starts, ends)
+        calendar_export.write_events_calendar(target, events)
         return len(events)
 
     def write_attendance_sheet(self, event_id: int, target: Path, progress: Progress | None = None) -> int:

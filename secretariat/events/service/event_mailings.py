@@ -12,17 +12,17 @@ from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, Reason, _
 from secretariat.db.change_journal import load_journal_history
 from secretariat.events import queries
+from secretariat.events.calendar_export import build_calendar_event
 from secretariat.events.documents.letters import CALENDAR, CALLED_OFF_STATES, EventLetters
-from secretariat.events.import_export import build_calendar_event
+from secretariat.events.letter_templates import CHANGE, INVITATION, REGISTRATION, REMINDER, TEMPLATES, THANKS
 from secretariat.events.models import Event, Registration
 from secretariat.events.queries.letter_recipients import load_participant_recipients
 from secretariat.events.rows import EventDetail, RegistrationRow
 from secretariat.events.rules import EXPECTED, OCCUPYING_STATES, EventState, EventStatus, RegistrationState
-from secretariat.events.text import CHANGE, INVITATION, REGISTRATION, REMINDER, TEMPLATES, THANKS
 from secretariat.formats.icalendar_writer import build_calendar_bytes
 from secretariat.mailing.queries import PendingMessage, load_previous_messages
 from secretariat.mailing.rows import Enclosure, MailAttachment, build_addressee, find_already_sent_reason
-from secretariat.mailing.service.letter_service_base import LetterServiceBase
+from secretariat.mailing.service.common_letter_data import LetterServiceBase
 from secretariat.mailing.text.template_engine import TemplateType
 from secretariat.members.queries.addressees import load_addressees
 from secretariat.members.queries.preferred_email_address import LETTER_RECIPIENT_ROLES

@@ -11,7 +11,7 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.locale_formatting import format_date
 from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.statements import bank_keywords
-from secretariat.formats.statements.amount_column_checks import (
+from secretariat.formats.statements.amount_and_balance_checks import (
     AmountColumn,
     AmountColumns,
     NumericColumn,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from secretariat.formats.statements.amount_column_checks import AmountColumn, AmountColumns, sum_amount_columns
+from secretariat.formats.statements.amount_and_balance_checks import AmountColumn, AmountColumns, sum_amount_columns
 from secretariat.formats.statements.date_and_amount_parsing import detect_decimal_mark
 
 

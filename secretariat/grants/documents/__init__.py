@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from decimal import Decimal
 from io import BytesIO
 
-from secretariat.association.documents import build_letterhead, format_registered_address
+from secretariat.association.letterhead_data import build_letterhead, format_registered_address
 from secretariat.association.rows import AssociationDetail
 from secretariat.committees.rows import OfficerRow
 from secretariat.core import locale_formatting

@@ -18,8 +18,8 @@ from secretariat.core.i18n import N_, _
 from secretariat.core.identifier_validation import InvalidIdentifierError, check_email
 from secretariat.core.locale_formatting import format_date, format_time
 from secretariat.core.progress import Progress
+from secretariat.db.attachment_chunk_deduplication import BlobPacker, store_blob_pieces
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE
-from secretariat.db.blob_dedup import BlobPacker, store_blob_pieces
 from secretariat.db.change_journal import RowChange, journal_change
 from secretariat.db.undo import UndoLog
 from secretariat.db.unit_of_work import WriteUnit

@@ -7,7 +7,7 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from functools import cache
 
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.association.rows import AssociationDetail, Stationery
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _
@@ -32,7 +32,7 @@ def build_card_enclosure(store: Store, association: AssociationDetail, on: date)
         return draft, {row.party_id: row for row in draft.cards}
 
     def make(party_id: int) -> tuple[MailAttachment, ...]:
-        from secretariat.members.documents import build_card_issuer, build_membership_card
+        from secretariat.members.membership_card_content import build_card_issuer, build_membership_card
         from secretariat.pdf.membership_card import write_card
 
         draft, rows = load_cards()

@@ -7,7 +7,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any, Protocol
 
-from secretariat.association.documents import format_registered_address
+from secretariat.association.letterhead_data import format_registered_address
 from secretariat.association.rows import AssociationDetail
 from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_date, format_phone

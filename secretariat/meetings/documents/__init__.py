@@ -9,7 +9,7 @@ from fractions import Fraction
 from functools import cached_property
 from typing import Any
 
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.association.rules import ASSEMBLIES, BlankProxyPolicy, QuorumBase, Statutes
 from secretariat.association.rules.signed_qr_codes import build_proxy_code
 from secretariat.core.i18n import N_, _, ngettext

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from secretariat.mailing.documents import LetterCorrespondence
+from secretariat.mailing.correspondence import LetterCorrespondence
 from secretariat.mailing.rows import Addressee
 from secretariat.meetings.documents import build_meeting_values
 from secretariat.meetings.rows import MeetingDetail

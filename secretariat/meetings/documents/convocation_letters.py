@@ -16,7 +16,7 @@ from secretariat.core.i18n import N_, Reason, _, ngettext
 from secretariat.core.locale_formatting import format_date, format_long_date, format_short_date
 from secretariat.core.progress import Progress
 from secretariat.formats.icalendar_writer import build_calendar_bytes
-from secretariat.mailing.documents import Correspondence, ObstacleSource
+from secretariat.mailing.correspondence import Correspondence, ObstacleSource
 from secretariat.mailing.rows import Addressee, Enclosure, MailAttachment
 from secretariat.mailing.text.template_engine import render_subject
 from secretariat.meetings.documents import ConvocationBuilder, ConvocationOptions
@@ -26,7 +26,7 @@ from secretariat.meetings.rows import ConvocationDraft, RecipientRow, group_by_e
 from secretariat.meetings.text import TO_MEETING, format_convocation_gaps, format_meeting_time
 from secretariat.meetings.text.letter_templates import CONVOCATION
 from secretariat.members.rules import Channel
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.attendance_sheet import write_attendance_sheet
 from secretariat.pdf.convocation import build_convocation_letter, build_convocation_pdfs, write_convocations
 from secretariat.pdf.letter_content import Letter, LetterLink

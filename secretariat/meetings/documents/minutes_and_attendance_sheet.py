@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from secretariat.association.documents import build_letterhead, format_registered_address
+from secretariat.association.letterhead_data import build_letterhead, format_registered_address
 from secretariat.core.date_parsing_and_holidays import compute_end_datetime
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_date, format_time

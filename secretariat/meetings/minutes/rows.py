@@ -19,7 +19,7 @@ class MinutesEditorData:
     entries: tuple[MinutesEntry, ...]
     check_context: MinutesCheckContext
     speakers: SpeakerIndex
-    sitting: LiveMeetingDetail
+    live_meeting: LiveMeetingDetail
 
 
 def get_opening_values(facts: MeetingFacts, detail: LiveMeetingDetail) -> dict[str, object]:

@@ -45,12 +45,12 @@ class MeetingsServiceBase(BaseService):
         drop_votes: Callable[[WriteUnit, int, int | None], None] = lambda _unit, _meeting, _item: None,
         mark: Callable[[Session], str] = lambda _session: "",
         elections: Callable[[Session, int], tuple[AnnouncedElection, ...]] = lambda _session, _meeting: (),
-        sitting_attendees: Callable[[Session, Meeting, datetime], set[int]] = lambda _session, _meeting, _now: set(),
+        load_attendees: Callable[[Session, Meeting, datetime], set[int]] = lambda _session, _meeting, _now: set(),
     ) -> None:
         super().__init__(store)
         self._proxies, self._mark, self._elections = proxies, mark, elections
         self._begin_agenda, self._drop_votes = begin_agenda, drop_votes
-        self._sitting_attendees = sitting_attendees
+        self._load_attendees = load_attendees
 
     def _load_detail(self, unit: ReadUnit, meeting_id: int) -> MeetingDetail:
         return queries.load_meeting_detail(unit.session, unit.get(Meeting, meeting_id), self._today(unit))

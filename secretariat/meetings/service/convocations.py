@@ -24,7 +24,7 @@ from secretariat.mailing.models import Mailing, Message
 from secretariat.mailing.queries import PendingMessage, load_previous_messages
 from secretariat.mailing.rows import MailAttachment, build_addressee, find_already_sent_reason
 from secretariat.mailing.rules import MessageState, StaleReason
-from secretariat.mailing.service.letter_service_base import LetterServiceBase
+from secretariat.mailing.service.common_letter_data import LetterServiceBase
 from secretariat.mailing.service.optional_attachment_builders import build_card_enclosure
 from secretariat.meetings import queries
 from secretariat.meetings.models import Meeting, MeetingAgendaItem

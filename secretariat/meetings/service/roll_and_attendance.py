@@ -116,7 +116,7 @@ class RollActions(MeetingsServiceBase):
         """Reject changes to the attendees of a closed meeting, whose minutes and quorum use check-ins."""
         if not any(party_ids):  # guests are always typed by hand
             return
-        attendees = self._sitting_attendees(unit.session, unit.get(Meeting, meeting_id), unit.now)
+        attendees = self._load_attendees(unit.session, unit.get(Meeting, meeting_id), unit.now)
         is_attending = presence in (AttendanceStatus.PRESENT, AttendanceStatus.REMOTE, AttendanceStatus.REPRESENTED)
         if attendees and (is_attending or not attendees.isdisjoint(party_ids)):
             raise AttendanceLockedError(

@@ -11,8 +11,8 @@ from sqlalchemy import select
 from secretariat.association import queries as association_queries
 from secretariat.association.base_service import BaseService, query_method
 from secretariat.association.models import StatuteParameter, StatuteText
-from secretariat.association.mutations import save_statute_rules
 from secretariat.association.rules.statutes_in_force import select_rules_in_force
+from secretariat.association.save_statute_rules import save_statute_rules
 from secretariat.committees.models import Committee
 from secretariat.committees.queries import find_committee_by_name
 from secretariat.committees.rules import CommitteeKind

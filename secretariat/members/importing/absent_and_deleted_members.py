@@ -11,7 +11,7 @@ from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_list
 from secretariat.db.change_journal import journal_change, journal_entry, unpack_row_values
 from secretariat.members.importing.exact_matching import MemberIdentity, hash_draft, load_previous_matches
-from secretariat.members.importing.member_draft import MemberImportDraft
+from secretariat.members.importing.imported_line_draft import MemberImportDraft
 from secretariat.members.importing.repeated_lines import MemberImportMatches, SuspectedDuplicate, build_line_candidate
 from secretariat.members.models import Contact, Membership, Party
 from secretariat.members.queries import select_current_memberships

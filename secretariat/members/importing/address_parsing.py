@@ -18,7 +18,7 @@ from secretariat.core.postcode_lookup import (
 )
 from secretariat.core.text_normalization import normalize
 from secretariat.members.importing.enum_parsing import parse_country
-from secretariat.members.importing.member_draft import MemberImportDraft
+from secretariat.members.importing.imported_line_draft import MemberImportDraft
 
 FRENCH_COUNTRY_CODES = frozenset(("", "FR", "NC", "MC", "PF", "WF", "PM"))
 _POSTCODE_AND_CITY = re.compile(r"(\d{5})\s+(\D.*)")

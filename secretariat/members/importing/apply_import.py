@@ -17,7 +17,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import group_key, name_key, normalize
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.members.commands import EditMember, NewAddress, NewContact
-from secretariat.members.importing.member_draft import MemberImportDraft
+from secretariat.members.importing.imported_line_draft import MemberImportDraft
 from secretariat.members.importing.updates_keeping_manual_edits import MemberImportUpdate
 from secretariat.members.models import Category, College, Contact, CustomField, Membership, Party
 from secretariat.members.mutations.bulk_insert import DEFAULTS, assign_member_numbers, insert_member_columns

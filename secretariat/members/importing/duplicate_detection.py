@@ -13,7 +13,7 @@ from secretariat.core.progress import Progress
 from secretariat.core.text_normalization import name_key, normalize, town_key
 from secretariat.members.importing.exact_matching import MemberIdentity, build_member_candidate, match_existing_members
 from secretariat.members.importing.existing_member_values import ManualEditsByParty
-from secretariat.members.importing.member_draft import MemberImportDraft
+from secretariat.members.importing.imported_line_draft import MemberImportDraft
 from secretariat.members.importing.repeated_lines import (
     MemberImportMatches,
     SuspectedDuplicate,

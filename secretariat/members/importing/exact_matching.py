@@ -14,8 +14,8 @@ from sqlalchemy.orm import Session
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import name_key
 from secretariat.members.importing.existing_member_values import ManualEditsByParty
+from secretariat.members.importing.imported_line_draft import MemberImportDraft
 from secretariat.members.importing.member_builder import CONTACT_DETAIL_KEYS, MOBILE_PREFIXES
-from secretariat.members.importing.member_draft import MemberImportDraft
 from secretariat.members.importing.repeated_lines import (
     ALL_DISTINGUISHING_KEYS,
     DISTINGUISHING_KEYS,

@@ -17,8 +17,8 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.text_normalization import normalize
 from secretariat.members.importing.importable_fields import BY_KEY
+from secretariat.members.importing.imported_line_draft import MemberImportDraft
 from secretariat.members.importing.member_builder import CONTACT_DETAIL_KEYS
-from secretariat.members.importing.member_draft import MemberImportDraft
 from secretariat.members.models import ImportMapping
 from secretariat.members.rules.field_definitions_and_defaults import ADDRESS_FACTS
 

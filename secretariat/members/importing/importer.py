@@ -51,6 +51,7 @@ from secretariat.members.importing.existing_member_values import (
     load_manual_edits,
 )
 from secretariat.members.importing.importable_fields import KEPT_AS_EXTRA, get_export_header
+from secretariat.members.importing.imported_line_draft import LARGE_VALUE_KEYS, MemberImportDraft
 from secretariat.members.importing.imported_value_hashes import hash_draft_values, load_imported_hashes
 from secretariat.members.importing.member_builder import has_contact_detail_columns
 from secretariat.members.importing.member_comparison import (
@@ -58,7 +59,6 @@ from secretariat.members.importing.member_comparison import (
     describe_new_member,
     iter_match_evidence,
 )
-from secretariat.members.importing.member_draft import LARGE_VALUE_KEYS, MemberImportDraft
 from secretariat.members.importing.repeated_lines import (
     SuspectedDuplicate,
     format_postcode_and_city,

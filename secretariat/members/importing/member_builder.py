@@ -23,7 +23,7 @@ from secretariat.members.importing.address_parsing import (
 from secretariat.members.importing.cell_patterns import BUILDING, STREET
 from secretariat.members.importing.enum_parsing import infer_state_from_remark
 from secretariat.members.importing.importable_fields import BY_KEY
-from secretariat.members.importing.member_draft import NO_NAMES, MemberImportDraft
+from secretariat.members.importing.imported_line_draft import NO_NAMES, MemberImportDraft
 from secretariat.members.rules import AddressKind, ContactRoleKind, PartyKind, State, adapt_state_to_kind
 from secretariat.members.rules.field_definitions_and_defaults import ADDRESS_FACTS, CONTACT_DETAIL, list_fields_tagged
 from secretariat.members.rules.name_parsing import (

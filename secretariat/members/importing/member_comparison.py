@@ -24,7 +24,7 @@ from secretariat.members.importing.existing_member_values import (
     format_field_value,
 )
 from secretariat.members.importing.importable_fields import ADDRESS, BY_KEY
-from secretariat.members.importing.member_draft import MemberImportDraft
+from secretariat.members.importing.imported_line_draft import MemberImportDraft
 from secretariat.members.importing.repeated_lines import is_same_value
 from secretariat.members.importing.rows import Difference
 from secretariat.members.importing.updates_keeping_manual_edits import (

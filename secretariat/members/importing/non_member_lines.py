@@ -14,7 +14,7 @@ from secretariat.members.importing.column_mapping import MemberColumnMapping
 from secretariat.members.importing.enum_parsing import infer_state_from_remark
 from secretariat.members.importing.header_lookup import get_fields_by_header, get_header_vocabulary, normalize_header
 from secretariat.members.importing.importable_fields import KEPT_AS_EXTRA, get_base_field
-from secretariat.members.importing.member_draft import MemberImportDraft
+from secretariat.members.importing.imported_line_draft import MemberImportDraft
 from secretariat.members.rules import PartyKind
 from secretariat.members.rules.field_definitions_and_defaults import (
     CONTACT_DETAIL,

@@ -14,8 +14,8 @@ from secretariat.core.postcode_lookup import matches_any_town
 from secretariat.core.text_normalization import is_same_name, name_key_from_normalized, normalize, split_words
 from secretariat.members.commands import NewContact
 from secretariat.members.importing.importable_fields import KEPT_AS_EXTRA
+from secretariat.members.importing.imported_line_draft import LARGE_VALUE_KEYS, MemberImportDraft
 from secretariat.members.importing.member_builder import CONTACT_DETAIL_KEYS
-from secretariat.members.importing.member_draft import LARGE_VALUE_KEYS, MemberImportDraft
 from secretariat.members.importing.rows import ImportDuplicateCandidate
 from secretariat.members.rules import ContactRoleKind, PartyKind
 from secretariat.members.rules.field_definitions_and_defaults import (

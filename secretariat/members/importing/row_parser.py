@@ -38,8 +38,8 @@ from secretariat.members.importing.importable_fields import (
     MultiColumnMode,
     get_base_field,
 )
+from secretariat.members.importing.imported_line_draft import LARGE_VALUE_KEYS, MemberImportDraft, assign_name_keys
 from secretariat.members.importing.member_builder import FULL_NAME_KEYS, ImportColumnSummary, assemble_member_draft
-from secretariat.members.importing.member_draft import LARGE_VALUE_KEYS, MemberImportDraft, assign_name_keys
 from secretariat.members.importing.non_member_lines import ImportLineClassifier
 from secretariat.members.rules import State
 from secretariat.members.rules.name_parsing import is_column_family_first

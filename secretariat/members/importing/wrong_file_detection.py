@@ -9,7 +9,7 @@ from secretariat.formats.header_detection import split_header_words
 from secretariat.formats.statements.bank_keywords import are_statement_headers
 from secretariat.formats.table_reader import STATEMENT_NOT_LIST_MESSAGE, ParsedTable
 from secretariat.members.importing.exact_matching import MemberIdentity
-from secretariat.members.importing.member_draft import MemberImportDraft
+from secretariat.members.importing.imported_line_draft import MemberImportDraft
 from secretariat.members.importing.repeated_lines import MemberImportMatches, strip_leading_zeros
 from secretariat.members.rules.errors import NoNameColumnError, NotMemberListError
 

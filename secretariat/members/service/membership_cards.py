@@ -12,7 +12,7 @@ from secretariat.association.base_service import BaseService
 from secretariat.association.rows import AssociationDetail
 from secretariat.association.rules import MembershipYearKind
 from secretariat.core.progress import Progress
-from secretariat.members.documents import build_card_issuer, build_membership_card
+from secretariat.members.membership_card_content import build_card_issuer, build_membership_card
 from secretariat.members.queries.membership_cards import load_cards_draft
 from secretariat.members.rows import CardsDraft
 from secretariat.pdf.membership_card import write_cards

@@ -28,7 +28,7 @@ from secretariat.merge.queries.death_impact import find_personal_membership, loa
 from secretariat.merge.queries.employer_change_impact import iter_upcoming_registrations, load_departure_impact
 from secretariat.merge.queries.mail_to_deceased import DEATH_RECORDED
 from secretariat.merge.rules import ContactChangeError
-from secretariat.notes.mutations import flag_tasks_of_deceased
+from secretariat.notes.task_mutations import flag_tasks_of_deceased
 
 PromoteWaiting = Callable[[WriteUnit, Event], Sequence[PromotedParticipant]]
 

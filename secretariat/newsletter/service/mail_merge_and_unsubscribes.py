@@ -16,7 +16,7 @@ from secretariat.db.attachments import load_attachment_content
 from secretariat.formats.bounce_parser import parse_reply_headers
 from secretariat.mailing.models import Mailing, Message
 from secretariat.mailing.rows import MailAttachment, build_addressee
-from secretariat.mailing.service.letter_service_base import LetterServiceBase
+from secretariat.mailing.service.common_letter_data import LetterServiceBase
 from secretariat.members.models import Contact, Party
 from secretariat.members.mutations.consent_withdrawal import withdraw_party_consent
 from secretariat.newsletter import queries

@@ -10,9 +10,9 @@ from secretariat.members.models import Party
 from secretariat.notes import queries
 from secretariat.notes.commands import AddNote, EditNote, SaveTask
 from secretariat.notes.models import Note, PartyFile, Task
-from secretariat.notes.mutations import load_writable_party
 from secretariat.notes.rules import find_colleague
 from secretariat.notes.service.party_attachments import PartyFileActions
+from secretariat.notes.task_mutations import load_writable_party
 
 
 class NotesService(PartyFileActions):

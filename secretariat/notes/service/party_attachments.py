@@ -23,8 +23,8 @@ from secretariat.db.unit_of_work import WriteUnit
 from secretariat.members.models import Party
 from secretariat.members.queries import load_contacts
 from secretariat.notes.models import Note, PartyFile
-from secretariat.notes.mutations import load_writable_party
 from secretariat.notes.rules import MAX_NOTE_LENGTH, NoteKind
+from secretariat.notes.task_mutations import load_writable_party
 
 if TYPE_CHECKING:
     from secretariat.formats.eml_reader import ParsedEmail

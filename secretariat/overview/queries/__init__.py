@@ -33,8 +33,8 @@ from secretariat.members.queries import select_current_memberships, select_joine
 from secretariat.members.queries.preferred_email_address import MemberEmailResolver
 from secretariat.members.rules import ContactRoleKind, PartyKind, State
 from secretariat.members.rules.extra_fields import format_extra_value
+from secretariat.overview.member_display_status import STATUS_LABELS, compute_member_status
 from secretariat.overview.rows import OTHER_FIELDS, DepartementCount, MemberRow, MembershipCounts
-from secretariat.overview.rules import STATUS_LABELS, compute_member_status
 
 _FETCH_SIZE = 1_000
 

@@ -16,9 +16,9 @@ from secretariat.mailing.queries import load_party_messages
 from secretariat.meetings.models import Attendance, Meeting
 from secretariat.meetings.rules import MinutesState
 from secretariat.members import queries as members
+from secretariat.overview.member_display_status import REGISTRATION_LABELS, compute_member_status
 from secretariat.overview.queries.member_change_history import load_member_history
 from secretariat.overview.rows import AttendedRow, GatheringKind, MemberOverview
-from secretariat.overview.rules import REGISTRATION_LABELS, compute_member_status
 
 
 def load_member_overview(session: Session, party_id: int, on: date) -> MemberOverview:

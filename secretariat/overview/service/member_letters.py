@@ -12,7 +12,7 @@ from sqlalchemy.orm import Session
 from secretariat.association.queries import load_customised_template_names
 from secretariat.core.i18n import _
 from secretariat.mailing.rows import Enclosure, MailAttachment, build_addressee
-from secretariat.mailing.service.letter_service_base import LetterServiceBase
+from secretariat.mailing.service.common_letter_data import LetterServiceBase
 from secretariat.mailing.text.template_engine import with_custom_merge_fields
 from secretariat.members.queries.addressees import find_contact_ids_by_name, load_addressees
 from secretariat.members.queries.custom_fields import load_custom_fields, load_extra_values
@@ -20,8 +20,14 @@ from secretariat.members.queries.preferred_email_address import LETTER_RECIPIENT
 from secretariat.members.rows import MemberAddressee
 from secretariat.members.rules import ContactRoleKind
 from secretariat.overview import queries
-from secretariat.overview.documents import DATA_JSON_KEY, DATA_PDF_KEY, MemberLetters
-from secretariat.overview.text import CERTIFICATE, DATA_ANSWER, LETTER, TEMPLATES, list_custom_templates
+from secretariat.overview.member_letter_content import DATA_JSON_KEY, DATA_PDF_KEY, MemberLetters
+from secretariat.overview.member_letter_templates import (
+    CERTIFICATE,
+    DATA_ANSWER,
+    LETTER,
+    TEMPLATES,
+    list_custom_templates,
+)
 from secretariat.privacy.rows import PersonalDataDossier
 from secretariat.reports.service.member_year_summary import build_year_summary_enclosure
 
@@ -78,7 +84,7 @@ class MemberLettersService(LetterServiceBase):
         self, session: Session, ids: Collection[int], members: Mapping[int, MemberAddressee], on: date
     ) -> tuple[dict[int, MemberAddressee], dict[str, Any]]:
         """Return the recipients of a personal data answer, members or not, and its extra letter arguments."""
-        from secretariat.privacy.service import access_requests
+        from secretariat.privacy.service import answer_access_request as access_requests
 
         people = access_requests.load_subjects_by_id(session, ids, on)
 

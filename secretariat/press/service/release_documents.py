@@ -8,18 +8,18 @@ from datetime import datetime
 
 from sqlalchemy.orm import Session
 
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.association.queries import load_association_detail, load_stationery
 from secretariat.association.rules import Territory
 from secretariat.core.i18n import N_, Reason, _
 from secretariat.core.locale_formatting import format_date, format_phone
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import ReadUnit
-from secretariat.mailing.documents import ObstacleSource
+from secretariat.mailing.correspondence import ObstacleSource
 from secretariat.mailing.queries import load_previous_messages
 from secretariat.mailing.rows import Enclosure, build_addressee, build_guest_recipient, find_already_sent_reason
-from secretariat.mailing.service.letter_service_base import LetterServiceBase
-from secretariat.pdf.atomic_output import Target
+from secretariat.mailing.service.common_letter_data import LetterServiceBase
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.press_release import write_release
 from secretariat.press import queries
 from secretariat.press.documents import RELEASE_PDF_KEY, PressReleaseLetters, build_release_document

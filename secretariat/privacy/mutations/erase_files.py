@@ -8,8 +8,13 @@ from sqlalchemy import delete, select, update
 
 from secretariat.accounting.models import AccountantExport
 from secretariat.bank.models import BankStatement
+from secretariat.db.attachment_chunk_deduplication import (
+    BlobPacker,
+    assemble_blobs,
+    delete_unused_blob_pieces,
+    store_blob_pieces,
+)
 from secretariat.db.attachments import attachment
-from secretariat.db.blob_dedup import BlobPacker, assemble_blobs, delete_unused_blob_pieces, store_blob_pieces
 from secretariat.dues.models import Invoice
 from secretariat.mailing.models import Message, MessageFile
 from secretariat.privacy.mutations.anonymize_rows import RowAnonymizer

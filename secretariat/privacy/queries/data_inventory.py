@@ -23,7 +23,7 @@ from secretariat.grants import models as grants
 from secretariat.mailing.models import Mailing, Message, MessageFile
 from secretariat.meetings import models as meetings
 from secretariat.meetings.decisions.models import MeetingDecision
-from secretariat.meetings.live_meeting import models as sitting
+from secretariat.meetings.live_meeting import models as live_meeting
 from secretariat.meetings.minute_book.models import Seal, SignedDocument
 from secretariat.meetings.models import Attendance, Meeting, RollLine
 from secretariat.meetings.proxies.models import Proxy, ProxyAssignment
@@ -513,8 +513,8 @@ _MEETINGS = (
     *_build_ownerless_specs("", SignedDocument, Seal, voting.OnlineVote, law=LegalRetention.MEETING),
     *_build_ownerless_specs(
         _OF_MEETINGS,
-        sitting.LiveMeetingPause,
-        sitting.LiveMeetingNote,
+        live_meeting.LiveMeetingPause,
+        live_meeting.LiveMeetingNote,
         voting.VoteCount,
         voting.ElectionRound,
         voting.OnlineBox,
@@ -553,15 +553,15 @@ _MEETINGS = (
         known_by=(Attendance.name,),
     ),
     _meeting_spec(
-        sitting.AttendeeMovement,
+        live_meeting.AttendeeMovement,
         N_("Arrivals and departures"),
         (
             *_MEETING,
-            kept_column(sitting.AttendeeMovement.at, N_("Hour")),
-            kept_column(sitting.AttendeeMovement.person, N_("Person")),
+            kept_column(live_meeting.AttendeeMovement.at, N_("Hour")),
+            kept_column(live_meeting.AttendeeMovement.person, N_("Person")),
         ),
-        whose=(sitting.AttendeeMovement.party_id,),
-        known_by=(sitting.AttendeeMovement.person,),
+        whose=(live_meeting.AttendeeMovement.party_id,),
+        known_by=(live_meeting.AttendeeMovement.person,),
     ),
     _meeting_spec(
         Proxy,
@@ -578,9 +578,11 @@ _MEETINGS = (
     ),
     _meeting_spec(ProxyAssignment, N_("Pouvoirs handed on"), _MEETING, whose=(ProxyAssignment.holder_id,)),
     _meeting_spec(
-        sitting.LiveMeeting, _OF_MEETINGS, beside=(sitting.LiveMeeting.chair_id, sitting.LiveMeeting.president_id)
+        live_meeting.LiveMeeting,
+        _OF_MEETINGS,
+        beside=(live_meeting.LiveMeeting.chair_id, live_meeting.LiveMeeting.president_id),
     ),
-    _meeting_spec(sitting.OfficerHandover, _OF_MEETINGS, beside=(sitting.OfficerHandover.chair_id,)),
+    _meeting_spec(live_meeting.OfficerHandover, _OF_MEETINGS, beside=(live_meeting.OfficerHandover.chair_id,)),
     _meeting_spec(
         NamedVote,
         N_("Votes by name"),

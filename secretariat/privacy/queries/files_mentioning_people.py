@@ -15,8 +15,8 @@ from secretariat.bank.models import BankStatement
 from secretariat.core.errors import NotFoundError
 from secretariat.core.i18n import _
 from secretariat.core.progress import Progress
+from secretariat.db.attachment_chunk_deduplication import assemble_blobs
 from secretariat.db.attachments import attachment, load_attachment_content
-from secretariat.db.blob_dedup import assemble_blobs
 from secretariat.db.model_base import Base
 from secretariat.mailing.models import Mailing, Message, MessageFile
 from secretariat.mailing.queries import HTML_MEDIA_TYPE, TEXT_MEDIA_TYPE

@@ -55,7 +55,7 @@ class PrivacyService(BaseService):
 
     def dossier(self, person_id: int) -> PersonalDataDossier:
         """Return all data held on a person or organisation. Raises ``NotFoundError``."""
-        from secretariat.privacy.service.access_requests import load_dossier, load_selected_subjects
+        from secretariat.privacy.service.answer_access_request import load_dossier, load_selected_subjects
 
         with self._store.read() as unit:
             today = self._today(unit)
@@ -66,7 +66,7 @@ class PrivacyService(BaseService):
 
         Raises ``NotFoundError`` or ``PdfWriteError``.
         """
-        from secretariat.privacy.service.access_requests import export_dossier
+        from secretariat.privacy.service.answer_access_request import export_dossier
 
         with self._store.read() as unit:
             export_dossier(unit.session, person_id, target, self._today(unit), self._store.person)
@@ -101,7 +101,7 @@ class PrivacyService(BaseService):
 
     def extend_retention(self, person_ids: Collection[int], reason: str = "") -> None:
         """Keep these people's data for one year from today. Raises ``NotFoundError``."""
-        from secretariat.privacy.service.access_requests import load_selected_subjects
+        from secretariat.privacy.service.answer_access_request import load_selected_subjects
 
         with self._store.write("") as unit:
             today = self._today(unit)

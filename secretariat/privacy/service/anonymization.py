@@ -25,7 +25,7 @@ from secretariat.privacy.queries.rows_mentioning_people import PersonalDataScan,
 from secretariat.privacy.rows import ErasurePlan
 from secretariat.privacy.rules import format_pseudonym
 from secretariat.privacy.rules.pii_matching_and_redaction import TraceMatcher
-from secretariat.privacy.service.access_requests import load_selected_subjects
+from secretariat.privacy.service.answer_access_request import load_selected_subjects
 
 
 class ErasureBlockedError(UserError):

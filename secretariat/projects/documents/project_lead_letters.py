@@ -9,7 +9,7 @@ from typing import Any
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date
-from secretariat.mailing.documents import LetterCorrespondence
+from secretariat.mailing.correspondence import LetterCorrespondence
 from secretariat.mailing.rows import Addressee, MailAttachment
 from secretariat.pdf.generic_attestation_writer import write_attestation
 from secretariat.projects.documents import build_label_attestation

@@ -15,12 +15,12 @@ from secretariat.db.unit_of_work import ReadUnit
 from secretariat.mailing.models import Message
 from secretariat.mailing.queries import PendingMessage
 from secretariat.mailing.rows import Enclosure, build_addressee
-from secretariat.mailing.service.letter_service_base import LetterServiceBase
+from secretariat.mailing.service.common_letter_data import LetterServiceBase
 from secretariat.mailing.text.template_engine import TemplateType
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.queries.committee_members import load_meeting_mandates
 from secretariat.members.queries.addressees import load_addressees
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.generic_attestation_writer import write_attestation
 from secretariat.pdf.sectioned_summary import write_summary
 from secretariat.projects import documents

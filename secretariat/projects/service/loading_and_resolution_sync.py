@@ -13,8 +13,8 @@ from secretariat.meetings.voting.models import Resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
 from secretariat.projects import text as projects_text
 from secretariat.projects.models import Examination, Project
-from secretariat.projects.mutations import recuse_conflicted_members
 from secretariat.projects.queries import load_projects
+from secretariat.projects.record_recusals import recuse_conflicted_members
 from secretariat.projects.rows import ProjectRow
 from secretariat.projects.rules import Opinion
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.association.rows import AssociationDetail
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _

@@ -8,7 +8,7 @@ from dataclasses import replace
 from decimal import Decimal
 from functools import cache
 
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.association.rows import Stationery
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import add_months

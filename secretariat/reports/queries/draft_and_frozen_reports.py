@@ -22,8 +22,8 @@ from secretariat.meetings.rules.subjects_and_standard_resolutions import AgendaS
 from secretariat.members.models import Party
 from secretariat.reports.models import ReportFigure, ReportText, ReportVersion
 from secretariat.reports.queries.all_figures import compute_report_figures
+from secretariat.reports.queries.attendance_and_membership_sql import load_publication_opt_outs, load_year_span
 from secretariat.reports.queries.figure_builders import ReportContext
-from secretariat.reports.queries.shared_base_queries import load_publication_opt_outs, load_year_span
 from secretariat.reports.rows import (
     AnnualReport,
     CardSentence,

@@ -10,6 +10,7 @@ from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.locale_formatting import format_month_year
 from secretariat.core.text_normalization import name_key
 from secretariat.events.rules import EventKind
+from secretariat.reports.queries.attendance_and_membership_sql import load_held_events, load_participations
 from secretariat.reports.queries.figure_builders import (
     GUESTS,
     CountedFigure,
@@ -20,7 +21,6 @@ from secretariat.reports.queries.figure_builders import (
     group_by_key,
     sort_by_amount,
 )
-from secretariat.reports.queries.shared_base_queries import load_held_events, load_participations
 from secretariat.reports.rows import FigureSourceLine
 from secretariat.reports.rows.attendance_and_membership import EventParticipation, HeldEvent
 from secretariat.reports.rules import ATTENDANCE_BRACKETS, SourceLineKind, find_bracket_bound

@@ -19,7 +19,7 @@ from secretariat.core.postcode_lookup import departement_name
 from secretariat.members.models import Party
 from secretariat.members.queries.membership_history_completeness import load_member_coverage
 from secretariat.members.rules import PartyKind, is_sole_trader
-from secretariat.reports.queries.shared_base_queries import load_membership_periods, members_on
+from secretariat.reports.queries.attendance_and_membership_sql import load_membership_periods, members_on
 from secretariat.reports.rows import FigureSourceLine
 from secretariat.reports.rows.attendance_and_membership import MembershipSpan
 from secretariat.reports.rules import SourceLineKind

@@ -23,7 +23,7 @@ from secretariat.events.rules import OCCUPYING_STATES, EventState, RegistrationS
 from secretariat.members.models import CompetenceDomain, Membership, Party, PartyDomain
 from secretariat.members.queries import select_current_memberships
 from secretariat.members.rules import PartyKind
-from secretariat.reports.queries.shared_base_queries import (
+from secretariat.reports.queries.attendance_and_membership_sql import (
     load_membership_periods,
     load_participations,
     load_publication_opt_outs,

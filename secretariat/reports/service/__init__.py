@@ -14,12 +14,12 @@ from secretariat.core.progress import Progress
 from secretariat.db.attachments import store_attachment
 from secretariat.meetings.models import Meeting, MeetingDocument
 from secretariat.meetings.rules import ENDED_MEETING_STATES, DocumentState
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.reports import mutations
 from secretariat.reports.commands import SaveReportSentence
 from secretariat.reports.models import ReportText, ReportVersion
 from secretariat.reports.queries import draft_and_frozen_reports
-from secretariat.reports.queries.shared_base_queries import load_participations
+from secretariat.reports.queries.attendance_and_membership_sql import load_participations
 from secretariat.reports.rows import AnnualReport, ReportDetail
 from secretariat.reports.rules import ReportCard
 from secretariat.reports.service.api import write_report_pdf

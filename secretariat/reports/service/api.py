@@ -8,7 +8,7 @@ from io import BytesIO
 from sqlalchemy.orm import Session
 
 from secretariat.association import queries as association
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.reports.queries import draft_and_frozen_reports
 from secretariat.reports.queries.event_figures import count_events
 from secretariat.reports.queries.figure_builders import ReportContext

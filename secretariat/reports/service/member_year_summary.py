@@ -17,7 +17,7 @@ from secretariat.core.progress import Progress
 from secretariat.db.store import Store
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.mailing.rows import Enclosure, MailAttachment
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.bulk_letter_writer import ExtraPageWriter
 from secretariat.pdf.member_year_summary import (
     YearSummaryPage,
@@ -28,8 +28,8 @@ from secretariat.pdf.member_year_summary import (
 )
 from secretariat.pdf.writer import PdfWriter
 from secretariat.reports.documents.member_year_summary import build_member_year_page, build_summary_labels
+from secretariat.reports.queries.attendance_and_membership_sql import load_year_span
 from secretariat.reports.queries.member_year_summary import load_member_years
-from secretariat.reports.queries.shared_base_queries import load_year_span
 from secretariat.reports.rows.member_year_summary import AllMembersYear
 
 YEAR_SUMMARY_KEY = "year"

@@ -258,7 +258,7 @@ def format_report_file_name(report: AnnualReport, suffix: str = ".pdf") -> str:
 
 
 def format_report_version_name(first_on: date, number: int) -> str:
-    """Name a version of a report: « Rapport d'activité 2026 v2 »."""
+    """Name a version of a report: « Rapport d'activité 2026 v2 ». The first version has no number."""
     return _("Activity report {year}", year=format_report_year(first_on)) + (f" v{number}" if number > 1 else "")
 
 

@@ -9,7 +9,7 @@ from datetime import datetime
 from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.association.rows import Stationery
 from secretariat.committees.rows import HoursRow
-from secretariat.committees.text import format_hours
+from secretariat.committees.volunteer_hours_text import format_hours
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.text_normalization import normalize

@@ -18,10 +18,10 @@ from secretariat.core.text_normalization import collapse_spaces
 from secretariat.dues.queries import load_member_dues
 from secretariat.dues.queries.scales import load_currency
 from secretariat.dues.rules import ZERO
+from secretariat.events.letter_templates import format_ticket_balance
 from secretariat.events.models import Event, Registration
 from secretariat.events.queries.registration_balances import load_party_registration_balances
 from secretariat.events.rules import EXPECTED, NOT_COUNTED, RegistrationState
-from secretariat.events.text import format_ticket_balance
 from secretariat.meetings.models import Meeting
 from secretariat.meetings.proxies.models import Proxy
 from secretariat.meetings.rules import MeetingState

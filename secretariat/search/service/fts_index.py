@@ -17,7 +17,7 @@ from secretariat.search.rules import MatchQuality, SearchGroup, SearchRank
 from secretariat.search.rules.fts_expressions import FtsExpressionBuilder
 from secretariat.search.rules.query_parser import SearchQuery, build_date_tokens, get_month_tokens
 from secretariat.search.rules.tokens_and_word_variants import normalize_number_token, tokenize
-from secretariat.search.service.indexed_words import SearchVocabulary
+from secretariat.search.service.index_vocabulary import SearchVocabulary
 from secretariat.search.service.name_substring_index import NameSubstringIndex
 
 _TABLE_GROUPS = tuple(group for group in SearchGroup if group not in (SearchGroup.PHONES, SearchGroup.ACTIONS))

@@ -59,7 +59,7 @@ def _get_remedy(lack: ClosingIssueKind) -> tuple[str, str, Route | AccountingDoc
         ClosingIssueKind.NO_STATEMENT: ("bank", pgettext("books", "Import"), BankLinesRoute()),
         ClosingIssueKind.STATEMENT: ("bank", pgettext("books", "Import"), BankLinesRoute()),
         ClosingIssueKind.DISAGREEING: ("alert", _("See to it"), BankLinesRoute()),
-        ClosingIssueKind.APART: ("alert", pgettext("books", "See"), BankLinesRoute()),
+        ClosingIssueKind.BANK_DIFFERENCE: ("alert", pgettext("books", "See"), BankLinesRoute()),
         ClosingIssueKind.LATER: ("clock", pgettext("books", "See"), BankLinesRoute()),
         ClosingIssueKind.UNSEEN: ("alert", pgettext("books", "See"), PaymentsRoute()),
         ClosingIssueKind.TWICE: ("link", pgettext("books", "Match"), BankLinesRoute()),
@@ -138,7 +138,7 @@ class ClosingIssuesCard(CardPanel):
                     ClosingIssueKind.DISAGREEING,
                 )
                 # unlocking restores the lines' dates
-                needs_unlock = is_locked and gap.lack in (ClosingIssueKind.APART, ClosingIssueKind.LATER)
+                needs_unlock = is_locked and gap.lack in (ClosingIssueKind.BANK_DIFFERENCE, ClosingIssueKind.LATER)
                 self._lines.addWidget(
                     self._build_issue_row(gap, accounts.association.currency, can_write and is_open, needs_unlock)
                 )

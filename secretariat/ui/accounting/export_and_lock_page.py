@@ -16,7 +16,7 @@ from secretariat.accounting.rules.dues_receivable_rollforward import DuesBalance
 from secretariat.accounting.rules.periods import AccountingPeriod
 from secretariat.accounting.text import build_archive_name, format_accounting_period
 from secretariat.application import Application
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.core.date_parsing_and_holidays import add_months
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext
@@ -47,7 +47,6 @@ from secretariat.ui.accounting.unlock_and_accounts_dialogs import open_account_n
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.uncaught_exception_dialog import BugDialog
-from secretariat.ui.dues.side_form import COMPACT_HEIGHT
 from secretariat.ui.ensure_visible import scroll_into_view
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.open_external import open_file
@@ -65,6 +64,7 @@ from secretariat.ui.widgets.basic_controls import (
     shortcut_hint,
 )
 from secretariat.ui.widgets.layout_containers import EmptyState, PageHeader, Panel, ScrollColumn, make_centred_panel
+from secretariat.ui.widgets.side_panel_form import COMPACT_HEIGHT
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStep, ProgressStepper
 from secretariat.ui.widgets.tab_key_navigation import set_tab_order
 

@@ -24,13 +24,13 @@ from secretariat.core.i18n import _, get_choice_labels, ngettext
 from secretariat.core.locale_formatting import format_date, format_list, format_short_date
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.dues.side_form import SideForm
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import column, icon_button, label, row
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
 from secretariat.ui.widgets.layout_containers import SidePanelSection
+from secretariat.ui.widgets.side_panel_form import SideForm
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 _MAX_LISTED_NAMES, _TEXT_HEIGHT = 4, 190

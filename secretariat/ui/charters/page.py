@@ -29,15 +29,15 @@ from secretariat.ui.charters.signatory_columns import build_signatory_columns
 from secretariat.ui.charters.signatory_panels import SignatoryInspector
 from secretariat.ui.charters.summary_card import CharterCard, build_ask_button_action
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.list_card import FilteredListCard
 from secretariat.ui.dues.payment_entry_panel import WIDTH
-from secretariat.ui.dues.side_form import COMPACT_HEIGHT, ListWithSidePanel, SideForm
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import button, column, label, set_shown, with_accessible_name
+from secretariat.ui.widgets.filtered_list_card import FilteredListCard
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Toolbar
 from secretariat.ui.widgets.notice_and_footer_bars import BulkActionBar
+from secretariat.ui.widgets.side_panel_form import COMPACT_HEIGHT, ListWithSidePanel, SideForm
 from secretariat.ui.widgets.table_checkable import CheckableTableView
 
 _PageData = tuple[tuple[CharterRow, ...], CharterDetail | None, LobbyingSummary]

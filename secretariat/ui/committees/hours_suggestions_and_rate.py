@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.committees.commands import SetHourRate
 from secretariat.committees.rows import AnnualVolunteerHours, HoursRow, VolunteerOccasion
-from secretariat.committees.text import format_hourly_rate
+from secretariat.committees.volunteer_hours_text import format_hourly_rate
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_duration, format_short_date

@@ -34,7 +34,7 @@ from secretariat.events.rules import EventState
 from secretariat.meetings.rules import MeetingState
 from secretariat.overview.routes import CommitteeRoute, CommitteesRoute
 from secretariat.ui.actions import act
-from secretariat.ui.committees.club_page import ClubPage
+from secretariat.ui.committees.commission_detail_page import ClubPage
 from secretariat.ui.committees.committee_and_mandate_editors import CommitteeEditor, MandateEditor
 from secretariat.ui.committees.hours_suggestions_and_rate import RateEditor
 from secretariat.ui.committees.mandate_columns import build_mandate_columns

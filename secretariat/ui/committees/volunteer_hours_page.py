@@ -22,7 +22,7 @@ from secretariat.committees.rows import (
 )
 from secretariat.committees.rules.mandate_terms_and_deadlines import parse_duration_minutes
 from secretariat.committees.rules.volunteer_valuation import minutes_to_workdays
-from secretariat.committees.text import format_hours_purpose, format_hours_summary, format_rate_warning
+from secretariat.committees.volunteer_hours_text import format_hours_purpose, format_hours_summary, format_rate_warning
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_, _, ngettext, pgettext

@@ -22,24 +22,19 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dues.campaign_controller import CampaignController
 from secretariat.ui.dues.campaign_summary_card import CampaignCard
-from secretariat.ui.dues.campaign_todo_list import build_campaign_tasks, is_promised
 from secretariat.ui.dues.due_and_payment_columns import DuesColumnContext, build_due_columns, format_due_totals
+from secretariat.ui.dues.due_and_payment_side_forms import build_adjust_due_form, build_cancel_due_form
 from secretariat.ui.dues.due_menu import build_due_actions, submit_due_command
 from secretariat.ui.dues.issue_send_cancel_invoices import DueMenuAction, build_invoice_actions
-from secretariat.ui.dues.list_card import FilteredListCard
 from secretariat.ui.dues.payment_controller import PaymentPanelController
 from secretariat.ui.dues.payment_entry_panel import WIDTH
-from secretariat.ui.dues.side_form import (
-    COMPACT_HEIGHT,
-    ListWithSidePanel,
-    SideForm,
-    build_adjust_due_form,
-    build_cancel_due_form,
-)
+from secretariat.ui.dues.treasurer_todo_list import build_campaign_tasks, is_promised
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, column
+from secretariat.ui.widgets.filtered_list_card import FilteredListCard
 from secretariat.ui.widgets.layout_containers import EmptyState
+from secretariat.ui.widgets.side_panel_form import COMPACT_HEIGHT, ListWithSidePanel, SideForm
 
 if TYPE_CHECKING:
     from secretariat.application import Application

@@ -27,23 +27,21 @@ from secretariat.ui.dues.debt_columns import build_debt_columns, format_debt_tot
 from secretariat.ui.dues.debtor_inspector import DebtorInspector
 from secretariat.ui.dues.debts_summary_card import DebtsCard
 from secretariat.ui.dues.due_and_payment_columns import DuesColumnContext
-from secretariat.ui.dues.due_menu import build_due_actions, submit_due_command
-from secretariat.ui.dues.issue_send_cancel_invoices import build_invoice_actions
-from secretariat.ui.dues.list_card import FilteredListCard
-from secretariat.ui.dues.payment_controller import PaymentPanelController
-from secretariat.ui.dues.payment_entry_panel import WIDTH
-from secretariat.ui.dues.side_form import (
-    COMPACT_HEIGHT,
-    ListWithSidePanel,
-    SideForm,
+from secretariat.ui.dues.due_and_payment_side_forms import (
     build_cancel_due_form,
     build_debtor_note_form,
     build_follow_up_form,
 )
+from secretariat.ui.dues.due_menu import build_due_actions, submit_due_command
+from secretariat.ui.dues.issue_send_cancel_invoices import build_invoice_actions
+from secretariat.ui.dues.payment_controller import PaymentPanelController
+from secretariat.ui.dues.payment_entry_panel import WIDTH
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import add_page, button, column, make_stack
+from secretariat.ui.widgets.filtered_list_card import FilteredListCard
 from secretariat.ui.widgets.layout_containers import EmptyState
+from secretariat.ui.widgets.side_panel_form import COMPACT_HEIGHT, ListWithSidePanel, SideForm
 
 _DETAIL_SHORTCUT = "Alt+Return"
 _SELECTION_DELAY_MS = 80

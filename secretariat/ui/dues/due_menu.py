@@ -21,14 +21,14 @@ from secretariat.dues.rows import DueRow
 from secretariat.overview.routes import SendInvoicesRoute
 from secretariat.ui.actions import act, submit_form_command
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.issue_send_cancel_invoices import DueMenuAction
-from secretariat.ui.dues.side_form import (
-    SideForm,
+from secretariat.ui.dues.due_and_payment_side_forms import (
     build_adjust_due_form,
     build_cancel_due_form,
     build_follow_up_form,
     build_instalments_form,
 )
+from secretariat.ui.dues.issue_send_cancel_invoices import DueMenuAction
+from secretariat.ui.widgets.side_panel_form import SideForm
 
 
 def build_due_actions(

@@ -36,15 +36,15 @@ from secretariat.ui.dues.headcount_adjustment_preview import (
 )
 from secretariat.ui.dues.headcount_columns import build_headcount_columns
 from secretariat.ui.dues.headcount_entry_form import HeadcountEntryForm
-from secretariat.ui.dues.list_card import FilteredListCard
-from secretariat.ui.dues.side_form import COMPACT_HEIGHT, ListWithSidePanel
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, column, icon_button, row
 from secretariat.ui.widgets.charts import Legend, StackBar
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.filtered_list_card import FilteredListCard
 from secretariat.ui.widgets.layout_containers import CardPanel, EmptyState
+from secretariat.ui.widgets.side_panel_form import COMPACT_HEIGHT, ListWithSidePanel
 
 _SPREADSHEET_PATTERNS = "*.csv *.tsv *.txt *.xlsx *.xls *.ods"
 _MARGINS = (12, 10, 16, 10)

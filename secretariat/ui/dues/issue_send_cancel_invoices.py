@@ -19,11 +19,11 @@ from secretariat.dues.rules.invoice_tax import Taxation
 from secretariat.dues.text.undeliverable_invoice_warning import format_undeliverable_invoice_warning
 from secretariat.overview.routes import SendInvoicesRoute
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.side_form import SideForm
 from secretariat.ui.form_drafts import FormDrafts
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.widgets.basic_controls import label
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
+from secretariat.ui.widgets.side_panel_form import SideForm
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 DueMenuAction = tuple[str, Callable[[], object]]

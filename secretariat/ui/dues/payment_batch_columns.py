@@ -12,7 +12,7 @@ from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_money, format_short_day_month, format_short_money
 from secretariat.dues.rows.deposit_slips_and_batches import PaymentBatchLine
 from secretariat.dues.rules import ZERO
-from secretariat.dues.rules.expected_and_control_totals import ControlTotalStatus, compare_control_total
+from secretariat.dues.rules.expected_payment_and_batch_total import ControlTotalStatus, compare_control_total
 from secretariat.ui.badge_and_gauge_painting import PillSpec
 from secretariat.ui.dues.due_and_payment_columns import DuesColumnContext
 from secretariat.ui.widgets.table_column import TableColumn

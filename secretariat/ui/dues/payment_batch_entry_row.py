@@ -16,10 +16,10 @@ from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_money
 from secretariat.dues.rules import ZERO, PaymentMethod
 from secretariat.dues.service.duplicate_payments import DuplicateChequeError
-from secretariat.events.text import format_ticket_balance
+from secretariat.events.letter_templates import format_ticket_balance
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dues.batch_payment_form_state import BatchEntry, get_member_hint
-from secretariat.ui.dues.other_member_deferred_deposit import (
+from secretariat.ui.dues.payment_batch_optional_fields import (
     ALIGN_TOP,
     DeferredDepositLine,
     OtherMemberLine,

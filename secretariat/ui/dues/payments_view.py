@@ -29,15 +29,12 @@ from secretariat.ui.dues.due_and_payment_columns import (
     format_payment_status,
     get_payment_status_style,
 )
-from secretariat.ui.dues.list_card import FilteredListCard
-from secretariat.ui.dues.payment_entry_panel import WIDTH
-from secretariat.ui.dues.side_form import (
-    ListWithSidePanel,
-    SideForm,
+from secretariat.ui.dues.due_and_payment_side_forms import (
     build_assign_payment_form,
     build_cancel_payment_form,
     build_refund_form,
 )
+from secretariat.ui.dues.payment_entry_panel import WIDTH
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
@@ -50,8 +47,10 @@ from secretariat.ui.widgets.basic_controls import (
     row,
     with_accessible_name,
 )
+from secretariat.ui.widgets.filtered_list_card import FilteredListCard
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, SidePanel
+from secretariat.ui.widgets.side_panel_form import ListWithSidePanel, SideForm
 
 
 class PaymentInspector(SidePanel):

@@ -9,7 +9,7 @@ from pathlib import Path
 from PySide6.QtGui import QKeyEvent
 from PySide6.QtWidgets import QLineEdit, QPushButton, QWidget
 
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.core.date_parsing_and_holidays import DateTense
 from secretariat.core.errors import StaleRecordError, UserError, ValidationError
 from secretariat.core.field_copying_and_validation import copy_fields
@@ -274,7 +274,7 @@ class ScaleView(QWidget):
     def print_handout(self) -> None:
         """Preview and print the general meeting handout for the scale as entered, saved or not."""
         from secretariat.dues.documents.scale_handout import build_scale_handout
-        from secretariat.pdf.table_document import write_table_document
+        from secretariat.pdf.letterhead_document_with_tables import write_table_document
         from secretariat.ui.pdf_preview_and_printing import preview_print
 
         if (command := self._build_command()) is None:

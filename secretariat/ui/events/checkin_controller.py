@@ -13,6 +13,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, pgettext
 from secretariat.db.change_feed import Changes
 from secretariat.events.commands import RegisterParticipant
+from secretariat.events.letter_templates import REGISTRATION
 from secretariat.events.rows import (
     EventCardHolder,
     EventCheckInResult,
@@ -22,7 +23,6 @@ from secretariat.events.rows import (
     RegistrationRow,
 )
 from secretariat.events.rules import RegistrationState
-from secretariat.events.text import REGISTRATION
 from secretariat.overview.routes import WriteToParticipantsRoute
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext

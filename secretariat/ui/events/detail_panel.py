@@ -16,10 +16,9 @@ from secretariat.ui import theme
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
 from secretariat.ui.events import event_text
-from secretariat.ui.events.attendance_dialog_launchers import open_badges, open_half_days
 from secretariat.ui.events.checkin_panel import EventCheckInPanel
+from secretariat.ui.events.open_badge_and_checkin_dialogs import open_badges, open_half_days
 from secretariat.ui.events.participant_actions import PARTICIPANT_FILE_SUFFIXES
-from secretariat.ui.evoting.file_drop import VoteFileDropFilter
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.basic_controls import (
     Pill,
@@ -33,6 +32,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.charts import StackBar
+from secretariat.ui.widgets.file_drop_filter import VoteFileDropFilter
 from secretariat.ui.widgets.layout_containers import Panel, SidePanel
 
 WIDTH = 392

@@ -9,7 +9,7 @@ from typing import Any
 from PySide6.QtCore import QEvent, QObject, Qt
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
-from secretariat.association.text import check_upcoming_date
+from secretariat.association.date_warnings import check_upcoming_date
 from secretariat.committees.rules import CommitteeKind
 from secretariat.core import locale_formatting
 from secretariat.core.date_parsing_and_holidays import DateTense

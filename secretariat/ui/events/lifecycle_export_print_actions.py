@@ -18,7 +18,7 @@ from secretariat.events.rules import EventState, EventStatus
 from secretariat.overview.routes import CommitteeRoute
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
-from secretariat.ui.events import attendance_dialog_launchers
+from secretariat.ui.events import open_badge_and_checkin_dialogs as attendance_dialog_launchers
 from secretariat.ui.events.calendar_entries import EventCalendarEntry
 from secretariat.ui.events.participant_actions import ParticipantActions
 from secretariat.ui.icons import icon

@@ -15,8 +15,8 @@ from secretariat.core.errors import SecretariatError
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.core.locale_formatting import format_list, format_time
 from secretariat.core.progress import Progress
+from secretariat.events.letter_templates import REGISTRATION
 from secretariat.events.rows import EventRow, PromotedParticipant
-from secretariat.events.text import REGISTRATION
 from secretariat.formats.local_web_server import is_local_address
 from secretariat.overview.routes import WriteToParticipantsRoute
 from secretariat.pdf.qr import QUIET_MODULES, qr_code

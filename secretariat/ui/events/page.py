@@ -29,7 +29,7 @@ from secretariat.ui.events.calendar_entries import (
 )
 from secretariat.ui.events.event_and_participant_columns import build_event_columns
 from secretariat.ui.events.lifecycle_export_print_actions import EventActions
-from secretariat.ui.events.master_detail_page_base import EventsPageBase
+from secretariat.ui.events.side_panel_switching import EventsPageBase
 from secretariat.ui.events.view_and_filter_toolbar import ALL_GROUPS, EventsBar
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery

@@ -37,7 +37,6 @@ from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.double_click_guard import call_unless_busy
 from secretariat.ui.evoting import vote_import_text as evoting_text
-from secretariat.ui.evoting.file_drop import VOTE_FILE_EXTENSIONS, VoteFileDropFilter
 from secretariat.ui.evoting.import_banner import format_earlier_import
 from secretariat.ui.evoting.vote_import_view import VoteImportView
 from secretariat.ui.evoting.voter_export_view import VoterExportView
@@ -59,6 +58,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.file_drop_filter import VOTE_FILE_EXTENSIONS, VoteFileDropFilter
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.job_progress_bar import JobProgressBar
@@ -150,7 +150,7 @@ class EvotingDialog(ModalDialog):
 
     def _show_import_context(self, import_context: VoteImportContext) -> None:
         is_first, self._import_context = self._import_context is None, import_context
-        self.set_subtitle(import_context.sitting.meeting.title)
+        self.set_subtitle(import_context.live_meeting.meeting.title)
         self.export_view.show_context(import_context)
         clear_layout(self._imports_layout)
         for summary in import_context.imports:
@@ -213,7 +213,7 @@ class EvotingDialog(ModalDialog):
         if (
             import_context is not None
             and (prepares or preview is None)
-            and not get_allowed_advance_channels(import_context.sitting.statutes)
+            and not get_allowed_advance_channels(import_context.live_meeting.statutes)
         ):
             return "alert", _(CHANNEL_NOT_ALLOWED_MESSAGES[self.import_view.answers.counted_as]), "warn"
         if prepares:
@@ -295,7 +295,7 @@ class EvotingDialog(ModalDialog):
             (_("Text file"), "*.txt") if tool in (VotingTool.BELENIOS, VotingTool.FORM) else (_("CSV file"), "*.csv")
         )
         kinds = get_spreadsheet_file_types() if tool is VotingTool.TABLE else (plain,)
-        name = _("voters {reference}", reference=import_context.sitting.meeting.reference) + kinds[0][1][1:]
+        name = _("voters {reference}", reference=import_context.live_meeting.meeting.reference) + kinds[0][1][1:]
         if target := self._context.ask_save(self, _("Save the file"), name, kinds):
             write_file(
                 self._context,

@@ -30,7 +30,7 @@ _CONFIRMATION_QUESTIONS = {
 
 def format_earlier_import(summary: VoteImportSummary, import_context: VoteImportContext) -> str:
     """Describe an earlier vote import, e.g. « Déjà relevé le 16 novembre : 69 votes »."""
-    day = format_day_month(summary.taken_at.astimezone(ZoneInfo(import_context.sitting.meeting.time_zone)))
+    day = format_day_month(summary.taken_at.astimezone(ZoneInfo(import_context.live_meeting.meeting.time_zone)))
     what = ngettext("{count} vote cast online", "{count} votes cast online", summary.voter_count)
     what = what if summary.voter_count else _("totals without names")
     return _("Taken in on {day} already: {what}", day=day, what=what)

@@ -166,7 +166,7 @@ class EvotingQuorumCard(CardPanel):
 
     def show_preview(self, preview: VoteImportPreview, import_context: VoteImportContext) -> None:
         """Show the quorum and the cancelled proxies that the import would result in."""
-        quorum, statutes = preview.quorum, import_context.sitting.statutes
+        quorum, statutes = preview.quorum, import_context.live_meeting.statutes
         assert quorum is not None
         has_quorum = quorum.threshold is not None
         state = (_("Reached"), "ok", "done") if quorum.is_reached else (_("Not reached"), "warn", "act")
@@ -208,10 +208,10 @@ class MinutesCard(CardPanel):
         self, preview: VoteImportPreview, import_context: VoteImportContext, counted_as: VoteChannel
     ) -> None:
         """Show the minutes' sentence about the import; hide the card if there are no voters."""
-        meeting = import_context.sitting.meeting
-        summary = preview.build_summary(counted_as, import_context.sitting.now)
+        meeting = import_context.live_meeting.meeting
+        summary = preview.build_summary(counted_as, import_context.live_meeting.now)
         sentence = format_vote_import_summary(
-            summary, meeting.held_on, ZoneInfo(meeting.time_zone), import_context.sitting.closed_at
+            summary, meeting.held_on, ZoneInfo(meeting.time_zone), import_context.live_meeting.closed_at
         )
         self.text.setText(_("“{text}”", text=sentence))
         self.setVisible(bool(preview.voter_count))

@@ -20,8 +20,8 @@ from secretariat.meetings.voting.rules.evoting.import_preview import VoteImportP
 from secretariat.meetings.voting.rules.evoting.summary_text import format_turnout
 from secretariat.meetings.voting.rules.for_against_majority import VoteTally
 from secretariat.ui.evoting.import_preview_cards import build_poll_title_label, may_show_result
-from secretariat.ui.live_meeting.azerty_digit_input import VoteCountField
 from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.azerty_digit_input import VoteCountField
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     clear_layout,

@@ -149,9 +149,9 @@ class VoteImportView(EvotingSplitView):
     def show_context(self, import_context: VoteImportContext) -> None:
         """Refresh the import preview with the meeting's current polls and voters."""
         self.import_context = import_context
-        channels = get_allowed_advance_channels(import_context.sitting.statutes)
+        channels = get_allowed_advance_channels(import_context.live_meeting.statutes)
         self.channel.setVisible(len(channels) > 1)
-        self.bar.set_finder(VoterSearchIndex(import_context.sitting.electors, import_context.sitting.codes))
+        self.bar.set_finder(VoterSearchIndex(import_context.live_meeting.electors, import_context.live_meeting.codes))
         self.update_options(counted_as=channels[0] if len(channels) == 1 else self.answers.counted_as)
 
     def add_files(self, files: Sequence[VoteFile]) -> None:

@@ -182,7 +182,7 @@ class VoterExportView(EvotingSplitView):
         self.count.setText(_("{people}, {votes}", people=people, votes=votes))
         count = counts["unreached"]
         message = ngettext("{count} voter has no e-mail address", "{count} voters have no e-mail address", count)
-        may_give = import_context.sitting.statutes.proxies_allowed
+        may_give = import_context.live_meeting.statutes.proxies_allowed
         detail = _("They may give a proxy, or vote in the sitting.") if may_give else _("They vote in the sitting.")
         self.unreached.set_result("warn", message if count else "", detail)
         self._proxies.setVisible(may_give)
@@ -257,11 +257,11 @@ def _describe_excluded_polls(import_context: VoteImportContext | None) -> Iterat
 def _format_proxies_note(import_context: VoteImportContext, count: int) -> str:
     message = ngettext("{count} proxy is in the weights.", "{count} proxies are in the weights.", count)
     message = message if count else _("No proxy is in the weights.")
-    due_at = import_context.sitting.proxies_due_at
+    due_at = import_context.live_meeting.proxies_due_at
     if due_at is None:
         return message + " " + _("After one more, give the tool the voters again.")
-    at = due_at.astimezone(ZoneInfo(import_context.sitting.meeting.time_zone))
+    at = due_at.astimezone(ZoneInfo(import_context.live_meeting.meeting.time_zone))
     when = format_date_and_time(at.date(), at.time())
-    if due_at < import_context.sitting.now:
+    if due_at < import_context.live_meeting.now:
         return message + " " + _("They were taken until {when}: a later one no longer changes the file.", when=when)
     return message + " " + _("They are taken until {when}: after one more, give the tool the voters again.", when=when)

@@ -22,10 +22,10 @@ from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.base import ModalDialog
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.notes.file_drop_overlay import FileDropOverlay
 from secretariat.ui.open_external import open_file
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, label
+from secretariat.ui.widgets.file_drop_overlay import FileDropOverlay
 from secretariat.ui.widgets.layout_containers import wrap_in_card
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.table_column import TableColumn

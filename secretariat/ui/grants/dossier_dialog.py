@@ -31,11 +31,11 @@ from secretariat.ui.grants.questionnaire_and_report_forms import (
     open_grant_narrative_form,
 )
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.notes.file_drop_overlay import FileDropOverlay
 from secretariat.ui.page_base import Page
 from secretariat.ui.save_file import notify_file_saved
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, icon_button, label, make_stack, row
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.file_drop_overlay import FileDropOverlay
 from secretariat.ui.widgets.filter_chips import SegmentedControl
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn, make_centred_panel, wrap_in_card

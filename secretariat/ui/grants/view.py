@@ -29,7 +29,6 @@ from secretariat.ui.grants.expense_table import GrantExpensesCard
 from secretariat.ui.grants.grant_list import WIDTH, GrantList
 from secretariat.ui.grants.questionnaire_and_report_forms import open_grant_answers_form, open_grant_narrative_form
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.notes.file_drop_overlay import FileDropOverlay
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import (
@@ -44,6 +43,7 @@ from secretariat.ui.widgets.basic_controls import (
     wrap_layout,
 )
 from secretariat.ui.widgets.elided_label import ElidedLabel
+from secretariat.ui.widgets.file_drop_overlay import FileDropOverlay
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, ScrollColumn, make_centred_panel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStepper

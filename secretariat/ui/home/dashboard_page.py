@@ -225,7 +225,7 @@ class HomePage(Page):
         self._live = LiveQuery(self, context, self._load, self._show)
         # E-mails go out at one per second: refresh only once the last one is sent.
         self._live.is_already_shown = lambda changes: not changes.message and set(changes.tables) == {"message"}
-        context.postman.changed.connect(self._live.refresh)
+        context.mail_sender.changed.connect(self._live.refresh)
         self.header = PageHeader("", "", *self._build_header_buttons())
         self.tasks, self.today = TasksCard(self), TodoCard()
         self.figures = KeyFiguresPanel()

@@ -16,9 +16,9 @@ from secretariat.meetings.voting.rules.enums import ElectionKind
 from secretariat.members.rules import Gender
 from secretariat.ui import theme
 from secretariat.ui.badge_and_gauge_painting import BarPart
-from secretariat.ui.live_meeting.azerty_digit_input import VoteCountField
 from secretariat.ui.live_meeting.data_loader import ElectionRoundPreview
 from secretariat.ui.theme import set_prop
+from secretariat.ui.widgets.azerty_digit_input import VoteCountField
 from secretariat.ui.widgets.basic_controls import (
     Pill,
     clear_layout,

@@ -11,7 +11,7 @@ from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.meetings.voting.commands import RecordRound
 from secretariat.meetings.voting.rows import RoundRow
 from secretariat.meetings.voting.rules.enums import RoundState
-from secretariat.ui.live_meeting.azerty_digit_input import VoteCountField
+from secretariat.ui.widgets.azerty_digit_input import VoteCountField
 
 
 def add_advance_votes(room: RecordRound, round_: RoundRow, candidate_ids: set[int]) -> RecordRound:

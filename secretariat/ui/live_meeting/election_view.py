@@ -25,7 +25,6 @@ from secretariat.meetings.voting.rules.enums import (
 from secretariat.meetings.voting.text import format_round_explanation
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.live_meeting import attendance_and_results_text as live_meeting_text
-from secretariat.ui.live_meeting.azerty_digit_input import VoteCountField
 from secretariat.ui.live_meeting.candidate_vote_counts_card import CandidateVoteCountsCard
 from secretariat.ui.live_meeting.data_loader import ElectionRoundPreview
 from secretariat.ui.live_meeting.election_advance_vote_merging import add_advance_votes, fill_round_fields
@@ -50,6 +49,7 @@ from secretariat.ui.live_meeting.resolution_card import (
     set_card_compact,
 )
 from secretariat.ui.live_meeting.voter_checklist_card import VoterChecklistCard
+from secretariat.ui.widgets.azerty_digit_input import VoteCountField
 from secretariat.ui.widgets.basic_controls import KeyCap, Pill, button, column, label, row
 from secretariat.ui.widgets.layout_containers import CardPanel
 from secretariat.ui.widgets.notice_and_footer_bars import ResultStrip

@@ -8,7 +8,7 @@ from PySide6.QtWidgets import QLineEdit, QWidget
 from secretariat.core.i18n import _
 from secretariat.meetings.live_meeting.rules import Elector
 from secretariat.meetings.text import format_no_vote
-from secretariat.ui.live_meeting.azerty_digit_input import VoteCountField
+from secretariat.ui.widgets.azerty_digit_input import VoteCountField
 from secretariat.ui.widgets.basic_controls import button, column, label, row, wrap_layout
 
 

@@ -11,10 +11,10 @@ from PySide6.QtWidgets import QLineEdit, QPlainTextEdit
 from secretariat.core.i18n import pgettext
 from secretariat.meetings.voting.rules.enums import VotingMethod
 from secretariat.ui.live_meeting.agenda_and_notes_pane import AgendaPoint
-from secretariat.ui.live_meeting.azerty_digit_input import VoteCountField, get_key_digit
 from secretariat.ui.live_meeting.meeting_state import LiveMeetingState
-from secretariat.ui.live_meeting.vote_breakdown import VoteBreakdownCell
 from secretariat.ui.live_meeting.vote_count_boxes import get_choice_keys
+from secretariat.ui.live_meeting.vote_counts_by_college_editor import VoteBreakdownCell
+from secretariat.ui.widgets.azerty_digit_input import VoteCountField, get_key_digit
 
 if TYPE_CHECKING:
     from secretariat.ui.live_meeting.page import LiveMeetingPage

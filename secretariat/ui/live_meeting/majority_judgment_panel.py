@@ -20,8 +20,8 @@ from secretariat.meetings.voting.text.multi_option_vote_results import (
 from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.live_meeting.resolution_card import shorten_to_first_line
-from secretariat.ui.live_meeting.vote_breakdown import VoteBreakdownCell
 from secretariat.ui.live_meeting.vote_count_entry_model import UNGROUPED, CountGroup, VoteCountEntryModel
+from secretariat.ui.live_meeting.vote_counts_by_college_editor import VoteBreakdownCell
 from secretariat.ui.widgets.basic_controls import (
     Pill,
     clear_layout,

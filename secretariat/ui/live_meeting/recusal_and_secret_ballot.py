@@ -10,11 +10,11 @@ from PySide6.QtWidgets import QMenu, QWidget
 from secretariat.core.i18n import _, ngettext
 from secretariat.meetings.voting.rows import ResolutionRow, VoteDetail
 from secretariat.meetings.voting.rules.enums import METHOD_LABELS, VoteProcedure
-from secretariat.ui.live_meeting.azerty_digit_input import VoteCountField
 from secretariat.ui.live_meeting.meeting_state import LiveMeetingState
 from secretariat.ui.live_meeting.voter_picker import VoterPicker
 from secretariat.ui.live_meeting.voter_search_index import VoterSearchIndex
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.azerty_digit_input import VoteCountField
 from secretariat.ui.widgets.basic_controls import (
     button,
     clear_layout,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from secretariat.meetings.voting.rules.enums import VotingMethod
-from secretariat.ui.evoting.file_drop import VoteFileDropFilter
+from secretariat.ui.widgets.file_drop_filter import VoteFileDropFilter
 
 if TYPE_CHECKING:
     from secretariat.ui.live_meeting.page import LiveMeetingPage

@@ -19,8 +19,8 @@ from secretariat.meetings.voting.text.multi_option_vote_results import (
 from secretariat.ui import theme
 from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.live_meeting import attendance_and_results_text as live_meeting_text
-from secretariat.ui.live_meeting.azerty_digit_input import get_key_digit
 from secretariat.ui.live_meeting.vote_count_entry_model import MAX_VOTE_COUNT, VoteCountEntryModel, VoteResultPreview
+from secretariat.ui.widgets.azerty_digit_input import get_key_digit
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     clear_layout,

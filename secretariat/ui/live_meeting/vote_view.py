@@ -31,7 +31,6 @@ from secretariat.ui.live_meeting.majority_judgment_panel import MajorityJudgment
 from secretariat.ui.live_meeting.pinnable_result_strip import ResultStripSlot
 from secretariat.ui.live_meeting.recusal_and_secret_ballot import build_vote_method_menu
 from secretariat.ui.live_meeting.resolution_card import ResolutionCard, build_flow_row
-from secretariat.ui.live_meeting.vote_breakdown import VoteBreakdownTable
 from secretariat.ui.live_meeting.vote_count_boxes import CountsPanel, VoteCountBox, list_counted_choices
 from secretariat.ui.live_meeting.vote_count_entry_model import (
     UNGROUPED,
@@ -39,6 +38,7 @@ from secretariat.ui.live_meeting.vote_count_entry_model import (
     VoteCountEntryModel,
     VoteResultPreview,
 )
+from secretariat.ui.live_meeting.vote_counts_by_college_editor import VoteBreakdownTable
 from secretariat.ui.live_meeting.vote_status_text import describe_vote_state
 from secretariat.ui.live_meeting.voter_checklist_card import VoterChecklistCard
 from secretariat.ui.widgets.basic_controls import KeyCap, button, column, label, make_placeholder_edit, row, wrap_layout

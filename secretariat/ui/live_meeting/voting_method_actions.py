@@ -15,7 +15,7 @@ from secretariat.meetings.voting.rules.enums import ElectionKind, ResolutionStat
 from secretariat.meetings.voting.rules.resolution_question_types import MIN_PROPOSALS, VoteQuestion
 from secretariat.meetings.voting.service.vote_reset import VotesAlreadyCountedError
 from secretariat.meetings.voting.text.multi_option_vote_results import format_proposal_name
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.ui.actions import act
 from secretariat.ui.live_meeting.agenda_and_notes_pane import AgendaPoint
 from secretariat.ui.live_meeting.voting_method_popup import VotingMethodPopup

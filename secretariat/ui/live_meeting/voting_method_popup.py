@@ -11,7 +11,7 @@ from PySide6.QtWidgets import QApplication, QFrame, QWidget
 from secretariat.core.i18n import N_, _
 from secretariat.meetings.voting.rules.enums import VotingMethod
 from secretariat.ui.home.dashboard_cards import RowButton
-from secretariat.ui.live_meeting.azerty_digit_input import get_key_digit
+from secretariat.ui.widgets.azerty_digit_input import get_key_digit
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     ThemedIcon,

@@ -64,12 +64,12 @@ class MailAccountButton(QPushButton):
         super().__init__()
         self._context = context
         self.setProperty("kind", "quiet")
-        context.postman.changed.connect(self.refresh)
+        context.mail_sender.changed.connect(self.refresh)
         self.refresh()
 
     def refresh(self) -> None:
         """Show the currently saved sender address and its status."""
-        accounts, mail_sender = load_mail_accounts(self._context.settings), self._context.postman
+        accounts, mail_sender = load_mail_accounts(self._context.settings), self._context.mail_sender
         address = accounts[0].address if accounts else _("Choose an address to send from")
         problem = mail_sender.bounce_watcher.errors.get(address, "")
         is_blocked = bool(accounts) and mail_sender.halt in (
@@ -100,7 +100,7 @@ class MailAccountDialog(ModalDialog):
         self.mode = SegmentedControl(modes, name=_("How"), stretch=True)
         self.read_bounces = QCheckBox(_("Read the refusals in this mailbox"))
         has_password = (
-            account is not None and account.has_password and context.postman.halt is not SendingHaltReason.PASSWORD
+            account is not None and account.has_password and context.mail_sender.halt is not SendingHaltReason.PASSWORD
         )
         self.form = self._build_form(has_password=has_password)
         self.drafts = DraftsFolderForm(SenderSettings(context.settings))
@@ -385,7 +385,7 @@ class MailAccountDialog(ModalDialog):
         assert self._tested_account is not None
         save_mail_account(self._context.settings, self._tested_account, self.password.text())
         self._finish(self._tested_account.address)
-        self._context.postman.bounce_watcher.poll()
+        self._context.mail_sender.bounce_watcher.poll()
 
     def _use_drafts(self) -> None:
         if self.drafts.save_folder():
@@ -395,8 +395,8 @@ class MailAccountDialog(ModalDialog):
         SenderSettings(self._context.settings).choose(sender)
         self.accept()
         self.chosen.emit()
-        self._context.postman.changed.emit()
-        self._context.postman.deliver()
+        self._context.mail_sender.changed.emit()
+        self._context.mail_sender.deliver()
 
     def eventFilter(self, watched: QObject, event: QEvent) -> bool:
         """Start the test on Enter in the password field, since the other fields are prefilled."""

@@ -13,7 +13,7 @@ from PySide6.QtWidgets import QWidget
 
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, ngettext
-from secretariat.mailing.documents import Correspondence
+from secretariat.mailing.correspondence import Correspondence
 from secretariat.members.rules import Channel
 from secretariat.overview.routes import (
     ComposerRoute,
@@ -26,10 +26,7 @@ from secretariat.overview.routes import (
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.mailing import composer_drafts
-from secretariat.ui.mailing.composer_dry_run_validation import MailValidationResult
-from secretariat.ui.mailing.composer_edit_mode import PREVIEW_WIDTH, ComposerEditMode
-from secretariat.ui.mailing.composer_header_footer import ComposerHeader
-from secretariat.ui.mailing.composer_letters_by_route import (
+from secretariat.ui.mailing.composer_correspondence_loading import (
     ComposerData,
     CorrespondenceLoader,
     build_correspondence_loader,
@@ -37,14 +34,17 @@ from secretariat.ui.mailing.composer_letters_by_route import (
     get_preselected_party_ids,
     is_single_recipient_route,
 )
+from secretariat.ui.mailing.composer_dry_run_validation import MailValidationResult
+from secretariat.ui.mailing.composer_edit_mode import PREVIEW_WIDTH, ComposerEditMode
+from secretariat.ui.mailing.composer_header_footer import ComposerHeader
 from secretariat.ui.mailing.composer_option_handlers import ComposerOptionHandlers
 from secretariat.ui.mailing.composer_options_and_checklist import WIDTH as OPTIONS_WIDTH
 from secretariat.ui.mailing.composer_options_and_checklist import ComposerOptionsPanel
+from secretariat.ui.mailing.composer_page_base import NARROW_COMPOSER_WIDTH, BaseComposerPage
 from secretariat.ui.mailing.composer_preview_pane import PREVIEW_HEADER_HEIGHT
 from secretariat.ui.mailing.composer_preview_rendering import MailPreviewRequest
 from secretariat.ui.mailing.composer_recipient_selection import ComposerRecipient, RecipientExclusion
 from secretariat.ui.mailing.composer_recipients_panel import RecipientsPanel
-from secretariat.ui.mailing.preview_send_page_base import NARROW_COMPOSER_WIDTH, BaseComposerPage
 from secretariat.ui.widgets.basic_controls import column, divider_line, row
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 

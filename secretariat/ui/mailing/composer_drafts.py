@@ -10,11 +10,11 @@ from textwrap import shorten
 
 from PySide6.QtWidgets import QPushButton
 
-from secretariat.association.text import load_default_template
+from secretariat.association.default_letter_texts import load_default_template
 from secretariat.core.i18n import _, ngettext
-from secretariat.mailing.documents import Correspondence
+from secretariat.mailing.correspondence import Correspondence
+from secretariat.overview.member_letter_templates import CUSTOM_TEMPLATE_PREFIX
 from secretariat.overview.routes import EditTemplateRoute, Route, WriteToMembersRoute
-from secretariat.overview.text import CUSTOM_TEMPLATE_PREFIX
 from secretariat.ui.context import UiContext
 from secretariat.ui.form_drafts import Draft, FormDrafts
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu

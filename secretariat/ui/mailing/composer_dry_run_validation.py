@@ -10,7 +10,7 @@ from PySide6.QtCore import QObject, Signal
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import Reason, _
 from secretariat.core.progress import Progress
-from secretariat.mailing.documents import Correspondence
+from secretariat.mailing.correspondence import Correspondence
 from secretariat.mailing.rows import Addressee
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job

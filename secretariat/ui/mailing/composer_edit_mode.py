@@ -12,17 +12,17 @@ from PySide6.QtCore import QObject, QTimer
 
 from secretariat.application.template_types_and_examples import check_template_content
 from secretariat.association.commands import SetTemplate
+from secretariat.association.default_letter_texts import load_default_subject, load_default_template
 from secretariat.association.service import TemplateConflictError
-from secretariat.association.text import load_default_subject, load_default_template
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import collapse_spaces
-from secretariat.mailing.documents import Correspondence, ObstacleSource
+from secretariat.mailing.correspondence import Correspondence, ObstacleSource
 from secretariat.mailing.text.template_engine import find_merge_field
-from secretariat.overview.text import CUSTOM_TEMPLATE_PREFIX, LETTER
+from secretariat.overview.member_letter_templates import CUSTOM_TEMPLATE_PREFIX, LETTER
 from secretariat.ui.actions import act
+from secretariat.ui.mailing.composer_correspondence_loading import can_add_recipients, find_merge_field_route
 from secretariat.ui.mailing.composer_drafts import build_typed_text_key
-from secretariat.ui.mailing.composer_letters_by_route import can_add_recipients, find_merge_field_route
 from secretariat.ui.mailing.composer_text_editor import ComposerTextEditor
 from secretariat.ui.template_editor.edit_conflict import confirm_template_overwrite
 

@@ -11,14 +11,14 @@ from typing import TYPE_CHECKING
 from PySide6.QtCore import QObject
 
 from secretariat.core.i18n import _
-from secretariat.mailing.documents import Correspondence
+from secretariat.mailing.correspondence import Correspondence
 from secretariat.mailing.rows import MailAttachment
 from secretariat.members.rules import State
 from secretariat.overview.routes import WriteToMembersRoute, WriteToParticipantsRoute
 from secretariat.ui.actions import act
+from secretariat.ui.mailing.composer_correspondence_loading import build_correspondence_loader, can_add_recipients
 from secretariat.ui.mailing.composer_drafts import has_draft_text
 from secretariat.ui.mailing.composer_excluded_recipients import format_exclusion_reason
-from secretariat.ui.mailing.composer_letters_by_route import build_correspondence_loader, can_add_recipients
 from secretariat.ui.mailing.composer_preview_rendering import list_enclosures, read_mail_attachment
 from secretariat.ui.mailing.composer_recipient_selection import DeliveryChannels
 from secretariat.ui.widgets.basic_controls import button

@@ -10,7 +10,7 @@ from PySide6.QtGui import QResizeEvent
 from PySide6.QtWidgets import QFrame, QPushButton, QWidget
 
 from secretariat.core.i18n import N_, _, ngettext
-from secretariat.mailing.documents import ObstacleSource
+from secretariat.mailing.correspondence import ObstacleSource
 from secretariat.overview.routes import IdentitySettingsRoute, PreviousPageRoute, SignatoriesRoute
 from secretariat.ui import theme
 from secretariat.ui.actions import act

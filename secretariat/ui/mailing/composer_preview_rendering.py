@@ -12,7 +12,7 @@ from secretariat.core.errors import UserError
 from secretariat.core.i18n import N_
 from secretariat.core.lock_preserving_file_reads import read_user_file
 from secretariat.db.attachments import MAX_ATTACHMENT_SIZE, check_attachment_size
-from secretariat.mailing.documents import Correspondence
+from secretariat.mailing.correspondence import Correspondence
 from secretariat.mailing.rows import Addressee, Enclosure, MailAttachment
 from secretariat.pdf.letter_content import Letter
 from secretariat.pdf.merge_and_sanitize import count_pdf_pages, sanitize_pdf

@@ -24,7 +24,7 @@ from secretariat.ui.mailing.composer_footer_text import format_queued_notice
 from secretariat.ui.pdf_preview_and_printing import PrintPreview, preview_print, show_pdf
 
 if TYPE_CHECKING:
-    from secretariat.ui.mailing.preview_send_page_base import BaseComposerPage
+    from secretariat.ui.mailing.composer_page_base import BaseComposerPage
 
 
 class ComposerSendActions(QObject):

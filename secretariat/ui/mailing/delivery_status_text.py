@@ -7,7 +7,7 @@ from datetime import date, datetime, timedelta
 
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext, pgettext
-from secretariat.events.text import THANKS
+from secretariat.events.letter_templates import THANKS
 from secretariat.mailing.rows import MailingRow, MessageRow
 from secretariat.mailing.rules import (
     IN_PROGRESS_STATES,

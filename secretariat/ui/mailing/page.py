@@ -29,7 +29,7 @@ from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.mailing import delivery_status_text as mailing_text
 from secretariat.ui.mailing.account_dialog import MailAccountButton, open_saved_account_dialog
 from secretariat.ui.mailing.composer_drafts import LetterDraftsMenu
-from secretariat.ui.mailing.detail_panel import WIDTH, MailingPanel
+from secretariat.ui.mailing.mailing_detail_panel import WIDTH, MailingPanel
 from secretariat.ui.mailing.mark_sent_dialog import open_mark_sent_dialog
 from secretariat.ui.mailing.outbox_actions import MailingActions
 from secretariat.ui.mailing.sending_progress_card import SendingProgressCard
@@ -105,7 +105,7 @@ class MailPage(Page):
         self.bar.add_right(self.drafts_menu.button, self.write)
 
     def _build_list(self) -> None:
-        self.card = SendingProgressCard(self.context.postman, self.context.opened.store.workstation)
+        self.card = SendingProgressCard(self.context.mail_sender, self.context.opened.store.workstation)
         self.model = RowTableModel(
             build_mailing_columns(self.context.to_local_time, self.context.today),
             search=lambda _row: "",

@@ -56,7 +56,7 @@ class SentMessageDialog(ModalDialog):
         self.resend_button.setToolTip(_("The very same e-mail, to the address of today"))
         is_sent = message.channel is Channel.EMAIL and message.state is MessageState.ACCEPTED
         self.resend_button.setVisible(
-            is_sent and bool(context.postman.senders()) and not context.opened.store.is_read_only
+            is_sent and bool(context.mail_sender.senders()) and not context.opened.store.is_read_only
         )
         self.withdraw_button = self.add_button(
             _("Do not post it"), icon="x", on=partial(self._withdraw_letter, message)

@@ -12,8 +12,8 @@ from secretariat.application.template_types_and_examples import GROUPS
 from secretariat.association.commands import SetTemplate
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_short_date
+from secretariat.overview.member_letter_templates import CUSTOM_TEMPLATE_PREFIX, list_custom_templates
 from secretariat.overview.routes import EditTemplateRoute
-from secretariat.overview.text import CUSTOM_TEMPLATE_PREFIX, list_custom_templates
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery

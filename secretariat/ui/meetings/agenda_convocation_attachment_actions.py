@@ -26,7 +26,7 @@ from secretariat.meetings.voting.commands import SaveResolution
 from secretariat.meetings.voting.rows import ResolutionRow
 from secretariat.meetings.voting.rules.electorate import get_allowed_advance_channels
 from secretariat.overview.routes import MeetingStep, SendConvocationRoute, YearReportRoute
-from secretariat.pdf.atomic_output import build_pdf_write_error
+from secretariat.pdf.atomic_file_output import build_pdf_write_error
 from secretariat.ui.actions import act
 from secretariat.ui.evoting.dialog_launcher import open_evoting_dialog
 from secretariat.ui.meetings.print_extract_decisions_ballots import MeetingPrintActions

@@ -7,8 +7,8 @@ from typing import Any
 
 from PySide6.QtWidgets import QCheckBox, QLineEdit, QPlainTextEdit, QWidget
 
+from secretariat.association.date_warnings import check_upcoming_date
 from secretariat.association.rules import ASSEMBLIES, MEETING_KIND_LABELS, MeetingKind
-from secretariat.association.text import check_upcoming_date
 from secretariat.committees.rows import CommitteeRow
 from secretariat.committees.rules import CommitteeKind
 from secretariat.core.date_parsing_and_holidays import DateTense

@@ -17,11 +17,11 @@ from secretariat.meetings.live_meeting.rules import ParticipationMode
 from secretariat.meetings.minutes.rules.speaker_autocomplete import Speaker, SpeakerIndex
 from secretariat.ui import badge_and_gauge_painting, theme
 from secretariat.ui.icons import icon_pixmap
+from secretariat.ui.meetings.markdown_text_editor import ENTER
 from secretariat.ui.meetings.minutes_background_painting import RIGHT_MARGIN, find_fact_bounds, get_block_rect
 from secretariat.ui.meetings.minutes_markdown import MarkdownRun
 from secretariat.ui.meetings.minutes_text_block_io import get_char_format
 from secretariat.ui.meetings.minutes_text_edit import MinutesTextEdit
-from secretariat.ui.meetings.rich_text_editor import ENTER
 from secretariat.ui.widgets.basic_controls import KeyCap, button, row
 from secretariat.ui.widgets.layout_containers import Panel
 from secretariat.ui.widgets.text_list import TextList

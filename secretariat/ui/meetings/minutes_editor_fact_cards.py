@@ -9,7 +9,7 @@ from typing import NamedTuple
 from secretariat.core.i18n import _, ngettext, pgettext
 from secretariat.meetings.minutes.rules.completeness_checks import is_for_or_against
 from secretariat.meetings.minutes.rules.concurrent_edit_merge import split_paragraphs
-from secretariat.meetings.minutes.rules.fact_escaping import escape_fact
+from secretariat.meetings.minutes.rules.escape_facts_for_markdown import escape_fact
 from secretariat.meetings.minutes.rules.fact_placeholders import MinutesEntry, MinutesEntryKind
 from secretariat.meetings.minutes.rules.meeting_facts import (
     ElectionFact,

@@ -154,7 +154,7 @@ class MinutesView(Panel):
     @property
     def minutes_state(self) -> MinutesState:
         """Return the state of the minutes as last loaded."""
-        detail = self._page.sitting.meeting if self._page is not None else self.detail
+        detail = self._page.live_meeting.meeting if self._page is not None else self.detail
         return detail.minutes_state if detail is not None else MinutesState.NONE
 
     def save_now(self) -> None:
@@ -210,7 +210,7 @@ class MinutesView(Panel):
         page, autosaver = self._page, self.autosaver
         if page is None or autosaver is None or autosaver.saved_text is None:
             return
-        meeting, is_signed = page.sitting.meeting, self.minutes_state in LOCKED_MINUTES
+        meeting, is_signed = page.live_meeting.meeting, self.minutes_state in LOCKED_MINUTES
         is_locked = is_signed or self._app.store.is_read_only
         body = autosaver.saved_text if is_signed else autosaver.text
         has_fact_links = is_linked_to_facts(page.facts, body)

@@ -68,7 +68,7 @@ class MinutesFactActions(QObject):
     def show_page(self, page: MinutesEditorData, *, is_linked_to_facts: bool) -> list[MinutesSuggestion]:
         """Set the facts to work on and return the additions that can be inserted into the text."""
         self.page, self.suggestions.speakers = page, page.speakers
-        is_closed, state = page.sitting.closed_at is not None, page.sitting.meeting.state
+        is_closed, state = page.live_meeting.closed_at is not None, page.live_meeting.meeting.state
         is_held = state not in (MeetingState.OPEN, MeetingState.QUORUM_FAILED, MeetingState.CANCELLED)
         has_texts = any(item.resolutions for item in page.facts.all_items) and not page.facts.has_failed
         additions = [
@@ -88,17 +88,17 @@ class MinutesFactActions(QObject):
         return additions
 
     def _compute_cursor_time(self) -> datetime | None:
-        if self.page is None or self.page.sitting.opened_at is None:
+        if self.page is None or self.page.live_meeting.opened_at is None:
             return None
         before = self._text.find_preceding_facts()
-        instant = (before[-1].instant if before else None) or self.page.sitting.opened_at
-        return min(instant + _JUST_AFTER, self.page.sitting.closed_at or instant + _JUST_AFTER)
+        instant = (before[-1].instant if before else None) or self.page.live_meeting.opened_at
+        return min(instant + _JUST_AFTER, self.page.live_meeting.closed_at or instant + _JUST_AFTER)
 
     def _save_and_locate_cursor(self) -> facts.MinutesLocation:
         page = self.page
         assert page is not None
         self._save()
-        meeting, position = page.sitting.meeting, self._text.capture_position()
+        meeting, position = page.live_meeting.meeting, self._text.capture_position()
         starts_at = datetime.combine(meeting.held_on, meeting.starts, ZoneInfo(meeting.time_zone))
         last = next(
             (entry for entry in self._text.find_preceding_facts() if entry.kind is not MinutesEntryKind.ANNEX), None
@@ -181,7 +181,7 @@ class MinutesFactActions(QObject):
         )
 
     def _add_sentence(self, location: facts.MinutesLocation) -> None:
-        meeting = location.page.sitting.meeting
+        meeting = location.page.live_meeting.meeting
         usual = [
             get_standard_resolution_text(item.subject, meeting.kind)
             for item in meeting.agenda
@@ -216,7 +216,7 @@ class MinutesFactActions(QObject):
     def _list_corrections(
         self, entry: MinutesEntry, page: MinutesEditorData
     ) -> list[tuple[str, Callable[[facts.MinutesLocation], object]]]:
-        fact, is_open = entry.fact, page.sitting.meeting.state is MeetingState.OPEN
+        fact, is_open = entry.fact, page.live_meeting.meeting.state is MeetingState.OPEN
         if isinstance(fact, ResolutionFact):
             corrections: list[tuple[str, Callable[[facts.MinutesLocation], object]]] = [
                 (_("Text of the resolution"), partial(votes.open_resolution_text_dialog, fact=fact))
@@ -252,7 +252,7 @@ class MinutesFactActions(QObject):
             return [("", partial(facts.open_pause_dialog, pause_id=fact.id))]
         if entry.kind is MinutesEntryKind.MOVEMENT:
             return [("", partial(facts.open_movement_dialog, movement_id=int(entry.key.split()[1])))]
-        if entry.kind is MinutesEntryKind.ATTENDANCE and page.sitting.closed_at is not None:
+        if entry.kind is MinutesEntryKind.ATTENDANCE and page.live_meeting.closed_at is not None:
             return [
                 (_("Arrival or departure"), facts.open_missed_checkin_dialog),
                 (_("Observer"), facts.open_observer_dialog),
@@ -280,7 +280,7 @@ class MinutesFactActions(QObject):
             votes.open_resolution_text_dialog(location, next(matches))
         elif (
             fact := next(matches)
-        ).state is ResolutionState.OPEN or location.page.sitting.meeting.state is MeetingState.OPEN:
+        ).state is ResolutionState.OPEN or location.page.live_meeting.meeting.state is MeetingState.OPEN:
             self._context.go_to(LiveMeetingRoute(location.meeting_id))
         else:
             votes.open_vote_count_dialog(location, fact)

@@ -67,7 +67,7 @@ class MinutesLocation:
 
     @property
     def meeting_id(self) -> int:
-        return self.page.sitting.meeting.id
+        return self.page.live_meeting.meeting.id
 
     def to_local_time(self, at: datetime | None) -> time | None:
         """Convert an instant to the time of day in the meeting's time zone, truncated to the minute."""
@@ -108,7 +108,7 @@ class MinutesLocation:
 
 def open_movement_dialog(location: MinutesLocation, movement_id: int | None = None) -> FactDialog:
     """Open a dialog to add a forgotten arrival or departure, or to correct ``movement_id``."""
-    detail, writing = location.page.sitting, location.context.opened.minutes
+    detail, writing = location.page.live_meeting, location.context.opened.minutes
     existing = next((movement for movement in detail.movements if movement.id == movement_id), None)
     people = {
         f"{elector.name} ({elector.representative})" if elector.representative else elector.name: elector.party_id
@@ -171,13 +171,13 @@ def open_movement_dialog(location: MinutesLocation, movement_id: int | None = No
 
 def open_missed_checkin_dialog(location: MinutesLocation) -> FactDialog:
     """Open a dialog to add a person who was present from the opening but was not checked in."""
-    return open_movement_dialog(replace(location, at=location.page.sitting.opened_at or location.at, spot=None))
+    return open_movement_dialog(replace(location, at=location.page.live_meeting.opened_at or location.at, spot=None))
 
 
 def open_pause_dialog(location: MinutesLocation, pause_id: int | None = None) -> FactDialog:
     """Open a dialog to add a forgotten suspension of the meeting, or to correct ``pause_id``."""
     writing = location.context.opened.minutes
-    existing = next((pause for pause in location.page.sitting.pauses if pause.id == pause_id), None)
+    existing = next((pause for pause in location.page.live_meeting.pauses if pause.id == pause_id), None)
     start, end = (existing.from_at, existing.to_at) if existing else (location.at, None)
     dialog = location.build_dialog(_("Suspension"), height=260)
     dialog.form.add("from_at", _("Suspended at"), TimeEdit(), 6, required=True)
@@ -202,7 +202,7 @@ def open_note_dialog(location: MinutesLocation, note_id: int) -> FactDialog:
     """Open a dialog to edit or remove a note taken during the meeting."""
     writing, note = (
         location.context.opened.minutes,
-        next(candidate for candidate in location.page.sitting.notes if candidate.id == note_id),
+        next(candidate for candidate in location.page.live_meeting.notes if candidate.id == note_id),
     )
     dialog = location.build_dialog(_("Note for the minutes"))
     dialog.form.add("text", _("Text"), QPlainTextEdit(), required=True)
@@ -218,7 +218,7 @@ def open_note_dialog(location: MinutesLocation, note_id: int) -> FactDialog:
 
 def open_opening_dialog(location: MinutesLocation, focus_key: str = "") -> FactDialog:
     """Open a dialog to correct the meeting's officers, room, and opening and closing times."""
-    facts, detail = location.page.facts, location.page.sitting
+    facts, detail = location.page.facts, location.page.live_meeting
     initial_values, is_closed = get_opening_values(facts, detail), detail.closed_at is not None
     dialog = location.build_dialog(_("Officers, place and hours"), height=400)
     form = dialog.form
@@ -308,7 +308,7 @@ def open_annex_dialog(location: MinutesLocation) -> FactDialog | None:
     app, annexed_digests = location.context.opened, {annex.digest for annex in location.page.facts.annexes}
     documents = {
         document.id: document
-        for document in location.page.sitting.meeting.documents
+        for document in location.page.live_meeting.meeting.documents
         if document.digest and document.digest not in annexed_digests
     }
     if not documents:

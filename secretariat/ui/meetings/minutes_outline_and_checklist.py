@@ -25,11 +25,11 @@ from secretariat.meetings.minutes.rules.fact_placeholders import MinutesEntryKin
 from secretariat.meetings.minutes.rules.meeting_facts import ItemFact
 from secretariat.ui import theme
 from secretariat.ui.ensure_visible import scroll_into_view
+from secretariat.ui.meetings.markdown_text_editor import ENTER
 from secretariat.ui.meetings.minutes_autocomplete_popups import MinutesSuggestionList
 from secretariat.ui.meetings.minutes_background_painting import BADGE_SIZE, paint_badge
 from secretariat.ui.meetings.minutes_markdown import MarkdownLine, join_run_texts
 from secretariat.ui.meetings.minutes_text_edit import MinutesTextEdit
-from secretariat.ui.meetings.rich_text_editor import ENTER
 from secretariat.ui.widgets.basic_controls import (
     KeyCap,
     ThemedIcon,

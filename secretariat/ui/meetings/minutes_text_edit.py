@@ -23,10 +23,10 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.i18n import _
 from secretariat.meetings.minutes.rules.fact_placeholders import MinutesEntry
 from secretariat.ui import theme
+from secretariat.ui.meetings.markdown_text_editor import ENTER, RichTextEditor
 from secretariat.ui.meetings.minutes_background_painting import PAGE_WIDTH, find_fact_bounds, get_block_rect, paint_page
 from secretariat.ui.meetings.minutes_qt_document import CursorPosition, MinutesDocument
 from secretariat.ui.meetings.minutes_text_block_io import get_fact_key
-from secretariat.ui.meetings.rich_text_editor import ENTER, RichTextEditor
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 
 _KEY, _MOVE = QKeySequence.StandardKey, QTextCursor.MoveOperation
@@ -113,8 +113,8 @@ class MinutesTextEdit(RichTextEditor):
         self.setTextCursor(cursor)
         if position is not None:
             self.document().documentLayout().documentSize()  # force a full layout for the scroll range
-            is_in_sight = 0 <= height < self.viewport().height()
-            bar.setValue(bar.value() + self.cursorRect().top() - height if is_in_sight else scrolled)
+            is_visible = 0 <= height < self.viewport().height()
+            bar.setValue(bar.value() + self.cursorRect().top() - height if is_visible else scrolled)
             if was_typing and not get_fact_key(cursor.block()):
                 self.setCurrentCharFormat(text_format)
         self._body, self._is_loading = body, False

@@ -78,7 +78,7 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
         values |= _suggest_resolution(location)
     values |= _add_count_fields(dialog, tallies, choices)
     dialog.form.add("at", _("Hour"), TimeEdit(), 4, required=True)
-    if location.page.sitting.statutes.casting_vote:
+    if location.page.live_meeting.statutes.casting_vote:
         options = [(None, "—"), *((choice.value, _(choice.label).capitalize()) for choice in choices[:2])]
         dialog.form.add("casting", _("In a tie, the chair voted"), ComboField(options), 8)
     if fact is not None and fact.state is ResolutionState.PENDING:
@@ -112,7 +112,7 @@ def open_vote_count_dialog(location: MinutesLocation, fact: ResolutionFact | Non
 
 def _get_tallies_by_college(location: MinutesLocation, fact: ResolutionFact | None) -> dict[str, VoteTally]:
     """Return the recorded votes of the room by college, sorted by name; without colleges the only key is empty."""
-    meeting = location.page.sitting
+    meeting = location.page.live_meeting
     colleges = [""]
     if meeting.statutes.votes_by_college:
         colleges = sorted({elector.college for elector in meeting.electors if elector.may_vote})
@@ -143,7 +143,7 @@ def _create_vote_dialog(
 
 def _suggest_resolution(location: MinutesLocation) -> dict[str, str]:
     """Return a default title and text from the current agenda item, unless that item has a resolution already."""
-    meeting = location.page.sitting.meeting
+    meeting = location.page.live_meeting.meeting
     agenda_item = next((item for item in meeting.agenda if item.id == location.item_id), None)
     if agenda_item is None or any(item.resolutions for item in location.page.facts.items if item.id == agenda_item.id):
         return {}

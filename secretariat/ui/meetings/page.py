@@ -32,7 +32,6 @@ from secretariat.ui.actions import act
 from secretariat.ui.barcode_scanner import ScanHandler
 from secretariat.ui.committees.main_view import CommitteesView
 from secretariat.ui.context import UiContext
-from secretariat.ui.evoting.file_drop import VoteFileDropFilter
 from secretariat.ui.list_export import ExportableList, build_exportable_list
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.meetings.agenda_convocation_attachment_actions import MeetingActions
@@ -49,6 +48,7 @@ from secretariat.ui.meetings.minutes_search_highlight import MinutesSearchHighli
 from secretariat.ui.meetings.page_queries import MeetingOverviewData, load_meeting_list, load_meeting_overview
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.basic_controls import make_stack, row
+from secretariat.ui.widgets.file_drop_filter import VoteFileDropFilter
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, make_centred_panel
 from secretariat.ui.widgets.table_view import RowTableView

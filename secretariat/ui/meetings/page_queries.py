@@ -33,9 +33,9 @@ def load_meeting_overview(app: Application, meeting_id: int) -> MeetingOverviewD
     If the meeting was opened, the attendance figures are those at its opening.
     """
     detail, roll = app.meetings.detail_and_roll(meeting_id)
-    if any(detail.presences.values()) and (sitting := app.live_meeting.detail(meeting_id)).opened_at is not None:
+    if any(detail.presences.values()) and (live_meeting := app.live_meeting.detail(meeting_id)).opened_at is not None:
         # The attendance list would also count people who arrived after others had left.
-        quorum = sitting.snapshot(sitting.opened_at).quorum
+        quorum = live_meeting.snapshot(live_meeting.opened_at).quorum
         opening_counts = {
             AttendanceStatus.PRESENT: quorum.room,
             AttendanceStatus.REMOTE: quorum.remote,

@@ -8,7 +8,7 @@ from datetime import date
 from secretariat.core.i18n import _
 from secretariat.notes.rules import ParsedTask
 from secretariat.notes.rules.task_extraction_from_notes import MAX_TASKS_PER_NOTE, TASK_SCAN_LENGTH, extract_tasks
-from secretariat.notes.text import format_task_preview
+from secretariat.notes.task_text import format_task_preview
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 

@@ -16,7 +16,8 @@ from secretariat.members.rows import SavedListRow
 from secretariat.members.rules import PARTY_KIND_LABELS
 from secretariat.members.rules.extra_fields import format_extra_value
 from secretariat.members.rules.filter_criteria import Criterion, CriterionOperator
-from secretariat.overview.criteria import (
+from secretariat.overview.member_display_status import STATUS_LABELS
+from secretariat.overview.member_filter_evaluation import (
     CANDIDATES,
     FORMER,
     GROUP,
@@ -30,7 +31,6 @@ from secretariat.overview.criteria import (
     parse_criterion,
     to_criterion_value,
 )
-from secretariat.overview.rules import STATUS_LABELS
 from secretariat.ui.actions import act
 from secretariat.ui.debounce import make_debounce_timer
 from secretariat.ui.dialogs.form import FormDialog

@@ -17,7 +17,8 @@ from secretariat.core.text_normalization import normalize
 from secretariat.members.rows import SavedListRow
 from secretariat.members.rules import CHANNEL_LABELS
 from secretariat.members.rules.filter_criteria import Criterion, CriterionOperator
-from secretariat.overview.criteria import (
+from secretariat.overview.member_display_status import STATUS_LABELS
+from secretariat.overview.member_filter_evaluation import (
     ALL,
     CANDIDATES,
     FORMER,
@@ -33,7 +34,6 @@ from secretariat.overview.criteria import (
     to_criterion_value,
 )
 from secretariat.overview.rows import MemberRow
-from secretariat.overview.rules import STATUS_LABELS
 from secretariat.ui.members.page_data import MemberPageSettings
 from secretariat.ui.members.table_columns import iter_optional_columns
 from secretariat.ui.widgets.table_column import TableColumn

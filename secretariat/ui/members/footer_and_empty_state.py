@@ -12,7 +12,7 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.progress import Progress
 from secretariat.members.rules import State
-from secretariat.overview.criteria import ALL, CANDIDATES, FORMER, get_member_group
+from secretariat.overview.member_filter_evaluation import ALL, CANDIDATES, FORMER, get_member_group
 from secretariat.overview.rows import MemberRow
 from secretariat.ui.actions import act
 from secretariat.ui.members import formatters_and_sort_keys

@@ -9,8 +9,8 @@ from secretariat.core import locale_formatting
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.postcode_lookup import departement_name
 from secretariat.members.rules import ContactRoleKind
+from secretariat.overview.member_display_status import STATUS_LABELS, MemberStatus
 from secretariat.overview.rows import MemberRow
-from secretariat.overview.rules import STATUS_LABELS, MemberStatus
 
 # Tone and sign of the pill of each status.
 STATUS_STYLES: Mapping[MemberStatus, tuple[str, str]] = {

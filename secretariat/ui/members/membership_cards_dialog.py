@@ -15,9 +15,9 @@ from secretariat.association.rules import MembershipPeriod
 from secretariat.core.i18n import N_, _, ngettext
 from secretariat.core.locale_formatting import format_date
 from secretariat.core.progress import Progress
-from secretariat.members.documents import build_card_issuer, build_membership_card
+from secretariat.members.membership_card_content import build_card_issuer, build_membership_card
 from secretariat.members.rows import CardsDraft
-from secretariat.overview.rules import MemberStatus
+from secretariat.overview.member_display_status import MemberStatus
 from secretariat.pdf.membership_card import write_cards
 from secretariat.ui.actions import act
 from secretariat.ui.context import UiContext

@@ -25,7 +25,6 @@ from secretariat.overview.rows import RECORD_NOTES_KEY, FullMemberRecord, Member
 from secretariat.ui.actions import act
 from secretariat.ui.icons import icon
 from secretariat.ui.mailing.sent_message_dialog import open_sent_message
-from secretariat.ui.notes.file_drop_overlay import FileDropOverlay
 from secretariat.ui.notes.member_activity_timeline import MemberTimelineView
 from secretariat.ui.notes.task_and_note_dialogs import open_note_dialog
 from secretariat.ui.notes.task_list import edit_focused_task
@@ -34,6 +33,7 @@ from secretariat.ui.notes.timeline_pane import MemberTimelinePane
 from secretariat.ui.open_external import open_file
 from secretariat.ui.save_file import write_file
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
+from secretariat.ui.widgets.file_drop_overlay import FileDropOverlay
 from secretariat.ui.widgets.form_to_command import is_submit_key
 from secretariat.ui.widgets.keystroke_buffer import KeystrokeBuffer
 

@@ -12,7 +12,7 @@ from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
 from secretariat.application import Application
 from secretariat.core import locale_formatting
 from secretariat.core.i18n import _
-from secretariat.overview.criteria import ALL, CANDIDATES, FORMER
+from secretariat.overview.member_filter_evaluation import ALL, CANDIDATES, FORMER
 from secretariat.overview.routes import (
     ApplicantsRoute,
     ChartersRoute,

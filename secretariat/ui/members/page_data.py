@@ -52,7 +52,10 @@ def build_default_page_settings() -> MemberPageSettings:
 
 
 def load_members_page(app: Application, *, archived: bool = False) -> MembersPageData:
-    """Load the current or archived members and the page settings. Do not call from the GUI thread."""
+    """Load the current or archived members and the page settings. Do not call from the GUI thread.
+
+    First applies the scheduled state changes that have come due, which is a write that cannot be undone.
+    """
     app.members.apply_scheduled_states()  # the window may have been open since yesterday
     association = app.association.detail()
     rows = app.overview.rows(archived=archived)

@@ -10,7 +10,7 @@ from PySide6.QtWidgets import QMenu, QSizePolicy, QWidget
 
 from secretariat.association.rules import Territory
 from secretariat.core.i18n import _, ngettext
-from secretariat.overview.criteria import ALL, CANDIDATES, FORMER
+from secretariat.overview.member_filter_evaluation import ALL, CANDIDATES, FORMER
 from secretariat.ui import theme
 from secretariat.ui.members.filters import STATES, FieldFilter, format_state_chip
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu

@@ -25,11 +25,11 @@ from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
+from secretariat.ui.mailing.composer_correspondence_loading import list_accounts_without_password
 from secretariat.ui.mailing.composer_dry_run_validation import MailValidationResult
 from secretariat.ui.mailing.composer_excluded_recipients import ExcludedRecipientsPanel
-from secretariat.ui.mailing.composer_letters_by_route import list_accounts_without_password
+from secretariat.ui.mailing.composer_page_base import NARROW_COMPOSER_WIDTH, BaseComposerPage
 from secretariat.ui.mailing.composer_recipient_selection import ComposerRecipient, build_composer_recipients
-from secretariat.ui.mailing.preview_send_page_base import NARROW_COMPOSER_WIDTH, BaseComposerPage
 from secretariat.ui.newsletter.block_editor import NewsletterBlockEditor
 from secretariat.ui.newsletter.page_header_and_footer import NewsletterIssueHeader, SentIssueFooter
 from secretariat.ui.newsletter.subject_field import SubjectField

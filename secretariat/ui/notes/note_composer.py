@@ -18,7 +18,7 @@ from secretariat.members.rows import ContactRow
 from secretariat.notes.commands import AddNote, SaveTask
 from secretariat.notes.rules import EDITABLE_NOTE_KINDS, NOTE_KIND_STYLES, NoteKind, ParsedTask
 from secretariat.notes.rules.task_extraction_from_notes import MAX_TASKS_PER_NOTE, TASK_SCAN_LENGTH, extract_tasks
-from secretariat.notes.text import format_task_preview
+from secretariat.notes.task_text import format_task_preview
 from secretariat.overview.routes import LogCallRoute
 from secretariat.ui import theme
 from secretariat.ui.actions import submit_form_command

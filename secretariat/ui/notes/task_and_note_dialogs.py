@@ -18,7 +18,7 @@ from secretariat.notes.commands import EditNote, SaveTask
 from secretariat.notes.rows import PartyNoteRow, TaskRow
 from secretariat.notes.rules import EDITABLE_NOTE_KINDS, ParsedTask, find_colleague
 from secretariat.notes.rules.task_extraction_from_notes import split_due_date
-from secretariat.notes.text import format_task_preview
+from secretariat.notes.task_text import format_task_preview
 from secretariat.ui.actions import act
 from secretariat.ui.dialogs.form import FormDialog
 from secretariat.ui.page_base import Page

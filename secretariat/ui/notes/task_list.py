@@ -12,7 +12,7 @@ from shiboken6 import isValid
 
 from secretariat.core.i18n import _, ngettext
 from secretariat.notes.rows import TaskRow
-from secretariat.notes.text import format_task_due_date
+from secretariat.notes.task_text import format_task_due_date
 from secretariat.overview.routes import MemberRoute
 from secretariat.ui.actions import act
 from secretariat.ui.double_click_guard import call_unless_busy

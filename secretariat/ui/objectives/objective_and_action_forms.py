@@ -15,9 +15,9 @@ from secretariat.meetings.decisions.rules import HORIZON_LABELS, STATE_LABELS, D
 from secretariat.objectives.commands import SaveObjective, SaveObjectiveAction
 from secretariat.objectives.rows import ActionPlan, ActionRow, ObjectiveRow, ObjectiveVoteChoice
 from secretariat.ui.meetings.decision_follow_up_forms import ResponsibleField
-from secretariat.ui.meetings.master_detail import MasterDetailPage, build_identity_kwargs
 from secretariat.ui.widgets.date_time_fields import DateEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
+from secretariat.ui.widgets.master_detail_page import MasterDetailPage, build_identity_kwargs
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 

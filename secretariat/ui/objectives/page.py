@@ -30,7 +30,6 @@ from secretariat.ui.badge_and_gauge_painting import BarPart
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.meetings.decisions_data_and_columns import get_decision_state_style
-from secretariat.ui.meetings.master_detail import DetailHeading, MasterDetailPage, popup_below
 from secretariat.ui.objectives.objective_and_action_forms import edit_action, edit_objective
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
@@ -39,6 +38,7 @@ from secretariat.ui.widgets.charts import StackBar
 from secretariat.ui.widgets.filter_chips import ChipBar
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel, wrap_in_card
+from secretariat.ui.widgets.master_detail_page import DetailHeading, MasterDetailPage, popup_below
 from secretariat.ui.widgets.table_column import TableColumn
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView

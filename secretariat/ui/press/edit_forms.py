@@ -17,12 +17,12 @@ from secretariat.press.rows import CoverageRow, PressContactRow, ReleaseDefaults
 from secretariat.press.rules import ContactKind
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.dues.side_form import SideForm
 from secretariat.ui.page_base import Page
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import button
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
+from secretariat.ui.widgets.side_panel_form import SideForm
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 
 

@@ -9,11 +9,11 @@ from typing import Any
 from secretariat.ui.actions import submit_form_command
 from secretariat.ui.charters.menu_actions import CharterMenuItem, build_grouped_menu, popup_under_button
 from secretariat.ui.context import UiContext
-from secretariat.ui.dues.list_card import FilteredListCard
 from secretariat.ui.dues.payment_entry_panel import WIDTH
-from secretariat.ui.dues.side_form import ListWithSidePanel, SideForm
 from secretariat.ui.press.inspector import PressInspector, PressItemSummary
+from secretariat.ui.widgets.filtered_list_card import FilteredListCard
 from secretariat.ui.widgets.layout_containers import EmptyState
+from secretariat.ui.widgets.side_panel_form import ListWithSidePanel, SideForm
 
 
 class PressListPane(ListWithSidePanel):

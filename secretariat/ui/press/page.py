@@ -21,7 +21,6 @@ from secretariat.ui.actions import act
 from secretariat.ui.charters.menu_actions import CharterMenuItem
 from secretariat.ui.context import UiContext
 from secretariat.ui.dialogs.form import FormDialog
-from secretariat.ui.dues.list_card import FilteredListCard
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.open_external import open_external_url
 from secretariat.ui.page_base import Page
@@ -36,6 +35,7 @@ from secretariat.ui.press.table_columns import (
 )
 from secretariat.ui.widgets.basic_controls import add_page, button, column, make_stack
 from secretariat.ui.widgets.filter_chips import SegmentedControl
+from secretariat.ui.widgets.filtered_list_card import FilteredListCard
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Toolbar
 

@@ -12,7 +12,6 @@ from PySide6.QtWidgets import QApplication, QBoxLayout, QFrame
 from secretariat.core.i18n import _
 from secretariat.projects import text as projects_text
 from secretariat.projects.rows import LabelRulesRow, ProjectRow
-from secretariat.ui.meetings.master_detail import DetailHeading
 from secretariat.ui.projects import detail_cards, workflow_display
 from secretariat.ui.projects.workflow_display import ProjectPageAction
 from secretariat.ui.widgets.basic_controls import (
@@ -27,6 +26,7 @@ from secretariat.ui.widgets.basic_controls import (
     show_added_widgets,
 )
 from secretariat.ui.widgets.layout_containers import Panel, ScrollColumn
+from secretariat.ui.widgets.master_detail_page import DetailHeading
 from secretariat.ui.widgets.stepper_and_timeline import ProgressStepper
 
 _RIGHT_WIDTH, _STACKED_BELOW, _UNLIMITED_WIDTH = 320, 820, 16_777_215

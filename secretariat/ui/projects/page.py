@@ -27,7 +27,6 @@ from secretariat.projects.rows import FollowUpRow, ProjectRow, ReviewRow
 from secretariat.projects.rules import ProjectStage
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
-from secretariat.ui.meetings.master_detail import MasterDetailPage, popup_below
 from secretariat.ui.pdf_preview_and_printing import preview_print
 from secretariat.ui.projects import workflow_display
 from secretariat.ui.projects.detail_view import ProjectsPageData, ProjectView
@@ -37,6 +36,7 @@ from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import button, icon_button, make_stack, row
 from secretariat.ui.widgets.labelled_search_combo_fields import SearchField
 from secretariat.ui.widgets.layout_containers import EmptyState, Panel, make_centred_panel
+from secretariat.ui.widgets.master_detail_page import MasterDetailPage, popup_below
 from secretariat.ui.widgets.table_model import RowTableModel
 from secretariat.ui.widgets.table_view import RowTableView
 

@@ -34,13 +34,13 @@ from secretariat.projects.rules import Opinion, ProjectProgress, ProjectStopReas
 from secretariat.projects.rules.scoring_grid import MAX_CRITERIA, MAX_MARK
 from secretariat.ui.committees.person_field import CommitteePersonField
 from secretariat.ui.dues.member_search_field import PayerEdit, format_payer_label
-from secretariat.ui.meetings.master_detail import MasterDetailPage, build_identity_kwargs
 from secretariat.ui.projects.detail_view import ProjectsPageData
 from secretariat.ui.widgets.autocomplete import make_completer
 from secretariat.ui.widgets.basic_controls import label
 from secretariat.ui.widgets.count_and_money_fields import CountEdit, MoneyEdit, ValueEdit
 from secretariat.ui.widgets.date_time_fields import DateEdit, TimeEdit
 from secretariat.ui.widgets.labelled_search_combo_fields import ComboField, EnumField
+from secretariat.ui.widgets.master_detail_page import MasterDetailPage, build_identity_kwargs
 from secretariat.ui.widgets.tag_and_town_fields import TagsEdit
 from secretariat.ui.widgets.validated_form_grid import FormWidget
 

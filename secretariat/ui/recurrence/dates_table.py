@@ -22,7 +22,7 @@ from secretariat.ui.widgets.table_column import TableColumn, checkbox_column
 from secretariat.ui.widgets.table_model import RowTableModel
 
 if TYPE_CHECKING:
-    from secretariat.ui.recurrence.plan_state import RecurrencePlan
+    from secretariat.ui.recurrence.repeat_dialog_state import RecurrencePlan
 
 _THEME_COLUMN = 2
 _STEPS = {Qt.Key.Key_Up: -1, Qt.Key.Key_Down: 1}

@@ -11,7 +11,7 @@ from secretariat.recurrence.rules.date_conflicts import EXCLUDING_ISSUES, Planne
 from secretariat.recurrence.rules.date_proposals import RepeatMode
 from secretariat.recurrence.text import format_month_name, format_nth_weekday
 from secretariat.ui.events.event_text import format_long_schedule, format_short_day
-from secretariat.ui.recurrence.plan_state import RecurrencePlan
+from secretariat.ui.recurrence.repeat_dialog_state import RecurrencePlan
 
 _RESOLVED_ISSUE_ICONS = {SchedulingIssue.MOVED: "calendar", SchedulingIssue.OTHER_ROOM: "door"}
 

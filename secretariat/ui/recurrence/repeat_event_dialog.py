@@ -24,7 +24,7 @@ from secretariat.ui.icons import set_icon
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.recurrence import repeat_dialog_labels as recurrence_text
 from secretariat.ui.recurrence.dates_table import PlannedDatesTable
-from secretariat.ui.recurrence.plan_state import RecurrencePlan
+from secretariat.ui.recurrence.repeat_dialog_state import RecurrencePlan
 from secretariat.ui.recurrence.rule_editor_date_alternatives import OccurrenceRemarkStrip, RecurrenceRuleBar
 from secretariat.ui.recurrence.season_calendar import SeasonCalendarView
 from secretariat.ui.theme import set_prop

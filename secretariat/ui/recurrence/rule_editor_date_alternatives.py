@@ -17,7 +17,7 @@ from secretariat.recurrence.rules.date_proposals import RepeatMode
 from secretariat.recurrence.text import describe_date_issues, format_nth_weekday
 from secretariat.ui.events.event_text import format_short_day
 from secretariat.ui.recurrence import repeat_dialog_labels as recurrence_text
-from secretariat.ui.recurrence.plan_state import RecurrencePlan
+from secretariat.ui.recurrence.repeat_dialog_state import RecurrencePlan
 from secretariat.ui.theme import set_prop
 from secretariat.ui.widgets.ampersand_safe_controls import PlainMenu
 from secretariat.ui.widgets.basic_controls import ThemedIcon, button, label, row, set_shown, with_accessible_name

@@ -18,7 +18,7 @@ from secretariat.recurrence.text import format_month_name
 from secretariat.ui import theme
 
 if TYPE_CHECKING:
-    from secretariat.ui.recurrence.plan_state import RecurrencePlan
+    from secretariat.ui.recurrence.repeat_dialog_state import RecurrencePlan
 
 _GAP, _LEGEND_HEIGHT, _ROWS_PER_MONTH = 12, 26, 7.4
 _SATURDAY = 5

@@ -25,7 +25,7 @@ FontSpec = tuple[str, int]
 class DrawLayer(enum.IntEnum):
     """Kind of draw item, in painting order."""
 
-    GROUND = 0
+    BACKGROUND = 0
     MARK = 1
     ICON = 2
     WORDS = 3
@@ -111,7 +111,7 @@ def paint_draw_items(widget: QWidget, clip: QRect, items: Iterable[DrawItem]) ->
             content.shaped.draw(painter, QPointF(left, top + (height - content.height + 1) // 2))
         elif layer is DrawLayer.ICON:
             painter.drawPixmap(left, top, icon_pixmap(content, token, width, widget.devicePixelRatioF()))
-        elif layer is DrawLayer.GROUND and not (left + _CORNER <= x and x + clip_width <= left + width - _CORNER):
+        elif layer is DrawLayer.BACKGROUND and not (left + _CORNER <= x and x + clip_width <= left + width - _CORNER):
             painter.setRenderHint(QPainter.RenderHint.Antialiasing)
             painter.setPen(Qt.PenStyle.NoPen)
             painter.setBrush(look.color(token))

@@ -17,7 +17,7 @@ from secretariat.search.rules import SearchGroup
 from secretariat.ui import theme
 from secretariat.ui.context import UiContext
 from secretariat.ui.debounce import make_debounce_timer
-from secretariat.ui.search.action_index import PaletteAction
+from secretariat.ui.search.palette_action_matching import PaletteAction
 from secretariat.ui.search.palette_controller import PaletteController, PaletteResults
 from secretariat.ui.search.palette_items import PaletteItem
 from secretariat.ui.search.preview_panel import WIDTH, SearchPreviewPanel

@@ -20,7 +20,7 @@ from secretariat.ui.background_jobs import Job
 from secretariat.ui.context import UiContext
 from secretariat.ui.live_query import LiveQuery
 from secretariat.ui.main_window_menus import Menus
-from secretariat.ui.search.action_index import (
+from secretariat.ui.search.palette_action_matching import (
     DynamicPaletteActions,
     PaletteAction,
     collect_palette_actions,

@@ -14,7 +14,7 @@ from secretariat.search.rows import SearchResult, SearchResults
 from secretariat.search.rules import MatchQuality, SearchGroup, SearchRank, compute_group_rank
 from secretariat.search.rules.excerpts import HighlightedText, highlight_matches
 from secretariat.search.rules.query_parser import SearchQuery
-from secretariat.ui.search.action_index import PaletteAction
+from secretariat.ui.search.palette_action_matching import PaletteAction
 
 _ICONS = {
     SearchGroup.PHONES: "phone",

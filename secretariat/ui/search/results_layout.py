@@ -86,7 +86,7 @@ class PaletteResultsLayout:
         hit, text_width, middle = self.hits[index], width - _EDGE - _INSET - _TEXT_LEFT, top + (height - 1) // 2
         if index in (viewport.selected, viewport.hovered):
             background = "selected" if index == viewport.selected else "hover"
-            yield DrawItem(DrawLayer.GROUND, _EDGE, top, width - 2 * _EDGE, height, background)
+            yield DrawItem(DrawLayer.BACKGROUND, _EDGE, top, width - 2 * _EDGE, height, background)
         yield DrawItem(DrawLayer.ICON, _ICON_LEFT, middle - 7, 16, 16, "text2", hit.icon)
         if side_note := hit.format_side_note(today):
             yield (

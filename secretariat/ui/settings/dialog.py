@@ -42,7 +42,7 @@ SECTIONS = (
         key="seat",
         label=N_("This computer"),
         icon="settings",
-        section="settings.workstation:WorkstationSection",
+        section="settings.user_name_language_and_theme:WorkstationSection",
         needs_association=False,
     ),
     SectionSpec(

@@ -17,8 +17,8 @@ from secretariat.ui.template_editor.conditional_passage_popup import (
     find_channel_passage,
     replace_case_body,
 )
-from secretariat.ui.template_editor.field_origin_popup import FieldOriginPopup
 from secretariat.ui.template_editor.merge_field_list import MergeFieldList, MergeFieldMenu
+from secretariat.ui.template_editor.merge_field_value_popup import FieldOriginPopup
 from secretariat.ui.template_editor.paragraph_editor import ParagraphEditor
 from secretariat.ui.template_editor.paragraph_row import ParagraphRow
 from secretariat.ui.template_editor.popup_base import get_global_cursor_rect

@@ -9,7 +9,7 @@ from PySide6.QtCore import QModelIndex, QPersistentModelIndex, QRectF, QSize, Qt
 from PySide6.QtGui import QKeyEvent, QMouseEvent, QPainter
 from PySide6.QtWidgets import QStyle, QStyledItemDelegate, QStyleOptionViewItem, QWidget
 
-from secretariat.association.text import load_stock_paragraphs
+from secretariat.association.default_letter_texts import load_stock_paragraphs
 from secretariat.core.i18n import _
 from secretariat.core.text_normalization import normalize
 from secretariat.mailing.text.merge_fields import MEMBER_FACT_FIELDS

@@ -37,7 +37,7 @@ def build_command_from_form(
 
 
 def show_field_errors(form: FormWidget, user_error: UserError) -> bool:
-    """Show a ``ValidationError`` next to the fields that it names; return False if the form has none."""
+    """Show a ``ValidationError`` next to the fields that it names; return whether any was shown."""
     errors: Mapping[str, Any] = user_error.errors if isinstance(user_error, ValidationError) else {}
     return bool([key for key, error in errors.items() if form.set_error(key, str(error))])
 

@@ -3,6 +3,6 @@
 from __future__ import annotations
 
 from secretariat.application.template_types_and_examples import TEMPLATES
-from secretariat.association.text import load_default_template
+from secretariat.association.default_letter_texts import load_default_template
 
 TEXTS = {kind.name: load_default_template(kind.name) for kind in TEMPLATES}

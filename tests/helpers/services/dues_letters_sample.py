@@ -13,7 +13,7 @@ from secretariat.association.rules import Territory
 from secretariat.dues.commands import RecordPayment, SaveScale
 from secretariat.dues.rules.reminder_schedule import REMINDER
 from secretariat.dues.rules.scale_brackets import ScaleLineRow
-from secretariat.mailing.documents import Correspondence
+from secretariat.mailing.correspondence import Correspondence
 from secretariat.mailing.models import Mailing, Message
 from secretariat.mailing.rows import Addressee
 from secretariat.mailing.rules import MessageState

@@ -18,8 +18,8 @@ from sqlalchemy import select
 
 from secretariat.application import Application
 from secretariat.core.text_normalization import normalize
+from secretariat.db.attachment_chunk_deduplication import assemble_blobs
 from secretariat.db.attachments import store_attachment
-from secretariat.db.blob_dedup import assemble_blobs
 from secretariat.db.model_base import Base
 from secretariat.dues.commands import SaveScale
 from secretariat.dues.rules.scale_brackets import ScaleLineRow

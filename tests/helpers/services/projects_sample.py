@@ -15,7 +15,7 @@ from secretariat.association.rules import MeetingKind
 from secretariat.committees.commands import SaveCommittee, SaveMandate
 from secretariat.committees.rules import CommitteeKind
 from secretariat.core.clock import FixedClock
-from secretariat.mailing.documents import Correspondence
+from secretariat.mailing.correspondence import Correspondence
 from secretariat.meetings.live_meeting.commands import MeetingCheckIn, OpenLiveMeeting
 from secretariat.meetings.voting.commands import RecordCounts
 from secretariat.meetings.voting.rules.for_against_majority import VoteTally

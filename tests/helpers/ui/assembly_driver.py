@@ -83,7 +83,7 @@ class AssemblyDriver:
         return page
 
     @property
-    def sitting(self) -> LiveMeetingPage:
+    def live_meeting(self) -> LiveMeetingPage:
         page = self.window.current_page()
         assert isinstance(page, LiveMeetingPage)
         return page
@@ -275,7 +275,7 @@ class AssemblyDriver:
         self.hands.press("F2")
         for member in members:
             self._enter_member_number(member)
-        if self.sitting.live is not None and self.sitting.live.is_open:
+        if self.live_meeting.live is not None and self.live_meeting.live.is_open:
             self.hands.press("Esc")
 
     def leave(self, member: int) -> None:
@@ -286,7 +286,7 @@ class AssemblyDriver:
 
     def open_sitting(self, chair: str, secretary: str, tellers: str = "") -> None:
         """Enter the officers, then open the meeting or record the lack of a quorum."""
-        self.enter_value(self.sitting.opening.chair.field, chair)
+        self.enter_value(self.live_meeting.opening.chair.field, chair)
         for name in (secretary, tellers):
             self.hands.press("Return")
             self.hands.type(name)

@@ -54,6 +54,11 @@ from secretariat.ui.committees.committee_and_mandate_editors import CommitteeEdi
 from secretariat.ui.committees.hours_suggestions_and_rate import RateEditor
 from secretariat.ui.committees.person_field import CommitteePersonField
 from secretariat.ui.committees.volunteer_hours_page import HoursEditor
+from secretariat.ui.dues.due_and_payment_side_forms import (
+    build_adjust_due_form,
+    build_debtor_note_form,
+    build_instalments_form,
+)
 from secretariat.ui.dues.headcount_entry_form import HeadcountEntryForm
 from secretariat.ui.dues.issue_send_cancel_invoices import build_invoice_form
 from secretariat.ui.dues.member_search_field import PayerEdit
@@ -61,7 +66,6 @@ from secretariat.ui.dues.page import DuesPage
 from secretariat.ui.dues.payment_entry_panel import PaymentPanel
 from secretariat.ui.dues.request_dues_dialog import RequestDuesDialog
 from secretariat.ui.dues.scale_editor import ScaleView
-from secretariat.ui.dues.side_form import build_adjust_due_form, build_debtor_note_form, build_instalments_form
 from secretariat.ui.events.editor import EventForm
 from secretariat.ui.events.half_day_attendance_dialog import open_half_day_form
 from secretariat.ui.events.registration_and_ticket_forms import open_ticket_payment_form, open_ticket_types_form

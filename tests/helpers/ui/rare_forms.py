@@ -22,14 +22,14 @@ from secretariat.projects.models import Project
 from secretariat.projects.queries.interest_conflicts_and_meetings import load_conflicted_people
 from secretariat.ui.accounting.unlock_and_accounts_dialogs import open_account_numbers_dialog
 from secretariat.ui.charters.charter_and_signature_forms import build_bulk_signature_form, build_withdrawal_form
-from secretariat.ui.dues.issue_send_cancel_invoices import build_credit_note_form
-from secretariat.ui.dues.side_form import (
+from secretariat.ui.dues.due_and_payment_side_forms import (
     build_assign_payment_form,
     build_cancel_due_form,
     build_cancel_payment_form,
     build_follow_up_form,
     build_refund_form,
 )
+from secretariat.ui.dues.issue_send_cancel_invoices import build_credit_note_form
 from secretariat.ui.events.registration_and_ticket_forms import open_ticket_payment_form
 from secretariat.ui.grants.application_and_step_forms import open_grant_instalment_form, open_grant_step_form
 from secretariat.ui.grants.questionnaire_and_report_forms import open_grant_narrative_form

@@ -203,7 +203,7 @@ def search(window: MainWindow) -> Iterator[None]:
         window.search_palette.dismiss()
 
 
-def sitting(window: MainWindow) -> Iterator[None]:
+def live_meeting(window: MainWindow) -> Iterator[None]:
     """Show each voting method in the next assembly. Not in ``SCREENS`` because of its running clock."""
     app = get_app(window)
     coming = assembly(app)

@@ -17,7 +17,7 @@ from secretariat.ui.settings.dialog import SECTIONS, SettingsDialog
 from tests.helpers.ui.forms import close_dialogs, open_charters_page, open_press_page
 from tests.helpers.ui.layout_checks import assert_accessible, assert_no_cut_text, assert_within_reach
 from tests.helpers.ui.project_forms import show_objectives, show_project
-from tests.helpers.ui.screens import personal_data, search, sitting
+from tests.helpers.ui.screens import live_meeting, personal_data, search
 from tests.helpers.ui.statutes_interview import open_statutes
 from tests.helpers.ui.windows import preview_shown, settle
 
@@ -187,7 +187,7 @@ WALKS = (
     projects_and_objectives,
     meeting,
     statutes,
-    sitting,
+    live_meeting,
     editors,
     settings,
     convocations,

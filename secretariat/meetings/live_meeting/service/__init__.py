@@ -18,8 +18,8 @@ from secretariat.meetings.live_meeting.models import LiveMeetingPause
 from secretariat.meetings.live_meeting.rows import LiveMeetingDetail, VotingProgress
 from secretariat.meetings.live_meeting.rules import PresenceSnapshot
 from secretariat.meetings.live_meeting.service.attendance_and_roll_corrections import MeetingCheckInActions
+from secretariat.meetings.live_meeting.service.attendance_list_at_closing import save_final_attendance
 from secretariat.meetings.live_meeting.service.chair_and_secretary import change_officers, set_opening_officers
-from secretariat.meetings.live_meeting.service.final_attendance import save_final_attendance
 from secretariat.meetings.live_meeting.service.notes_for_minutes import NoteActions
 from secretariat.meetings.live_meeting.service.service_base import lock_meeting
 from secretariat.meetings.models import Meeting

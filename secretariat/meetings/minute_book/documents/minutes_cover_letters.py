@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from secretariat.mailing.documents import LetterCorrespondence
+from secretariat.mailing.correspondence import LetterCorrespondence
 from secretariat.mailing.rows import Addressee, MailAttachment
 from secretariat.mailing.text.template_engine import Placeholder
 from secretariat.meetings.documents import build_meeting_values

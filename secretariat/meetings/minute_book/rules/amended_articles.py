@@ -1,4 +1,4 @@
-"""Find the articles of the statutes that a resolution amends."""
+"""Find the articles of the statutes that the text of an amending resolution cites."""
 
 from __future__ import annotations
 

@@ -36,7 +36,7 @@ from secretariat.meetings.models import Meeting, MeetingMinutes
 from secretariat.meetings.rules import HELD_MEETING_STATES, LOCKED_MINUTES, MeetingState, MinutesState, awaits_closing
 from secretariat.meetings.service import mark_meeting_ended
 from secretariat.meetings.service.minutes_lock import check_minutes_not_sealed
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.printed_list import write_listing
 
 

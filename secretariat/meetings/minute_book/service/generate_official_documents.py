@@ -28,7 +28,7 @@ from secretariat.db.attachments import load_attachment_content
 from secretariat.db.unit_of_work import ReadUnit
 from secretariat.mailing.queries import load_previous_messages
 from secretariat.mailing.rows import Enclosure, MailAttachment, build_addressee, find_already_sent_reason
-from secretariat.mailing.service.letter_service_base import LetterServiceBase
+from secretariat.mailing.service.common_letter_data import LetterServiceBase
 from secretariat.meetings.minute_book import queries
 from secretariat.meetings.minute_book.documents import build_extract_source_notes
 from secretariat.meetings.minute_book.documents.minutes_cover_letters import MinutesLetters
@@ -51,7 +51,7 @@ from secretariat.meetings.rules import LOCKED_MINUTES
 from secretariat.meetings.service.base_and_state_checks import MeetingsServiceBase
 from secretariat.meetings.text.letter_templates import MINUTES
 from secretariat.members.rows import MemberAddressee
-from secretariat.pdf.atomic_output import Target, open_pdf_output
+from secretariat.pdf.atomic_file_output import Target, open_pdf_output
 from secretariat.pdf.merge_and_sanitize import count_pdf_pages
 from secretariat.pdf.minutes import MinutesContent, write_minutes
 from secretariat.pdf.prefecture_officers_list import write_officers

@@ -6,14 +6,14 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.association.rules import ASSEMBLIES
 from secretariat.core.i18n import _, pgettext
 from secretariat.core.locale_formatting import format_date, format_long_date
 from secretariat.meetings.documents.minutes_and_attendance_sheet import build_minutes_document
 from secretariat.meetings.minutes.documents.votes_csv import build_votes_csv
 from secretariat.meetings.minutes.rules.election_text import build_election_blocks
-from secretariat.meetings.minutes.rules.fact_escaping import escape_fact
+from secretariat.meetings.minutes.rules.escape_facts_for_markdown import escape_fact
 from secretariat.meetings.minutes.rules.markdown_escaping import escape_markdown_inline
 from secretariat.meetings.minutes.rules.meeting_facts import ElectionFact, MeetingFacts, ResolutionFact
 from secretariat.meetings.minutes.rules.minutes_generator import render_minutes

@@ -9,7 +9,7 @@ from datetime import date, datetime, timedelta
 from sqlalchemy.orm import Session
 
 from secretariat.association import queries as association_queries
-from secretariat.association.documents import format_registered_address
+from secretariat.association.letterhead_data import format_registered_address
 from secretariat.association.rules import ASSEMBLIES, Statutes
 from secretariat.association.rules.statutes_in_force import resolve_statutes, select_rules_in_force
 from secretariat.core.field_copying_and_validation import copy_fields

@@ -157,7 +157,9 @@ class AttendanceTimeline:
             if row.kind is MovementKind.LEFT and (departure_proxy := self._find_departure_proxy(row)) is not None
         }
         for proxy in self._detail.proxies:
-            steps = [(handing.at, handing.holder_id, MovementFactKind.RECEIVED) for handing in proxy.assignments]
+            steps = [
+                (assignment.at, assignment.holder_id, MovementFactKind.RECEIVED) for assignment in proxy.assignments
+            ]
             if proxy.id in self._in_session_proxies and proxy.id not in reported_ids and proxy.holder_id is not None:
                 steps.append((proxy.received_at, proxy.holder_id, MovementFactKind.GAVE))
             for rank, (when, holder, moved) in enumerate(steps):

@@ -35,13 +35,13 @@ _DECLARED_COMMITTEE_KINDS = (CommitteeKind.BOARD, CommitteeKind.BUREAU)
 def load_minutes_page(session: Session, meeting: Meeting, *, now: datetime, today: date) -> MinutesEditorData:
     """Load all the data of the minutes editor except the typed text."""
     facts = load_meeting_facts(session, meeting, now=now, today=today)
-    sitting = live_meeting_queries.load_live_meeting_detail(session, meeting, now=now, today=today)
+    live_meeting = live_meeting_queries.load_live_meeting_detail(session, meeting, now=now, today=today)
     return MinutesEditorData(
         facts=facts,
         entries=build_minutes_entries(facts),
         check_context=_load_check_context(session, meeting, today),
-        speakers=SpeakerIndex(load_speakers(session, sitting, ParticipantNames(session, sitting))),
-        sitting=sitting,
+        speakers=SpeakerIndex(load_speakers(session, live_meeting, ParticipantNames(session, live_meeting))),
+        live_meeting=live_meeting,
     )
 
 

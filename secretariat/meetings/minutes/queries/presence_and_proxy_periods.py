@@ -78,7 +78,7 @@ def _list_proxy_change_times(detail: LiveMeetingDetail, opened_at: datetime) -> 
     party_ids.add(detail.president_id)
     instants = {row.at for row in detail.movements if row.party_id in party_ids}
     for proxy in detail.proxies:
-        instants |= {proxy.received_at, *(handing.at for handing in proxy.assignments)}
+        instants |= {proxy.received_at, *(assignment.at for assignment in proxy.assignments)}
         instants |= {proxy.withdrawn_at} if proxy.withdrawn_at is not None else set()
     until = detail.closed_at or detail.now
     return [opened_at, *sorted(at for at in instants if opened_at < at < until)]

@@ -13,7 +13,7 @@ from secretariat.core.i18n import N_, _, pgettext
 from secretariat.core.locale_formatting import format_date, format_list
 from secretariat.meetings.minutes.rules.arrival_departure_text import format_movement_sentence
 from secretariat.meetings.minutes.rules.election_text import build_election_blocks
-from secretariat.meetings.minutes.rules.fact_escaping import escape_fact
+from secretariat.meetings.minutes.rules.escape_facts_for_markdown import escape_fact
 from secretariat.meetings.minutes.rules.fact_placeholders import (
     MinutesEntry,
     MinutesEntryKind,

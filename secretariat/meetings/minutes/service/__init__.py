@@ -32,7 +32,7 @@ from secretariat.meetings.rules import MeetingState, Reason
 from secretariat.meetings.voting.models import Election
 from secretariat.meetings.voting.queries import find_slate_resolution
 from secretariat.meetings.voting.rules.enums import ResolutionState
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.attendance_sheet import AttendanceSheetContent, write_attendance_sheet
 from secretariat.pdf.printed_ballots import write_ballots_pdf
 from secretariat.pdf.printed_list import write_listing

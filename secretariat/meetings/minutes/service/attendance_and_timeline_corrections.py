@@ -21,7 +21,7 @@ from secretariat.meetings.live_meeting.service.attendance_and_roll_corrections i
     NotOnRollError,
     RemoteAttendanceForbiddenError,
 )
-from secretariat.meetings.live_meeting.service.final_attendance import save_final_attendance
+from secretariat.meetings.live_meeting.service.attendance_list_at_closing import save_final_attendance
 from secretariat.meetings.live_meeting.service.service_base import (
     InvalidMeetingTimeError,
     format_meeting_local_time,
@@ -55,7 +55,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
         The voters and quorum of later votes are recomputed.
         """
         with self._store.write("") as unit:
-            meeting, sitting = self._lock_closed_meeting(unit, command.meeting_id)
+            meeting, live_meeting = self._lock_closed_meeting(unit, command.meeting_id)
             before = self._load_live_detail(unit, meeting)
             elector = next((other for other in before.electors if other.party_id == command.party_id), None)
             if elector is None:
@@ -69,7 +69,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
                     N_("The statutes do not provide for taking part by video: {name} is in the room or represented."),
                     name=elector.name,
                 )
-            _check_within_meeting(meeting, sitting, command.at, is_check_in=True)
+            _check_within_meeting(meeting, live_meeting, command.at, is_check_in=True)
             party_movements = _load_movements(unit, meeting.id, command.party_id)
             movement = next((other for other in party_movements if other.id == command.movement_id), None)
             since = command.at
@@ -98,7 +98,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
         """Delete a wrongly recorded arrival or departure, with any proxy given on leaving."""
         with self._store.write("") as unit:
             movement = unit.get(AttendeeMovement, movement_id)
-            meeting, _sitting = self._lock_closed_meeting(unit, movement.meeting_id)
+            meeting, _live_meeting = self._lock_closed_meeting(unit, movement.meeting_id)
             before = self._load_live_detail(unit, meeting)
             unit.label(
                 N_("Arrival or departure of {name} removed"),
@@ -110,10 +110,10 @@ class ProceedingsCorrectionActions(MinutesTextActions):
     def correct_pause(self, command: CorrectPause) -> int:
         """Add or correct a suspension after the meeting and return its id."""
         with self._store.write("") as unit:
-            meeting, sitting = self._lock_closed_meeting(unit, command.meeting_id)
+            meeting, live_meeting = self._lock_closed_meeting(unit, command.meeting_id)
             unit.label(N_("Suspension of “{title}” recorded"), title=meeting.title)
             for at in (command.from_at, command.to_at):
-                _check_within_meeting(meeting, sitting, at)
+                _check_within_meeting(meeting, live_meeting, at)
             conflicts = [
                 at for at in load_vote_decision_times(unit.session, meeting.id) if command.from_at < at < command.to_at
             ]
@@ -144,7 +144,7 @@ class ProceedingsCorrectionActions(MinutesTextActions):
         """Delete a wrongly recorded suspension of a meeting."""
         with self._store.write(N_("Suspension removed")) as unit:
             pause = unit.get(LiveMeetingPause, pause_id)
-            meeting, _sitting = self._lock_closed_meeting(unit, pause.meeting_id)
+            meeting, _live_meeting = self._lock_closed_meeting(unit, pause.meeting_id)
             unit.delete(pause)
             self._touch_minutes(unit, meeting)
 
@@ -173,41 +173,41 @@ class ProceedingsCorrectionActions(MinutesTextActions):
                 facts = load_meeting_facts(unit.session, meeting, now=unit.now, today=self._today(unit))
                 check_value_unchanged(command.over, get_opening_values(facts, self._load_live_detail(unit, meeting)))
             chair, secretary = collapse_spaces(command.chaired_by), collapse_spaces(command.secretary)
-            sitting, minutes = (
+            live_meeting, minutes = (
                 queries.load_live_meeting_record(unit.session, meeting.id),
                 get_or_create_minutes(unit, meeting),
             )
             # Otherwise the successors sign.
-            if sitting is None or not queries.load_officer_handovers(unit.session, meeting.id):
+            if live_meeting is None or not queries.load_officer_handovers(unit.session, meeting.id):
                 minutes.chaired_by, minutes.secretary = chair, secretary
-            if sitting is not None:
-                sitting.chaired_by, sitting.secretary, sitting.tellers = (
+            if live_meeting is not None:
+                live_meeting.chaired_by, live_meeting.secretary, live_meeting.tellers = (
                     chair,
                     secretary,
                     collapse_spaces(command.tellers),
                 )
             if command.room is not None:
                 meeting.room = collapse_spaces(command.room)
-            if sitting is not None and sitting.opened_at is not None and sitting.closed_at is not None:
+            if live_meeting is not None and live_meeting.opened_at is not None and live_meeting.closed_at is not None:
                 self._correct_times(
                     unit,
                     meeting,
-                    sitting,
-                    command.opened_at or sitting.opened_at,
-                    command.closed_at or sitting.closed_at,
+                    live_meeting,
+                    command.opened_at or live_meeting.opened_at,
+                    command.closed_at or live_meeting.closed_at,
                 )
             elif command.ends is not None:
                 meeting.ends = command.ends
             self._touch_minutes(unit, meeting)
 
     def _correct_times(
-        self, unit: WriteUnit, meeting: Meeting, sitting: LiveMeeting, opened_at: datetime, closed_at: datetime
+        self, unit: WriteUnit, meeting: Meeting, live_meeting: LiveMeeting, opened_at: datetime, closed_at: datetime
     ) -> None:
-        if (opened_at, closed_at) == (sitting.opened_at, sitting.closed_at):
+        if (opened_at, closed_at) == (live_meeting.opened_at, live_meeting.closed_at):
             return
         before = self._load_live_detail(unit, meeting)
         votes = load_vote_decision_times(unit.session, meeting.id)
-        event_times = [at for at in votes if at <= (sitting.closed_at or at)]
+        event_times = [at for at in votes if at <= (live_meeting.closed_at or at)]
         if late := [at for at in votes if at not in event_times and at <= closed_at]:
             raise InvalidMeetingTimeError(
                 N_("A vote was taken at {time}, after the sitting: the closing comes before it."),
@@ -223,20 +223,20 @@ class ProceedingsCorrectionActions(MinutesTextActions):
                 N_("Something is recorded at {time}, which would not be in the sitting: check the two hours."),
                 time=format_meeting_local_time(outside[0], meeting),
             )
-        sitting.opened_at, sitting.closed_at = opened_at, closed_at
+        live_meeting.opened_at, live_meeting.closed_at = opened_at, closed_at
         self._propagate_correction(unit, meeting, before, opened_at)
 
     def _lock_closed_meeting(self, unit: WriteUnit, meeting_id: int) -> tuple[Meeting, LiveMeeting]:
-        meeting, sitting = (
+        meeting, live_meeting = (
             lock_unsigned_meeting(unit, meeting_id),
             queries.load_live_meeting_record(unit.session, meeting_id),
         )
-        if sitting is None or sitting.closed_at is None:
+        if live_meeting is None or live_meeting.closed_at is None:
             raise NoClosedLiveMeetingError(
                 N_("No sitting of “{title}” was closed here: record this in the sitting, or write it."),
                 title=meeting.title,
             )
-        return meeting, sitting
+        return meeting, live_meeting
 
     def _load_live_detail(self, unit: WriteUnit, meeting: Meeting) -> LiveMeetingDetail:
         return queries.load_live_meeting_detail(unit.session, meeting, now=unit.now, today=self._today(unit))
@@ -283,12 +283,14 @@ def _find_departure_proxy(unit: WriteUnit, movement: AttendeeMovement) -> Proxy 
     return unit.session.scalar(query) if movement.kind is MovementKind.LEFT else None
 
 
-def _check_within_meeting(meeting: Meeting, sitting: LiveMeeting, at: datetime, *, is_check_in: bool = False) -> None:
+def _check_within_meeting(
+    meeting: Meeting, live_meeting: LiveMeeting, at: datetime, *, is_check_in: bool = False
+) -> None:
     """Reject a time outside the meeting; only check-ins may precede the opening."""
-    assert sitting.opened_at is not None
-    assert sitting.closed_at is not None
-    if at > sitting.closed_at or (at < sitting.opened_at and not is_check_in):
-        raise build_outside_meeting_error(meeting, sitting.opened_at, sitting.closed_at)
+    assert live_meeting.opened_at is not None
+    assert live_meeting.closed_at is not None
+    if at > live_meeting.closed_at or (at < live_meeting.opened_at and not is_check_in):
+        raise build_outside_meeting_error(meeting, live_meeting.opened_at, live_meeting.closed_at)
 
 
 def build_outside_meeting_error(meeting: Meeting, opened_at: datetime, closed_at: datetime) -> InvalidMeetingTimeError:

@@ -129,9 +129,9 @@ class VoteCorrectionActions(MinutesTextActions):
 def _check_vote_time(unit: WriteUnit, meeting: Meeting, command: CorrectVote) -> None:
     if meeting.state in _UNDECIDED:
         raise VoteStateError(N_("A vote is added here only to a meeting that was held to its end."))
-    sitting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
-    if sitting is not None and sitting.opened_at is not None and sitting.closed_at is not None:
-        if not sitting.opened_at <= command.at <= sitting.closed_at:
-            raise build_outside_meeting_error(meeting, sitting.opened_at, sitting.closed_at)
+    live_meeting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
+    if live_meeting is not None and live_meeting.opened_at is not None and live_meeting.closed_at is not None:
+        if not live_meeting.opened_at <= command.at <= live_meeting.closed_at:
+            raise build_outside_meeting_error(meeting, live_meeting.opened_at, live_meeting.closed_at)
     elif command.at > unit.now:
         raise InvalidVoteTimeError(N_("“{title}” has not taken place yet: change its date first."), title=meeting.title)

@@ -183,13 +183,13 @@ def _load_voters_and_quorum(
     moment = queries.load_attendance_at(
         session, meeting, resolution.part, at, meeting.held_on, resolution.agenda_item_id
     )
-    sitting = live_meeting_queries.load_live_meeting_record(session, meeting.id)
-    if sitting is not None and sitting.closed_at is not None and at > sitting.closed_at:
+    live_meeting = live_meeting_queries.load_live_meeting_record(session, meeting.id)
+    if live_meeting is not None and live_meeting.closed_at is not None and at > live_meeting.closed_at:
         # Voted online after the closing, without the room.
         moment = replace(moment, present={}, represented={})
     voters = queries.load_electorate(session, meeting, moment, resolution_id=resolution.id)
     quorum = copy_fields(QuorumSnapshot, moment.quorum)
-    if sitting is not None and sitting.opened_at is not None:
+    if live_meeting is not None and live_meeting.opened_at is not None:
         return voters, quorum
     channels = {
         row.party_id: _CHANNEL_BY_PRESENCE[row.presence]

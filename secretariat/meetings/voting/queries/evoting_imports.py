@@ -141,20 +141,20 @@ def map_givers_to_holders(boxes: Iterable[OnlineBox]) -> dict[int, int]:
 
 def load_vote_import_context(session: Session, meeting: Meeting, *, now: datetime, today: date) -> VoteImportContext:
     """Load the polls, voter identifiers and earlier imports needed to import a meeting's e-voting file."""
-    sitting = queries.add_advance_voters(
+    live_meeting = queries.add_advance_voters(
         session, live_meeting_queries.load_live_meeting_detail(session, meeting, now=now, today=today)
     )
-    roll = load_roll_detail(session, meeting, sitting.statutes, today)
-    ids = {elector.party_id for elector in sitting.electors}
+    roll = load_roll_detail(session, meeting, live_meeting.statutes, today)
+    ids = {elector.party_id for elector in live_meeting.electors}
     voter_contacts = {
-        row.id: copy_fields(VoterContact, row, token=_derive_voter_token(sitting, row.id))
+        row.id: copy_fields(VoterContact, row, token=_derive_voter_token(live_meeting, row.id))
         for row in load_convocation_recipients(session, meeting, roll, today=today, with_candidates=False)
         if row.id in ids
     }
     party_emails = session.execute(select(Party.id, Party.email).where(Party.email != ""))
     people = VoterLookup(
         identifiers=[
-            *((elector.party_id, elector.number) for elector in sitting.electors),
+            *((elector.party_id, elector.number) for elector in live_meeting.electors),
             *((party_id, contact.token) for party_id, contact in voter_contacts.items()),
             *((party_id, contact.email) for party_id, contact in voter_contacts.items()),
             *((party_id, email) for party_id, email in party_emails if party_id in ids),
@@ -165,10 +165,15 @@ def load_vote_import_context(session: Session, meeting: Meeting, *, now: datetim
             ),
         ],
         names=[
-            (elector.party_id, text) for elector in sitting.electors for text in (elector.name, elector.representative)
+            (elector.party_id, text)
+            for elector in live_meeting.electors
+            for text in (elector.name, elector.representative)
         ],
     )
-    polls = (*_iter_resolution_polls(session, meeting, sitting), *_iter_election_polls(session, meeting, sitting))
+    polls = (
+        *_iter_resolution_polls(session, meeting, live_meeting),
+        *_iter_election_polls(session, meeting, live_meeting),
+    )
     remembered: dict[str, dict[str, str]] = {}
     elsewhere = {}
     query = select(OnlineVote, Meeting.title).join(Meeting, Meeting.id == OnlineVote.meeting_id)
@@ -184,7 +189,7 @@ def load_vote_import_context(session: Session, meeting: Meeting, *, now: datetim
         if not is_same_meeting:
             elsewhere[file.digest] = title
     return VoteImportContext(
-        sitting=sitting,
+        live_meeting=live_meeting,
         polls=polls,
         people=people,
         contacts=voter_contacts,
@@ -197,17 +202,19 @@ def load_vote_import_context(session: Session, meeting: Meeting, *, now: datetim
     )
 
 
-def _derive_voter_token(sitting: LiveMeetingDetail, party_id: int) -> str:
+def _derive_voter_token(live_meeting: LiveMeetingDetail, party_id: int) -> str:
     """Derive a voter's token from the association's key, so it is unguessable and need not be stored."""
-    return compute_code_signature(sitting.codes.key, f"VOTE|{sitting.meeting.reference}|{party_id}")[:_TOKEN_LENGTH]
+    return compute_code_signature(live_meeting.codes.key, f"VOTE|{live_meeting.meeting.reference}|{party_id}")[
+        :_TOKEN_LENGTH
+    ]
 
 
-def _iter_resolution_polls(session: Session, meeting: Meeting, sitting: LiveMeetingDetail) -> Iterator[Poll]:
-    moment = sitting.snapshot()
+def _iter_resolution_polls(session: Session, meeting: Meeting, live_meeting: LiveMeetingDetail) -> Iterator[Poll]:
+    moment = live_meeting.snapshot()
     agenda = meeting_queries.load_agenda_records(session, meeting.id)
     to_elect = {item.id for item in agenda if item.subject is AgendaSubject.ELECTION}
     for row in queries.load_resolution_rows(session, meeting.id):
-        is_barred = sitting.statutes.advance_for_elections_only and row.election_id is None
+        is_barred = live_meeting.statutes.advance_for_elections_only and row.election_id is None
         blocked_reason = N_("the statutes let only elections be voted this way") if is_barred else ""
         recused = frozenset(recusal.party_id for recusal in row.recused)
         cast = {party_id: vote.counted_as for party_id, vote in queries.load_named_votes(session, row.id).items()}
@@ -239,7 +246,7 @@ def _iter_resolution_polls(session: Session, meeting: Meeting, sitting: LiveMeet
         )
 
 
-def _iter_election_polls(session: Session, meeting: Meeting, sitting: LiveMeetingDetail) -> Iterator[Poll]:
+def _iter_election_polls(session: Session, meeting: Meeting, live_meeting: LiveMeetingDetail) -> Iterator[Poll]:
     statutes = meeting_queries.load_meeting_statutes(session, meeting)
     for election in load_records_by(session, Election.meeting_id, meeting.id, Election.id):
         if election.kind is ElectionKind.TOGETHER:

@@ -88,12 +88,12 @@ class VotingServiceBase(MeetingsServiceBase):
         self, unit: WriteUnit, meeting: Meeting, part: AssemblyPart, at: datetime, item_id: int | None = None
     ) -> PresenceSnapshot:
         """Load the attendance at an instant. Raises ``UserError`` unless in session and with a quorum."""
-        sitting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
-        if sitting is None or sitting.opened_at is None or sitting.closed_at is not None:
+        live_meeting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
+        if live_meeting is None or live_meeting.opened_at is None or live_meeting.closed_at is not None:
             raise MeetingNotInSessionError(
                 N_("The sitting of “{title}” is not open: open it first."), title=meeting.title
             )
-        if at > unit.now or at < sitting.opened_at:
+        if at > unit.now or at < live_meeting.opened_at:
             raise InvalidVoteTimeError(N_("This minute is not in the sitting so far: correct it."))
         paused = select(LiveMeetingPause.id).where(
             LiveMeetingPause.meeting_id == meeting.id, LiveMeetingPause.from_at <= at, LiveMeetingPause.to_at.is_(None)

@@ -165,7 +165,7 @@ def _save_import_record(
     return unit.add(
         OnlineVote(
             **{**OnlineVote.column_values(summary), "file_name": name},
-            meeting_id=context.sitting.meeting.id,
+            meeting_id=context.live_meeting.meeting.id,
             digest=digest,
             layout=preview.layout,
             meanings=meanings,

@@ -166,9 +166,11 @@ class ResolutionSetupActions(VotingServiceBase):
             resolution.state = ResolutionState.NOT_PUT
             _switch_slate_to_approval(unit, resolution)
             # The minutes describe the situation at that time, such as a lost quorum.
-            sitting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
-            is_in_sitting = sitting is not None and sitting.opened_at is not None and sitting.closed_at is None
-            resolution.closed_at = unit.now if is_in_sitting else None
+            live_meeting = live_meeting_queries.load_live_meeting_record(unit.session, meeting.id)
+            is_in_live_meeting = (
+                live_meeting is not None and live_meeting.opened_at is not None and live_meeting.closed_at is None
+            )
+            resolution.closed_at = unit.now if is_in_live_meeting else None
             resolution.explanation = reason.strip()
 
 

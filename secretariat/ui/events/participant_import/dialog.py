@@ -15,6 +15,7 @@ from PySide6.QtWidgets import QWidget
 from secretariat.core.errors import UserError
 from secretariat.core.i18n import _, pgettext
 from secretariat.events.commands.tickets_and_participant_import import ImportParticipants, ParticipantFile
+from secretariat.events.letter_templates import REGISTRATION, format_wrong_event_warning
 from secretariat.events.rows.participant_import import ParticipantImportDetail, ParticipantImportResult
 from secretariat.events.rules.participant_import.column_detection import IDENTIFYING_COLUMNS
 from secretariat.events.rules.participant_import.import_planner import plan_participant_import
@@ -23,7 +24,6 @@ from secretariat.events.rules.participant_import.plan_types import (
     ParticipantImportAnswers,
     ParticipantImportStep,
 )
-from secretariat.events.text import REGISTRATION, format_wrong_event_warning
 from secretariat.overview.routes import WriteToParticipantsRoute
 from secretariat.ui.actions import act
 from secretariat.ui.background_jobs import Job

@@ -17,7 +17,7 @@ from secretariat.events.rules.participant_import.plan_types import (
     ParticipantImportStep,
 )
 from secretariat.ui.badge_and_gauge_painting import BarPart
-from secretariat.ui.live_meeting.azerty_digit_input import get_key_digit
+from secretariat.ui.widgets.azerty_digit_input import get_key_digit
 from secretariat.ui.widgets.basic_controls import label, row
 from secretariat.ui.widgets.charts import Legend, StackBar
 from secretariat.ui.widgets.layout_containers import CardPanel

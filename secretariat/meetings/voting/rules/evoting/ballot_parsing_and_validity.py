@@ -133,11 +133,11 @@ def parse_ballot_lines(
 
     ``people`` maps line numbers to the party ids assigned by the user.
     """
-    meeting = context.sitting.meeting
+    meeting = context.live_meeting.meeting
     time_column = next(iter(columns.get_indexes(VoteColumnRole.TIME)), None)
     cells = tuple(row.cells[time_column] for row in file.rows) if time_column is not None else ()
     zone = ZoneInfo(meeting.time_zone)
-    today = context.sitting.now.astimezone(zone).date()
+    today = context.live_meeting.now.astimezone(zone).date()
     timestamps = parse_vote_timestamps(cells, meeting.held_on, today, zone) or [None] * len(file.rows)
     needs_time = time_column is not None and (
         not columns.has_choices or is_submission_time_header(file.headers[time_column])
@@ -270,7 +270,7 @@ def assign_line_statuses(
         if not elector.may_vote:
             line.status, line.reasons = BallotStatus.NO_RIGHT, elector.reasons
         elif line.party_id in context.holders and not (
-            line.is_by_proxy or context.sitting.statutes.advance_vote_prevails
+            line.is_by_proxy or context.live_meeting.statutes.advance_vote_prevails
         ):
             line.exclude(N_("represented, and the statutes let the proxy prevail"))
         else:

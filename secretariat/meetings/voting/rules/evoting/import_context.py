@@ -182,7 +182,7 @@ class VoteImportContext:
     date.
     """
 
-    sitting: LiveMeetingDetail
+    live_meeting: LiveMeetingDetail
     polls: tuple[Poll, ...]
     people: VoterLookup
     contacts: Mapping[int, VoterContact]
@@ -194,11 +194,11 @@ class VoteImportContext:
     @cached_property
     def electors(self) -> dict[int, Elector]:
         """Return everyone on the roll by party id, including members without a vote."""
-        return {elector.party_id: elector for elector in self.sitting.electors}
+        return {elector.party_id: elector for elector in self.live_meeting.electors}
 
     @cached_property
     def moment(self) -> PresenceSnapshot:
-        return self.sitting.snapshot()
+        return self.live_meeting.snapshot()
 
     @cached_property
     def holders(self) -> dict[int, int]:
@@ -221,17 +221,17 @@ class VoteImportContext:
     @property
     def has_secret_vote(self) -> bool:
         """Return whether any poll is secret, or will be once created from its agenda item."""
-        elections_are_secret = self.sitting.statutes.elections_are_secret
+        elections_are_secret = self.live_meeting.statutes.elections_are_secret
         return any(poll.is_secret for poll in self.polls) or any(
             item.ballot is Ballot.SECRET or (elections_are_secret and item.subject is AgendaSubject.ELECTION)
-            for item in self.sitting.meeting.agenda
+            for item in self.live_meeting.meeting.agenda
         )
 
     @property
     def is_in_session(self) -> bool:
-        return self.sitting.opened_at is not None and self.sitting.closed_at is None
+        return self.live_meeting.opened_at is not None and self.live_meeting.closed_at is None
 
     @property
     def is_meeting_closed(self) -> bool:
         """Return whether the meeting is closed, in which case imported votes are decided at once."""
-        return self.sitting.meeting.state is MeetingState.CLOSED
+        return self.live_meeting.meeting.state is MeetingState.CLOSED

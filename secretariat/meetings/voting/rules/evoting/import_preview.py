@@ -216,7 +216,7 @@ def preview_vote_import(
     }
     preview.meanings = {**remembered, **answers.meanings}
     parser, topics = VoteAnswerParser(preview.meanings), PollTitleResolver(context, preview.meanings)
-    if answers.counted_as not in get_allowed_advance_channels(context.sitting.statutes):
+    if answers.counted_as not in get_allowed_advance_channels(context.live_meeting.statutes):
         preview.block_import(VoteImportBlocker.STATUTES, CHANNEL_NOT_ALLOWED_MESSAGES[answers.counted_as])
     if not context.open_polls:
         preview.block_import(VoteImportBlocker.FILE, N_("No vote of this meeting waits for votes."))
@@ -284,7 +284,7 @@ def _add_tie_prompts(preview: VoteImportPreview, context: VoteImportContext) -> 
         elif outcome.ranking is not None:
             options = {letter: f"{letter}. {poll.subjects[letter]}" for letter in outcome.ranking.level}
         else:
-            chair_id = context.sitting.chair_id
+            chair_id = context.live_meeting.chair_id
             is_chair_choice_unknown = chair_id in box.voters and chair_id not in box.choices
             options = {key: _("The chair votes: {choice}", choice=poll.count_labels[key]) for key in (FOR, AGAINST)}
             options = options if is_chair_choice_unknown else {}
@@ -397,10 +397,10 @@ def _count_voters(preview: VoteImportPreview, context: VoteImportContext) -> Non
     preview.overridden_proxy_givers = sorted(
         party_id for party_id, by in cast.items() if party_id == by and party_id in context.holders
     )
-    sitting = context.sitting
-    counts_carried = sitting.statutes.quorum_counts_represented
+    live_meeting = context.live_meeting
+    counts_carried = live_meeting.statutes.quorum_counts_represented
     more = {party_id for party_id, by in cast.items() if party_id == by or counts_carried}
-    before = sitting.advance
+    before = live_meeting.advance
     if preview.replaces:
         before = (
             frozenset(
@@ -408,7 +408,7 @@ def _count_voters(preview: VoteImportPreview, context: VoteImportContext) -> Non
             )
             & before
         )
-    preview.quorum = replace(sitting, advance=before | more).snapshot().quorum
+    preview.quorum = replace(live_meeting, advance=before | more).snapshot().quorum
 
 
 def _get_recorded_polls(preview: VoteImportPreview) -> list[Poll]:
@@ -425,7 +425,7 @@ def _check_plausibility(preview: VoteImportPreview, context: VoteImportContext, 
                 VoteImportBlocker.ELSEWHERE, N_("This file was taken for “{title}” already."), title=title
             )
     last = preview.time_range[1]
-    if last is not None and abs((last.date() - context.sitting.meeting.held_on).days) > _MAX_DAYS_FROM_MEETING:
+    if last is not None and abs((last.date() - context.live_meeting.meeting.held_on).days) > _MAX_DAYS_FROM_MEETING:
         message = N_("The last of these votes is of {date}, far from the day of this meeting.")
         preview.block_import(VoteImportBlocker.ELSEWHERE, message, date=format_long_date(last.date()))
     if _may_be_roll(preview, context):
@@ -476,7 +476,7 @@ def _check_unresolved_lines(preview: VoteImportPreview, context: VoteImportConte
         default=1,
     )
     is_quorate = (
-        preview.quorum is None or preview.quorum.is_reached or not context.sitting.statutes.quorum_counts_advance
+        preview.quorum is None or preview.quorum.is_reached or not context.live_meeting.statutes.quorum_counts_advance
     )
     uncertain = []
     for box in preview.boxes:

@@ -26,9 +26,9 @@ from secretariat.members.queries import resolve_merged_party_id
 from secretariat.members.queries.addressees import build_addressee
 from secretariat.members.rows import MemberAddressee
 from secretariat.notes.models import PartyFile
-from secretariat.pdf.atomic_output import PdfWriteError
-from secretariat.privacy.documents import build_dossier_json, build_dossier_pdf
+from secretariat.pdf.atomic_file_output import PdfWriteError
 from secretariat.privacy.models import DataRequest
+from secretariat.privacy.personal_data_export_files import build_dossier_json, build_dossier_pdf
 from secretariat.privacy.queries.data_subjects import load_data_subjects, load_organisation_subject
 from secretariat.privacy.queries.subject_access_export import build_dossier
 from secretariat.privacy.rows import DataSubjectRow, PersonalDataDossier

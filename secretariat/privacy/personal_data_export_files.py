@@ -6,7 +6,7 @@ import io
 import json
 from collections.abc import Iterator
 
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.association.rows import Stationery
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import _

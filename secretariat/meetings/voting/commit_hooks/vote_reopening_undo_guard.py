@@ -17,8 +17,8 @@ from secretariat.meetings.voting.rules.enums import ResolutionState, RoundState
 def check_undo_does_not_reopen_vote(unit: WriteUnit) -> None:
     """Raise ``UserError`` if an undo reopens a vote of a meeting that stays closed."""
     for meeting_id, opened_at in _iter_opened_votes(unit) if unit.kind == "undo" else ():
-        sitting = find_record_by(unit.session, LiveMeeting.meeting_id, meeting_id)
-        if sitting is not None and sitting.closed_at and opened_at and opened_at < sitting.closed_at:
+        live_meeting = find_record_by(unit.session, LiveMeeting.meeting_id, meeting_id)
+        if live_meeting is not None and live_meeting.closed_at and opened_at and opened_at < live_meeting.closed_at:
             raise UserError(N_("The sitting is closed: undo that first, or correct this vote in the minutes."))
 
 

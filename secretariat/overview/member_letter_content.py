@@ -10,11 +10,11 @@ from typing import Any, Self
 
 from secretariat.core.i18n import _
 from secretariat.core.locale_formatting import format_date
-from secretariat.mailing.documents import LetterCorrespondence
+from secretariat.mailing.correspondence import LetterCorrespondence
 from secretariat.mailing.rows import Addressee, MailAttachment
 from secretariat.mailing.text.template_engine import find_custom_merge_fields
 from secretariat.members.rules.extra_fields import format_extra_value
-from secretariat.privacy.documents import build_dossier_json, build_dossier_pdf
+from secretariat.privacy.personal_data_export_files import build_dossier_json, build_dossier_pdf
 from secretariat.privacy.rows import PersonalDataDossier
 
 DATA_PDF_KEY, DATA_JSON_KEY = "data", "portable"

@@ -1,14 +1,9 @@
-"""Load the default letter templates, and format warnings about dates."""
+"""Load the default text and subject of letter templates, and the stock paragraphs."""
 
 from __future__ import annotations
 
-from datetime import date
-
-from secretariat.association.rules import Territory
-from secretariat.core import locale_formatting
-from secretariat.core.date_parsing_and_holidays import holiday_name
 from secretariat.core.errors import NotFoundError
-from secretariat.core.i18n import N_, _
+from secretariat.core.i18n import N_
 from secretariat.core.resources import resource_path
 
 
@@ -31,21 +26,3 @@ def load_stock_paragraphs(name: str) -> dict[str, str]:
     blocks = (block.strip().partition("\n") for block in load_default_template("paragraphs").split("\n\n"))
     heads = ((*head.partition(" : "), text) for head, _line, text in blocks)
     return {title: text for title, _colon, kinds, text in heads if name in kinds.split()}
-
-
-def format_date_warning(day: date, today: date, territory: Territory = Territory.METROPOLE) -> str:
-    """Return a warning if the date is past or a public holiday, else an empty string."""
-    if day < today:
-        return _("{day} is past: check the date.", day=locale_formatting.format_long_date(day).capitalize())
-    name = holiday_name(day, territory.value)
-    return (
-        _("{day} is a public holiday ({name}).", day=locale_formatting.format_long_date(day).capitalize(), name=name)
-        if name
-        else ""
-    )
-
-
-def check_upcoming_date(day: date, today: date, territory: Territory = Territory.METROPOLE) -> tuple[str, str] | None:
-    """Check a date field: return ``("warning", message)`` for a past date or a holiday, else None."""
-    warning = format_date_warning(day, today, territory)
-    return ("warning", warning) if warning else None

@@ -9,7 +9,7 @@ from sqlalchemy import or_, select, tuple_
 from secretariat.committees.models import Committee, Mandate
 from secretariat.core.i18n import ngettext
 from secretariat.db.unit_of_work import WriteUnit
-from secretariat.members.hooks import find_departures
+from secretariat.members.commit_hooks import find_departures
 
 
 def build_mandate_notices(unit: WriteUnit) -> Iterator[str]:

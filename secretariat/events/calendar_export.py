@@ -1,11 +1,10 @@
-"""Export events as iCalendar and build the rows of a bulk import."""
+"""Export events as an iCalendar file."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 from datetime import date, datetime, time, timedelta
 from pathlib import Path
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from sqlalchemy import select
@@ -13,10 +12,7 @@ from sqlalchemy.orm import Session
 
 from secretariat.core.field_copying_and_validation import copy_fields
 from secretariat.core.i18n import _
-from secretariat.core.text_normalization import name_key
-from secretariat.dues.rules import PaymentMethod
-from secretariat.events.commands import BulkEvent
-from secretariat.events.models import Event, Registration
+from secretariat.events.models import Event
 from secretariat.events.queries import load_zone_and_currency
 from secretariat.events.rules import EventState, local_time_to_utc
 from secretariat.formats.icalendar_writer import CalendarEvent, write_calendar
@@ -56,38 +52,6 @@ def build_calendar_event(event: Event) -> CalendarEvent:
 def write_events_calendar(target: Path, events: Sequence[CalendarEvent]) -> None:
     """Write the events to an iCalendar file atomically."""
     write_calendar(target, events, name=_("Events"))
-
-
-def build_registration_values(event_id: int, bulk: BulkEvent, event: dict[str, Any]) -> list[dict[str, Any]]:
-    """Build the column values of imported registrations; directory parties pay the member price."""
-    return [
-        {
-            **Registration.column_values(row),
-            "event_id": event_id,
-            "folded_name": name_key(row.name),
-            "price": event["member_price"] if row.organisation_id or row.person_id else event["guest_price"],
-        }
-        for row in bulk.registrations
-    ]
-
-
-def build_payment_values(events: Sequence[BulkEvent], people: Sequence[dict[str, Any]]) -> list[dict[str, Any]]:
-    """Build the column values of the payments of imported registrations.
-
-    ``people`` holds the inserted registration rows, in the same order as in ``events``.
-    """
-    return [
-        {
-            "registration_id": row["id"],
-            "amount": row["price"],
-            "paid_on": imported.paid_on,
-            "method": PaymentMethod.CARD,
-        }
-        for imported, row in zip(
-            (registration for bulk in events for registration in bulk.registrations), people, strict=True
-        )
-        if imported.paid_on is not None and row["price"]
-    ]
 
 
 def _to_naive_local(moment: datetime, zone: ZoneInfo) -> datetime:

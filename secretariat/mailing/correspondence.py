@@ -12,7 +12,7 @@ from functools import cached_property
 from itertools import chain
 from typing import Any, ClassVar, Self
 
-from secretariat.association.documents import build_letterhead
+from secretariat.association.letterhead_data import build_letterhead
 from secretariat.association.rows import SignatoryRow, Stationery
 from secretariat.core.file_names import safe_file_name
 from secretariat.core.i18n import N_, _
@@ -36,7 +36,7 @@ from secretariat.mailing.text.template_parser import (
 )
 from secretariat.members.rows import MemberAddressee
 from secretariat.members.rules import Channel, infer_gender
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.bulk_letter_writer import ExtraPagesFactory, ExtraPageWriter, build_letter_pdfs, write_letters
 from secretariat.pdf.letter_content import Letter, LetterParagraphs, LetterPart
 from secretariat.pdf.letterhead import Letterhead

@@ -17,7 +17,7 @@ from secretariat.dues.queries.balance_sql import LATEST, is_allocation_active, l
 from secretariat.dues.queries.payments_and_credits import load_held_amounts, load_open_charges
 from secretariat.dues.rows.deposit_slips_and_batches import PayerAccount
 from secretariat.dues.rules import ZERO, apply_allocations
-from secretariat.dues.rules.expected_and_control_totals import compute_expected_amounts
+from secretariat.dues.rules.expected_payment_and_batch_total import compute_expected_amounts
 from secretariat.members.models import Party
 
 

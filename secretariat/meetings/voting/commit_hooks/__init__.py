@@ -148,8 +148,8 @@ def _erase_newly_secret_choices(unit: WriteUnit) -> None:
     for kind, column, secret in changed if unit.kind == "do" else ():
         for id_, (before, after) in unit.find_changed_rows(kind, column).items():
             if before and after[column] == secret:
-                from secretariat.meetings.voting.hooks.secret_ballot_journal_purge import (
-                    purge_removed_vote_imports,  # every action comes here
+                from secretariat.meetings.voting.commit_hooks.secret_ballot_journal_purge import (
+                    purge_removed_vote_imports,
                 )
 
                 purge_removed_vote_imports(

@@ -11,7 +11,7 @@ from PySide6.QtGui import QKeySequence, QShortcut
 from PySide6.QtWidgets import QWidget
 
 from secretariat.core.i18n import _
-from secretariat.mailing.documents import Correspondence
+from secretariat.mailing.correspondence import Correspondence
 from secretariat.ui.context import UiContext
 from secretariat.ui.mailing.composer_dry_run_validation import LetterPageCounter, MailValidationResult, MailValidator
 from secretariat.ui.mailing.composer_footer_text import build_send_summary, format_send_label

@@ -1,4 +1,4 @@
-"""Collect and match the palette's actions: menu entries, page commands and today's tasks."""
+"""Collect and match the palette's actions: menu entries, page commands and suggestions."""
 
 from __future__ import annotations
 
@@ -14,8 +14,8 @@ from secretariat.application import Application
 from secretariat.core.i18n import _, ngettext
 from secretariat.core.locale_formatting import format_money, format_short_day_month
 from secretariat.dues.rules import ZERO
+from secretariat.events.letter_templates import REMINDER
 from secretariat.events.rules import NOT_COUNTED
-from secretariat.events.text import REMINDER
 from secretariat.overview.routes import (
     LateDuesRoute,
     MeetingRoute,
@@ -122,7 +122,7 @@ class DynamicPaletteActions:
 
 
 def load_dynamic_actions(app: Application) -> DynamicPaletteActions:
-    """Load the palette's dues figures, today's tasks and saved lists. Runs off the UI thread."""
+    """Load the palette's dues figures, suggested actions and saved lists. Runs off the UI thread."""
     today = app.today
     debts = app.dues.debts_detail(today)
     details: dict[Route, str] = {

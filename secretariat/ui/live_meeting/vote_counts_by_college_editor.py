@@ -9,9 +9,9 @@ from PySide6.QtWidgets import QGridLayout, QLabel, QWidget
 
 from secretariat.core.i18n import _
 from secretariat.meetings.voting.rules.enums import VOTE_CHANNEL_LABELS, BallotChoice, VoteChannel
-from secretariat.ui.live_meeting.azerty_digit_input import VoteCountField
 from secretariat.ui.live_meeting.vote_count_boxes import format_choice, list_counted_choices
 from secretariat.ui.live_meeting.vote_count_entry_model import UNGROUPED, CountGroup, VoteCountEntryModel
+from secretariat.ui.widgets.azerty_digit_input import VoteCountField
 from secretariat.ui.widgets.basic_controls import (
     ThemedIcon,
     clear_layout,

@@ -14,7 +14,7 @@ from secretariat.meetings.models import Meeting, Roll
 from secretariat.meetings.proxies.models import Proxy
 from secretariat.meetings.queries.convocation_send_log import select_current_convocations
 from secretariat.meetings.rules import MeetingState
-from secretariat.members.hooks import find_departures
+from secretariat.members.commit_hooks import find_departures
 from secretariat.members.rules import State
 
 

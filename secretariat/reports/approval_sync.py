@@ -28,7 +28,7 @@ def sync_report_approvals(unit: WriteUnit) -> None:
 def _sync_approval(unit: WriteUnit, item: MeetingAgendaItem, meeting: Meeting) -> None:
     from secretariat.reports import mutations
     from secretariat.reports.queries import draft_and_frozen_reports
-    from secretariat.reports.queries.shared_base_queries import load_held_events, load_year_span
+    from secretariat.reports.queries.attendance_and_membership_sql import load_held_events, load_year_span
 
     session = unit.session
     if meeting.kind not in draft_and_frozen_reports.REPORT_MEETING_KINDS:

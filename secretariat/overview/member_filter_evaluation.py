@@ -22,8 +22,8 @@ from secretariat.core.text_normalization import collapse_spaces, matches_search_
 from secretariat.members.importing.importable_fields import BY_KEY
 from secretariat.members.rules.extra_fields import ExtraField, ExtraKind
 from secretariat.members.rules.filter_criteria import Criterion, CriterionOperator
+from secretariat.overview.member_display_status import MemberStatus
 from secretariat.overview.rows import OTHER_FIELDS, MemberRow
-from secretariat.overview.rules import MemberStatus
 
 ALL, UP_TO_DATE, LATE, CANDIDATES, FORMER = "all", "up_to_date", "late", "candidates", "former"
 GROUP, SEARCH = "group", "search"

@@ -8,15 +8,15 @@ from zoneinfo import ZoneInfo
 
 from sqlalchemy import func, or_, select, tuple_
 
-from secretariat.accounting.hooks import check_external_payments_unlocked
+from secretariat.accounting.period_lock_check import check_external_payments_unlocked
 from secretariat.association import queries as association_queries
-from secretariat.association.text import format_date_warning
+from secretariat.association.date_warnings import format_date_warning
 from secretariat.core.i18n import ngettext
 from secretariat.db.unit_of_work import WriteUnit
 from secretariat.events import queries
 from secretariat.events.models import Event, Registration, RegistrationPayment
 from secretariat.events.rules import EXPECTED, OCCUPYING_STATES, EventState, RegistrationState, local_time_to_utc
-from secretariat.members.hooks import find_departures
+from secretariat.members.commit_hooks import find_departures
 
 _CALLED_OFF = frozenset({EventState.CANCELLED, EventState.POSTPONED})
 _STATES_TO_NOTIFY = EXPECTED | {RegistrationState.WAITING}

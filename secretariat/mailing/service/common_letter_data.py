@@ -9,7 +9,7 @@ from secretariat.association import queries
 from secretariat.association.base_service import BaseService
 from secretariat.core.i18n import _
 from secretariat.db.unit_of_work import ReadUnit
-from secretariat.mailing.documents import LETTER
+from secretariat.mailing.correspondence import LETTER
 from secretariat.mailing.rows import Enclosure
 from secretariat.mailing.service.optional_attachment_builders import build_bank_details_enclosure, build_card_enclosure
 from secretariat.mailing.text.template_engine import TemplateType

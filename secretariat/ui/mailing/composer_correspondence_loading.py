@@ -12,7 +12,7 @@ from secretariat.association.rows import AssociationDetail
 from secretariat.charters.documents import CharterLetters
 from secretariat.dues.rows import PayerRow
 from secretariat.mailing.accounts import MailAccount
-from secretariat.mailing.documents import Correspondence
+from secretariat.mailing.correspondence import Correspondence
 from secretariat.mailing.text.template_engine import MergeField, MergeFieldOrigin
 from secretariat.overview.routes import (
     ChartersRoute,

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from secretariat.core.progress import Progress
-from secretariat.pdf.atomic_output import Target
+from secretariat.pdf.atomic_file_output import Target
 from secretariat.pdf.block_layout import Block, gap, paragraph
 from secretariat.pdf.letter_block_builders import build_part_block
 from secretariat.pdf.letter_content import LetterTable

@@ -31,7 +31,7 @@ def update_project_recusals(unit: WriteUnit) -> None:
     query = select(Examination.project_id, Resolution).join(Resolution, Resolution.id == Examination.resolution_id)
     query = query.join(Meeting, Meeting.id == Resolution.meeting_id).where(Meeting.state.not_in(ENDED_MEETING_STATES))
     if pending_votes := session.execute(query.where(Resolution.state == ResolutionState.PENDING)).all():
-        from secretariat.projects.mutations import recuse_conflicted_members
+        from secretariat.projects.record_recusals import recuse_conflicted_members
 
         rows = (
             *(session.get(Mandate, mandate_id) for mandate_id in seats),
